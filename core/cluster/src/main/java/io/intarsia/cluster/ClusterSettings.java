@@ -169,7 +169,7 @@ public record ClusterSettings(
                 + key
                 + (variable == null
                     ? ""
-                    : ", and neither does the environment variable " + variable));
+                    : ", nor is it set by the environment variable " + variable));
       }
       return value;
     }

@@ -106,7 +106,7 @@ public final class StoreHeaderFile {
 
   static StoreHeader decode(String key, byte[] bytes) throws StoreException {
     if (bytes.length != LENGTH) {
-      throw new DamagedException(key, "it has " + bytes.length + " bytes, not " + LENGTH);
+      throw new DamagedException(key, "expected " + LENGTH + " bytes, found " + bytes.length);
     }
     boolean encrypted = LittleEndian.u16(bytes, 8) > VERSION_PLAIN;
     Magic.check(key, bytes, MAGIC, encrypted ? VERSION_ENCRYPTED : VERSION_PLAIN, CHECKSUM);

@@ -71,7 +71,7 @@ final class StoreSettingsFile {
 
   private static StoreSettings decode(byte[] bytes, StoreHeader header) throws StoreException {
     if (bytes.length != LENGTH) {
-      throw damaged("it has " + bytes.length + " bytes, not " + LENGTH);
+      throw damaged("expected " + LENGTH + " bytes, found " + bytes.length);
     }
     try {
       int version = Math.clamp(Magic.version(bytes), VERSION, UNDELETE_VERSION);

@@ -146,7 +146,7 @@ final class BlobDirectory extends BaseDirectory {
     @Override
     protected void seekInternal(long position) throws EOFException {
       if (position > size) {
-        throw new EOFException(this + " ends at byte " + size);
+        throw new EOFException(this + " ends unexpectedly at byte " + size);
       }
     }
 

@@ -152,7 +152,8 @@ record ChangeApplier(Database database) {
   private void undelete(VersionId id) throws CatalogException {
     Version old = Versions.find(database, id);
     if (old == null || old.present()) {
-      throw refused("version " + id.number() + " of image " + id.imageId() + " is not removed");
+      throw refused(
+          "version " + id.number() + " of image " + id.imageId() + " has not been removed");
     }
     write(old, old.manifest(), old.sizes(), old.manifestRecordNumber(), null);
   }

@@ -108,7 +108,7 @@ final class Database implements AutoCloseable {
   void updateOne(String sql, @Nullable Object... parameters) throws CatalogException {
     int changed = update(sql, parameters);
     if (changed != 1) {
-      throw damaged("a statement changed " + changed + " rows instead of one");
+      throw damaged("an SQL statement changed " + changed + " rows instead of one");
     }
   }
 

@@ -142,7 +142,7 @@ final class Rows implements AutoCloseable {
   /** Compares the checksum in a column with that of the row as it was read. */
   void requireCheck(int column, CanonicalRow line) throws CatalogException {
     if (integer(column) != database.check(line)) {
-      throw database.damaged("the checksum of a row does not match: " + line.shortened());
+      throw database.damaged("row checksum mismatch: " + line.shortened());
     }
   }
 

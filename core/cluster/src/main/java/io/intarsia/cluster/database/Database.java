@@ -124,7 +124,7 @@ public final class Database implements AutoCloseable {
           return result;
         } catch (SQLException e) {
           if (MISSING_TABLE.equals(e.getSQLState())) {
-            throw new NoSuchFileException("tables of a store in the database");
+            throw new NoSuchFileException("the store's tables in the database");
           }
           if (!passes(e)) {
             throw new ClusterException(

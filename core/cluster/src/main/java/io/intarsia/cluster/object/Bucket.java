@@ -239,7 +239,7 @@ public final class Bucket implements AutoCloseable {
                                 .range("bytes=" + position + "-" + (position + length - 1)),
                         (answer, in) -> receive(answer, in, position, bytes)));
     if (read < length) {
-      throw new EOFException(object + " ends at byte " + (position + read));
+      throw new EOFException(object + " ends unexpectedly at byte " + (position + read));
     }
     return bytes;
   }
@@ -249,17 +249,17 @@ public final class Bucket implements AutoCloseable {
     Matcher part = PART.matcher(Objects.requireNonNullElse(answer.contentRange(), ""));
     boolean isWhole = answer.sdkHttpResponse().statusCode() == HttpURLConnection.HTTP_OK;
     if (part.matches() ? Long.parseLong(part.group(1)) != position : isWhole && position > 0) {
-      throw RetryableException.create("it returned a different range than requested");
+      throw RetryableException.create("the S3 service returned the wrong byte range");
     }
     try {
       int read = in.readNBytes(into, 0, into.length);
       if (read < into.length
           && !(part.matches() && part.group(2).equals(Long.toString(position + read)))) {
-        throw RetryableException.create("its response is truncated");
+        throw RetryableException.create("the S3 response is truncated");
       }
       return read;
     } catch (IOException e) {
-      throw RetryableException.create("its response was interrupted: " + e.getMessage(), e);
+      throw RetryableException.create("the S3 response was interrupted: " + e.getMessage(), e);
     }
   }
 

@@ -47,7 +47,7 @@ public final class AllowedBackingFiles implements BackingFiles {
     if (asked != null && Files.notExists(asked) && NO_FILE.matcher(name).lookingAt()) {
       throw new UnsupportedException(
           image.toString(),
-          "part of its disk is stored in '"
+          "part of the disk is stored in '"
               + name
               + "', which is not a file path; convert the disk to a single image file first");
     }

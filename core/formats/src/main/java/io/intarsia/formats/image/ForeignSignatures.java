@@ -73,7 +73,7 @@ enum ForeignSignatures {
     if (isWebPage(file)) {
       throw new UnsupportedException(
           where,
-          "a web page (HTML or XML), not a disk image; the download may have failed: check the URL,"
+          "it is a web page (HTML or XML), not a disk image; the download may have failed: check the URL,"
               + " or use --format raw to store the file as it is");
     }
     if (ARCHIVE_PIECE.matcher(where).matches()) {

@@ -110,7 +110,7 @@ final class BerkeleyHash {
       if (next.get(KIND) != OVERFLOW_PAGE
           || used == 0
           || used > Math.min(pageBytes - PAGE_HEADER_BYTES, value.length - done)) {
-        throw new InvalidFileException("the page chain of a package is inconsistent");
+        throw new InvalidFileException("a package's page chain is inconsistent");
       }
       next.get(PAGE_HEADER_BYTES, value, done, used);
       done += used;

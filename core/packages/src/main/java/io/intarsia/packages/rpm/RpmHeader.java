@@ -80,7 +80,7 @@ final class RpmHeader {
     long entries = header.length < INDEX ? -1 : BigEndian.u32(header, 0);
     long data = INDEX + entries * ENTRY_BYTES;
     if (entries < 0 || data > header.length) {
-      throw new InvalidFileException("the header of a package is truncated");
+      throw new InvalidFileException("a package header is truncated");
     }
     Map<Integer, String> tags = new HashMap<>();
     for (int at = INDEX; at < data; at += ENTRY_BYTES) {

@@ -39,7 +39,7 @@ final class SqlitePages {
     this.pageBytes = size == 1 ? 1 << 16 : size;
     this.usableBytes = pageBytes - (header[RESERVED] & 0xff);
     if (pageBytes < MIN_PAGE_BYTES || Integer.bitCount(pageBytes) != 1) {
-      throw new InvalidFileException("its pages have " + pageBytes + " bytes");
+      throw new InvalidFileException("invalid page size: " + pageBytes + " bytes");
     }
     if (log != null && log.size() > LOG_HEADER_BYTES) {
       readLog(log);

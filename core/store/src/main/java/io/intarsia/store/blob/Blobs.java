@@ -13,7 +13,7 @@ public final class Blobs {
     try (Blob blob = blobs.open(key)) {
       long size = blob.size();
       if (size > max) {
-        throw new DamagedException(key, "it has " + size + " bytes, more than " + max);
+        throw new DamagedException(key, "expected at most " + max + " bytes, found " + size);
       }
       byte[] bytes = new byte[(int) size];
       blob.read(0, bytes, 0, bytes.length);

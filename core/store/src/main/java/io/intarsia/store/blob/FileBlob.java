@@ -23,7 +23,7 @@ record FileBlob(String key, FileChannel channel) implements Blob {
     while (buffer.hasRemaining()) {
       int count = readSome(buffer, at);
       if (count < 0) {
-        throw new EOFException(key + " ends at byte " + at);
+        throw new EOFException(key + " ends unexpectedly at byte " + at);
       }
       at += count;
     }
@@ -48,7 +48,7 @@ record FileBlob(String key, FileChannel channel) implements Blob {
   public ByteBuffer map(long position, int length) throws IOException {
     if (length > MAX_HEAP) {
       if (position + length > channel.size()) {
-        throw new EOFException(key + " ends at byte " + channel.size());
+        throw new EOFException(key + " ends unexpectedly at byte " + channel.size());
       }
       return channel.map(FileChannel.MapMode.READ_ONLY, position, length);
     }

@@ -13,7 +13,7 @@ public record MemoryBlob(String key, byte[] bytes) implements Blob {
   @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     if (position < 0 || position > bytes.length - length) {
-      throw new EOFException(key + " ends at byte " + bytes.length);
+      throw new EOFException(key + " ends unexpectedly at byte " + bytes.length);
     }
     System.arraycopy(bytes, (int) position, into, offset, length);
   }

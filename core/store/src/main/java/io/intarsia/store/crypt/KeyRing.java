@@ -88,7 +88,7 @@ public final class KeyRing implements StoreKeys {
   }
 
   static DamagedException changed(String name) {
-    return new DamagedException(name, "its keys have been modified");
+    return new DamagedException(name, "the stored keys failed authentication");
   }
 
   Trust trust(KeyFile file) {

@@ -55,7 +55,7 @@ final class SealedBlob implements Blob {
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, into.length);
     if (position < 0 || position > plainLength - length) {
-      throw new EOFException(file + " ends at byte " + plainLength);
+      throw new EOFException(file + " ends unexpectedly at byte " + plainLength);
     }
     Buffers buffers = BUFFERS.get();
     long at = position;

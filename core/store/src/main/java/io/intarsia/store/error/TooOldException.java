@@ -9,6 +9,6 @@ public final class TooOldException extends StoreException {
             + found
             + ", but this program supports only version "
             + oldestKnown
-            + " and later: use an older Intarsia");
+            + " and later: use an older version of Intarsia");
   }
 }

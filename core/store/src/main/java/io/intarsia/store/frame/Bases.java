@@ -47,11 +47,11 @@ public final class Bases {
       throws InvalidObjectException {
     int count = length < COUNT_LENGTH ? 0 : LittleEndian.u16(stored, offset);
     if (count < 1 || count > MAX || length(count) > length) {
-      throw new InvalidObjectException("a frame cannot have " + count + " delta bases");
+      throw new InvalidObjectException("invalid delta base count: " + count);
     }
     int end = length(count) - CHECKSUM_LENGTH;
     if (TwinCrc.of(stored, offset, end) != LittleEndian.i64(stored, offset + end)) {
-      throw new InvalidObjectException("the checksum of a frame's delta bases is wrong");
+      throw new InvalidObjectException("a frame's delta base list has a wrong checksum");
     }
     List<Fingerprint> bases = new ArrayList<>(count);
     for (int at = COUNT_LENGTH; at < end; at += Fingerprint.LENGTH) {

@@ -115,7 +115,7 @@ record HealFile(Blob blob, long packLength, StripeLayout deal, byte[] table) imp
         file = read(key, blob, blob.size() - HEADER_LENGTH);
       }
       if (file == null) {
-        throw new DamagedException(key, "both copies of its header or of its table are damaged");
+        throw new DamagedException(key, "its header or its table has no intact copy");
       }
       return file;
     } catch (IOException | RuntimeException | Error e) {

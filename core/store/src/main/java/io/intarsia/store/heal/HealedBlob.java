@@ -43,7 +43,7 @@ final class HealedBlob implements Blob {
   @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     if (position < 0 || position > size() - length) {
-      throw new EOFException("the pack ends at byte " + size());
+      throw new EOFException("the pack ends unexpectedly at byte " + size());
     }
     int first = (int) (position / StripeLayout.BLOCK);
     int count = (int) StripeLayout.blocks(position + length) - first;

@@ -44,7 +44,7 @@ final class FrameNumbers {
   /** The new number of a frame; negative if it is left out. */
   int of(int frame) throws DamagedException {
     if (frame < 0 || frame >= segment.frameCount()) {
-      throw IndexSegment.damaged(segment.key(), "a row refers to frame " + frame);
+      throw IndexSegment.damaged(segment.key(), "a row refers to missing frame " + frame);
     }
     return numbers == null ? base + frame : numbers[frame];
   }
@@ -68,7 +68,7 @@ final class FrameNumbers {
       while (rows.next()) {
         int pack = LittleEndian.i32(rows.page(), rows.at());
         if (pack < 0 || pack >= packNumbers.length) {
-          throw IndexSegment.damaged(segment.key(), "a frame is in pack " + pack);
+          throw IndexSegment.damaged(segment.key(), "a frame refers to missing pack " + pack);
         }
         if (packNumbers[pack] >= 0) {
           System.arraycopy(rows.page(), rows.at(), into, offset, IndexLayout.FRAME_LENGTH);

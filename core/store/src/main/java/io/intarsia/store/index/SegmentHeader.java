@@ -26,7 +26,7 @@ final class SegmentHeader {
   /** Reads the header and footer; throws if the segment is damaged, too old or too new. */
   static SegmentShape read(SegmentPages pages) throws StoreException {
     if (pages.length() < IndexLayout.HEADER_LENGTH + IndexLayout.FOOTER_LENGTH) {
-      throw pages.damaged("it has only " + pages.length() + " bytes");
+      throw pages.damaged("it is truncated at byte " + pages.length());
     }
     byte[] header = new byte[IndexLayout.HEADER_LENGTH];
     pages.raw(0, header);

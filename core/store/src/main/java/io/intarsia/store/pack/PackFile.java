@@ -110,7 +110,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     blob.read(tocOffset, stored, 0, stored.length);
     if (TwinCrc.of(stored, 0, stored.length)
         != LittleEndian.i64(footer, PackLayout.FOOTER_TOC_CHECKSUM)) {
-      throw new DamagedException(key, "the checksum of the table of contents is wrong");
+      throw new DamagedException(key, "the table of contents has a wrong checksum");
     }
     List<PackFrame> frames =
         decode(key, kind, stored, LittleEndian.u32(footer, PackLayout.FOOTER_TOC_PLAIN));

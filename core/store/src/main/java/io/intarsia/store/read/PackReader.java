@@ -182,7 +182,7 @@ public final class PackReader implements AutoCloseable {
           prefix = bases.prefix(needed);
         } catch (StoreException e) {
           DamagedException damaged =
-              damaged(frame, "the delta base of a frame cannot be read: " + e.getMessage());
+              damaged(frame, "a frame's delta base cannot be read: " + e.getMessage());
           damaged.initCause(e);
           throw damaged;
         }
@@ -233,7 +233,7 @@ public final class PackReader implements AutoCloseable {
     try {
       return Bases.read(head, 0, length);
     } catch (InvalidObjectException e) {
-      throw damaged(frame, "the delta base of a frame cannot be determined");
+      throw damaged(frame, "a frame's delta base cannot be determined");
     }
   }
 
@@ -281,7 +281,7 @@ public final class PackReader implements AutoCloseable {
   private static void checkStored(FrameId frame, byte[] stored, int offset)
       throws DamagedException {
     if (TwinCrc.of(stored, offset, frame.storedLength()) != frame.checksum()) {
-      throw damaged(frame, "the checksum of a frame is wrong");
+      throw damaged(frame, "a frame's checksum is wrong");
     }
   }
 

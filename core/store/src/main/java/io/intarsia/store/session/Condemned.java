@@ -150,7 +150,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     Magic.check(KEY, bytes, MAGIC, VERSION, end);
     long count = LittleEndian.u32(bytes, 12);
     if (HEADER_LENGTH + count * ENTRY_LENGTH != end) {
-      throw damaged("its length does not match its count of " + count + " packs");
+      throw damaged("its length does not match its pack count of " + count);
     }
     long epoch = LittleEndian.i64(bytes, 16);
     if (epoch < 0 || epoch >= Session.ALL_SEEN) {

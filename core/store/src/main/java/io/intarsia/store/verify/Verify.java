@@ -214,12 +214,12 @@ public final class Verify {
     for (String key : blobs.list(RecordFile.PREFIX)) {
       long number = RecordFile.number(key);
       if (number == 0) {
-        damages.add(key, "it is not a record");
+        damages.add(key, "its name is not a valid record name");
       }
       last = Math.max(last, number);
     }
     if (last > 1_000_000_000_000L) {
-      damages.add(RecordFile.key(last), "its number is invalid");
+      damages.add(RecordFile.key(last), "its record number is out of range");
       return;
     }
     for (long number = 1; number <= last; number++) {
@@ -238,7 +238,7 @@ public final class Verify {
     for (String key : blobs.list(PackLayout.PREFIX)) {
       PackId id = PackLayout.id(key);
       if (id == null) {
-        damages.add(key, "it is not a pack");
+        damages.add(key, "its name is not a valid pack name");
       } else {
         packs.add(id);
         allBytes += (long) (Blobs.sizeIfPresent(blobs, key) * options.percent() / 100);

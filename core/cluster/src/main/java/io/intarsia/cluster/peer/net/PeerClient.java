@@ -57,7 +57,8 @@ public final class PeerClient {
       throws IOException {
     byte[] bytes = ask(address, new PeerRequest.ForRange(self, range, fetches), range.length());
     if (bytes != null && bytes.length != range.length()) {
-      throw new IOException(address + " sent " + bytes.length + " bytes of " + range);
+      throw new IOException(
+          address + " sent " + bytes.length + " bytes, the wrong length for " + range);
     }
     return bytes;
   }

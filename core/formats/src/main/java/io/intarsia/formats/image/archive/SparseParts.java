@@ -24,7 +24,7 @@ record SparseParts(ByteSource stored, long[] starts, long[] places) implements D
       long length = parts[2 * i + 1];
       starts[i] = parts[2 * i];
       if (starts[i] < end || length < 0 || length > size - starts[i]) {
-        throw new MalformedException(stored.description(), "the map of a sparse file is damaged");
+        throw new MalformedException(stored.description(), "a sparse file map is damaged");
       }
       end = starts[i] + length;
       places[i + 1] = places[i] + length;

@@ -155,7 +155,7 @@ public final class TarReader {
     for (long at = place + BLOCK; more; at += BLOCK) {
       count += PARTS_OF_A_BLOCK;
       if (!Ranges.fits(at, BLOCK, file.size()) || count > SparseParts.MAX_PARTS) {
-        throw new MalformedException(file.description(), "the map of a sparse file is damaged");
+        throw new MalformedException(file.description(), "a sparse file map is damaged");
       }
       byte[] block = file.read(at, BLOCK);
       end = addParts(block, 0, PARTS_OF_A_BLOCK, end, parts);
@@ -203,7 +203,7 @@ public final class TarReader {
     long place = 0;
     while (read < parts.length) {
       if (!Ranges.fits(place, BLOCK, stored.size())) {
-        throw new MalformedException(file.description(), "the map of a sparse file is damaged");
+        throw new MalformedException(file.description(), "a sparse file map is damaged");
       }
       byte[] block = stored.read(place, BLOCK);
       place += BLOCK;
@@ -211,7 +211,7 @@ public final class TarReader {
         if (block[i] >= '0' && block[i] <= '9' && number < Long.MAX_VALUE / 10 - 1) {
           number = 10 * number + block[i] - '0';
         } else if (block[i] != '\n' || (read < 0 && number > SparseParts.MAX_PARTS)) {
-          throw new MalformedException(file.description(), "the map of a sparse file is damaged");
+          throw new MalformedException(file.description(), "a sparse file map is damaged");
         } else if (read < 0) {
           parts = new long[2 * (int) number];
           read = 0;
@@ -230,7 +230,7 @@ public final class TarReader {
     if (parts > SparseParts.MAX_PARTS) {
       throw new UnsupportedException(
           file.description(),
-          "its sparse files have more than "
+          "the archive's sparse files have more than "
               + SparseParts.MAX_PARTS
               + " parts; "
               + Archives.UNPACK_IT);

@@ -50,7 +50,7 @@ record ZipMember(
           "member "
               + name
               + " is "
-              + (method == ENCRYPTED ? "encrypted" : "compressed by method " + method)
+              + (method == ENCRYPTED ? "encrypted" : "compressed with unsupported method " + method)
               + "; "
               + Archives.UNPACK_IT);
     }

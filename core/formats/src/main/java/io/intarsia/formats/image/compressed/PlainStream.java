@@ -74,7 +74,7 @@ public final class PlainStream extends BulkInputStream {
     IOException typed =
         isBeyondLimits(e)
             ? new UnsupportedException(
-                file.description(), "cannot decompress it: " + e.getMessage())
+                file.description(), "cannot decompress the file: " + e.getMessage())
             : new MalformedException(
                 file.description(),
                 "its compressed data is damaged or truncated: "

@@ -104,7 +104,7 @@ record Qcow2Header(
       require(
           (incompatible & Qcow2Layout.FEATURE_EXTENDED_L2) == 0
               || clusterBits >= Qcow2Layout.MIN_EXTENDED_CLUSTER_BITS,
-          "its clusters are too small for subclusters");
+          "the cluster size is too small for subclusters");
       return header(3, incompatible, compression, extensions);
     }
 
@@ -115,7 +115,7 @@ record Qcow2Header(
         int bit = Qcow2Layout.KNOWN_FEATURES + Long.numberOfTrailingZeros(unknown);
         throw new UnsupportedException(
             where,
-            "the qcow2 incompatible feature "
+            "the required qcow2 feature "
                 + extensions.nameOfIncompatible(bit)
                 + " is not supported");
       }
@@ -125,7 +125,7 @@ record Qcow2Header(
       require(
           type == Qcow2Header.COMPRESSION_ZLIB
               || (incompatible & Qcow2Layout.FEATURE_COMPRESSION_TYPE) != 0,
-          "the compression type is set without its feature bit");
+          "a compression type is set, but its feature bit is not");
       if (type > Qcow2Header.COMPRESSION_ZSTD) {
         throw new UnsupportedException(where, "compression type " + type + " is not supported");
       }
@@ -173,7 +173,7 @@ record Qcow2Header(
       }
       require(
           length <= Qcow2Layout.MAX_BACKING_NAME_BYTES && Ranges.fits(offset, length, head.length),
-          "the backing file name is outside the first cluster");
+          "the backing file name is stored outside the first cluster");
       return length == 0 ? null : Qcow2Extensions.text(head, (int) offset, (int) length);
     }
 

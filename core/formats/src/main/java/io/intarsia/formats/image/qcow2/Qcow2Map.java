@@ -110,7 +110,7 @@ final class Qcow2Map implements DiskMap {
     if ((l2Entry & Qcow2Layout.FLAG_ZERO) != 0) {
       if (header.version() < 3) {
         throw new MalformedException(
-            file.description(), "it contains a zero cluster, which requires qcow2 version 3");
+            file.description(), "a zero cluster is invalid before qcow2 version 3");
       }
       return Kind.ZERO;
     }

@@ -24,11 +24,11 @@ record VdiHeader(
   static VdiHeader parse(ByteSource file) throws IOException {
     String where = file.description();
     if (file.size() < VdiLayout.HEADER_BYTES) {
-      throw new MalformedException(where, "it is too short for a VDI header");
+      throw new MalformedException(where, "the VDI header is missing or truncated");
     }
     byte[] bytes = file.read(0, VdiLayout.HEADER_BYTES);
     if (LittleEndian.i32(bytes, VdiLayout.MAGIC_OFFSET) != VdiLayout.MAGIC) {
-      throw new MalformedException(where, "it has no VDI header");
+      throw new MalformedException(where, "the VDI header is missing");
     }
     requireKnown(where, bytes);
     long size = LittleEndian.i64(bytes, VdiLayout.DISK_SIZE_OFFSET);

@@ -55,7 +55,7 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
       throw new MalformedException(where, "invalid VHD block size: " + blockBytes);
     }
     if (entries * blockBytes < diskSize) {
-      throw new MalformedException(where, "the VHD block table is too short for the disk");
+      throw new MalformedException(where, "the VHD block table does not cover the whole disk");
     }
     if (!Ranges.fits(table, entries * VhdLayout.ENTRY_BYTES, fileSize)) {
       throw new MalformedException(where, "the VHD block table is outside the file");

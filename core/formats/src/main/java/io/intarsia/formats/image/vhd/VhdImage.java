@@ -32,7 +32,7 @@ public final class VhdImage extends ContainerImage {
     if (footer.kind() == VhdLayout.KIND_FIXED) {
       if (size > footer.place()) {
         throw new MalformedException(
-            file.description(), "the VHD file is shorter than its disk of " + size + " bytes");
+            file.description(), "the VHD file is truncated: the disk size is " + size + " bytes");
       }
       return new VhdImage(file, footer, null, file.slice("disk", 0, size));
     }

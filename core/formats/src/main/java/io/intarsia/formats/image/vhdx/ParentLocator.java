@@ -71,7 +71,7 @@ record ParentLocator(String name, Set<String> linkages) {
     String name = relative == null ? absolute : relative;
     if (name == null) {
       throw new MalformedException(
-          where, "it is a differencing disk, but does not record the file name of its parent");
+          where, "the differencing disk does not record its parent's file name");
     }
     return name;
   }

@@ -36,7 +36,7 @@ public final class VhdxImage extends ContainerImage {
       throws IOException {
     if (file.size() < Long.BYTES
         || LittleEndian.i64(file.read(0, Long.BYTES), 0) != VhdxLayout.FILE_MAGIC) {
-      throw new MalformedException(file.description(), "it has no VHDX file identifier");
+      throw new MalformedException(file.description(), "the VHDX file identifier is missing");
     }
     VhdxHeader header = VhdxHeader.read(file);
     ByteSource replayed = header.hasLog() ? VhdxLog.replay(file, header) : file;

@@ -25,7 +25,7 @@ final class VhdxMap implements DiskMap {
   VhdxMap(ByteSource file, ByteSource blockTable, VhdxMetadata metadata) throws MalformedException {
     if (metadata.tableEntries() * VhdxLayout.TABLE_ENTRY_BYTES > blockTable.size()) {
       throw new MalformedException(
-          file.description(), "the VHDX block table is too short for the disk");
+          file.description(), "the VHDX block table does not cover the whole disk");
     }
     this.file = file;
     this.table = new PagedSource(blockTable, CACHE_BYTES);

@@ -36,7 +36,7 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
     }
     if (blockTable == null || metadata == null) {
       throw new MalformedException(
-          file.description(), "the VHDX file has no block table or no metadata");
+          file.description(), "the VHDX block table or metadata region is missing");
     }
     return new VhdxRegions(blockTable, metadata);
   }

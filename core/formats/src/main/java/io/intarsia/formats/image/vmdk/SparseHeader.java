@@ -42,7 +42,7 @@ record SparseHeader(
     }
     long place = footer(file);
     if (place < VmdkLayout.HEADER_BYTES) {
-      throw new MalformedException(file.description(), "the VMDK file ends before its footer");
+      throw new MalformedException(file.description(), "the VMDK footer is missing");
     }
     SparseHeader footer = parse(file, place);
     if (footer.directory == VmdkLayout.DIRECTORY_IN_FOOTER || footer.capacity != header.capacity) {
@@ -91,7 +91,7 @@ record SparseHeader(
   private static SparseHeader parse(ByteSource file, long place) throws IOException {
     String where = file.description();
     if (!Ranges.fits(place, VmdkLayout.HEADER_BYTES, file.size())) {
-      throw new MalformedException(where, "it is too short for a VMDK header");
+      throw new MalformedException(where, "the VMDK header is missing or truncated");
     }
     byte[] bytes = file.read(place, VmdkLayout.HEADER_BYTES);
     if (LittleEndian.i32(bytes, 0) != VmdkLayout.MAGIC) {
@@ -164,7 +164,7 @@ record SparseHeader(
           where, "compressed VMDK grains of " + grainBytes() + " bytes are not supported");
     }
     if (tableEntries < 1 || tableEntries > VmdkLayout.MAX_TABLE_ENTRIES) {
-      throw new MalformedException(where, "invalid VMDK grain table: " + tableEntries);
+      throw new MalformedException(where, "invalid VMDK grain table size: " + tableEntries);
     }
   }
 

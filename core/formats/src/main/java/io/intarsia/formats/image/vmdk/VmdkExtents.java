@@ -40,7 +40,7 @@ final class VmdkExtents implements AutoCloseable {
   /** Opens what a descriptor names and adds it. */
   void add(VmdkDescriptor.Extent extent, BackingFiles allowed) throws IOException {
     if (extent.access().equals("NOACCESS")) {
-      throw new UnsupportedException(description, "a VMDK extent is marked NOACCESS");
+      throw new UnsupportedException(description, "cannot read a VMDK extent marked NOACCESS");
     }
     switch (extent.type()) {
       case "ZERO" -> add(new ZeroDisk(description, extent.sectors() * VmdkLayout.SECTOR));
@@ -75,7 +75,7 @@ final class VmdkExtents implements AutoCloseable {
     SparseHeader header = SparseHeader.read(file);
     if (header.capacity() != extent.sectors()) {
       throw new MalformedException(
-          file.description(), "its capacity does not match the VMDK descriptor");
+          file.description(), "the extent size does not match the VMDK descriptor");
     }
     addSparse(file, header);
   }

@@ -72,7 +72,7 @@ public final class VmdkImage extends ContainerImage {
 
   private static boolean isSparse(ByteSource file) throws IOException {
     if (file.size() < Integer.BYTES) {
-      throw new MalformedException(file.description(), "it is too short for a VMDK image");
+      throw new MalformedException(file.description(), "the file is too short to be a VMDK image");
     }
     int magic = LittleEndian.i32(file.read(0, Integer.BYTES), 0);
     return magic == VmdkLayout.MAGIC || magic == VmdkLayout.ESX_MAGIC;
@@ -107,8 +107,7 @@ public final class VmdkImage extends ContainerImage {
     String name = descriptor.parentName();
     if (name == null) {
       throw new MalformedException(
-          file.description(),
-          "it is a delta disk, but does not record the file name of its parent");
+          file.description(), "the delta disk does not record its parent's file name");
     }
     BackingFiles.Backing backing = files.open(name);
     DiskImage parent = opener.openOrClose(backing, null);
