@@ -58,7 +58,7 @@ record BackupFiles(Workspace workspace) {
 
   private static BackupEntry damaged(String name, Instant now) {
     String text =
-        "this backup status file is damaged; its VMs will reappear after their next backup";
+        "this backup status file is damaged; the VMs listed in it will reappear after their next backup";
     return new BackupEntry(
         name, name, "", "", 0, "", now, true, new BackupError(now, text), List.of());
   }

@@ -49,7 +49,7 @@ public final class FillDirectory {
 
   /** The error for a store that has no built-in cache. */
   public static LibraryException needsDirectory() {
-    return new LibraryException("specify the cache directory; it can be omitted only in a cluster");
+    return new LibraryException("a cache directory is required unless the store is a cluster");
   }
 
   public CacheResult run() throws IOException {
@@ -137,7 +137,7 @@ public final class FillDirectory {
       progress.advance(bytes);
     } catch (StoreFullException e) {
       throw new LibraryException(
-          "no space left for '" + directory + "'; free some space or specify a smaller size", e);
+          "no space left for '" + directory + "'; free some space or reduce the cache size", e);
     }
   }
 

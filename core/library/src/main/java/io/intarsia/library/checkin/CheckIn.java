@@ -136,7 +136,7 @@ public record CheckIn(
           }
           if (!machine.canBeReadInFull()) {
             throw new DamagedVersionException(
-                "the base version", new LibraryException("it is damaged"));
+                "the base version", new LibraryException("some of its data is damaged"));
           }
           return store(machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
         });

@@ -116,7 +116,7 @@ public record CheckInResult(
             image
                 + "@"
                 + version
-                + " is incomplete: your changes were stored, but their backing version is damaged; run 'intarsia repair --from STORE|FILE' with a copy of the backing version",
+                + " is incomplete: your changes were stored, but the backing version is damaged; run 'intarsia repair --from STORE|FILE' with an intact copy of that version",
             count);
   }
 

@@ -31,7 +31,7 @@ final class SpooledDisk extends ForwardingSource {
       if (Files.size(temporary.path()) == 0) {
         throw new LibraryException(
             description
-                + " contains no data: check whether the program that writes the disk failed");
+                + " contains no data: check whether the program supplying the disk image failed");
       }
       FileSource file = FileSource.open(temporary.path(), description);
       ScratchCipher cipher = temporary.cipher();

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Detects disks that end before their partitions do, as after an interrupted download. */
 final class Truncation {
-  private static final String ADVICE = "; it was stored unchanged, but may be an incomplete copy";
+  private static final String ADVICE = "; the disk was stored as is, but may be an incomplete copy";
   private static final String PROBLEM = "truncated: data past the end of the disk is missing";
 
   private final List<String> warnings = new ArrayList<>();

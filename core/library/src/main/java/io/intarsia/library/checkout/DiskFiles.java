@@ -219,11 +219,13 @@ final class DiskFiles {
     }
     if (isDevice(file) && !request.format().equals("raw")) {
       throw new LibraryException(
-          "'" + file + "' is not a regular file; only raw images can be written to it");
+          "cannot write this format to '"
+              + file
+              + "', which is not a regular file; use the raw format");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent, new LinkOption[0])) {
-      throw new LibraryException("the directory of '" + file + "' does not exist");
+      throw new LibraryException("the parent directory of '" + file + "' does not exist");
     }
   }
 }

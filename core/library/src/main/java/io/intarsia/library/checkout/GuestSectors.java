@@ -42,7 +42,7 @@ public record GuestSectors(int stated) {
             + format.formatName()
             + " cannot record the disk's sector size of "
             + stated
-            + " bytes: set it when you attach the disk (QEMU: logical_block_size="
+            + " bytes: set the sector size when you attach the disk (QEMU: logical_block_size="
             + stated
             + ",physical_block_size="
             + stated

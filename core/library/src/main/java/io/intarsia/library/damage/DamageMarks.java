@@ -106,7 +106,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
 
   static DamageMarks decode(byte[] bytes) throws StoreException {
     if (bytes.length < HEADER_LENGTH + 8) {
-      throw new DamagedException(KEY, "it is too short");
+      throw new DamagedException(KEY, "the file is truncated");
     }
     int end = bytes.length - 8;
     Magic.check(KEY, bytes, MAGIC, FORMAT_VERSION, end);

@@ -172,7 +172,7 @@ public final class Deploy {
                 + file
                 + "' is a "
                 + format
-                + " image, but 'deploy' writes only raw disks: specify another file or remove this one");
+                + " image, but 'deploy' writes only raw disks: remove the existing file or specify another");
       }
     }
   }

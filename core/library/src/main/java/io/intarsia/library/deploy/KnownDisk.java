@@ -23,7 +23,7 @@ record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap ma
   /** The version of a deployed disk was lost or garbage-collected. */
   static final class GoneException extends IOException {
     GoneException(StoreException cause) {
-      super("the version of a deployed disk is no longer in the store", cause);
+      super("the previously deployed version is no longer in the store", cause);
     }
   }
 

@@ -79,7 +79,8 @@ final class EntryWriter {
   /** Creates a hard link to an earlier file, whose data is not sent again. */
   void writeLink(byte[] first, DirectoryEntry entry) throws IOException {
     if (isNameGood(entry) && !link(first, entry)) {
-      missing("hard links were skipped because they could not be created here", entry);
+      missing(
+          "hard links were skipped because they could not be created at the destination", entry);
     }
   }
 
@@ -187,9 +188,7 @@ final class EntryWriter {
         posix.makeNode(
             where.current(), entry.name(), type, entry.deviceMajor(), entry.deviceMinor());
     if (result == -Posix.EPERM || result == -Posix.EINVAL) {
-      note(
-          "devices and FIFOs were skipped because this user or file system cannot create them",
-          entry);
+      note("devices and FIFOs were skipped for lack of privileges or file system support", entry);
       return false;
     }
     return created(result, entry) && finishNamed(entry);

@@ -31,7 +31,7 @@ public record UserRename(String from, String to) {
               + from
               + "' still owns live images: "
               + String.join(", ", live)
-              + "; commit and discard them first, or transfer them to the new user with --take-over");
+              + "; first commit and then discard each one, or transfer them to the new user with --take-over");
     }
     for (Image image : catalog.images()) {
       if (image.owner().equals(from)) {

@@ -53,7 +53,7 @@ final class IndexPart {
     TwinCrc checksum = new TwinCrc();
     checksum.update(bytes.slice(HEADER_LENGTH, bytes.capacity() - HEADER_LENGTH));
     if (checksum.value() != LittleEndian.i64(header, BODY_CHECKSUM)) {
-      throw new DamagedException(file, "the checksum is wrong");
+      throw new DamagedException(file, "checksum mismatch");
     }
     return new IndexPart(bytes);
   }

@@ -67,7 +67,7 @@ record LayerFile(Path file, @Nullable String format) {
         source.close();
         throw new LibraryException(
             top.file
-                + ": its backing chain is too long; at most "
+                + ": the backing chain is too long; at most "
                 + MAX_LAYERS
                 + " uncompressed files are supported");
       }

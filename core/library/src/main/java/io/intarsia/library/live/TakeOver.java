@@ -31,7 +31,7 @@ record TakeOver(Workspace workspace, Catalog catalog) {
               + live.name()
               + "' is open on host "
               + home.host()
-              + ": close it there first, or, if that host has just failed, try again in 30 seconds");
+              + ": close it there first. If that host has just failed, try again in 30 seconds");
     }
     LiveBase base = live.base();
     if (base == null) {

@@ -29,7 +29,8 @@ public final class CatalogCheck {
     } catch (ClusterException e) {
       throw e; // a database that does not answer is no damage
     } catch (StoreException e) {
-      return new Problem(file, "it cannot be compared with the store's records: " + e.getMessage());
+      return new Problem(
+          file, "the catalog cannot be compared with the store's records: " + e.getMessage());
     }
   }
 
@@ -73,7 +74,7 @@ public final class CatalogCheck {
     String difference = rebuilt.firstDifference(catalog);
     return difference == null
         ? null
-        : "it differs from the store's records ("
+        : "the catalog differs from the store's records ("
             + difference.replace(System.lineSeparator(), " | ")
             + "); run 'intarsia rebuild catalog'";
   }

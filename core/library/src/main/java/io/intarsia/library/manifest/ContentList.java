@@ -152,10 +152,7 @@ public final class ContentList {
   private static void requireCovered(long reached, long wanted) throws InvalidObjectException {
     if (reached < wanted) {
       throw new InvalidObjectException(
-          "a chunk list is too short: it ends at byte "
-              + reached
-              + " instead of reaching byte "
-              + wanted);
+          "a chunk list is too short: expected " + wanted + " bytes, found " + reached);
     }
   }
 }

@@ -57,7 +57,7 @@ final class References {
   static BodyReader open(StoredObject object, char kind) throws InvalidObjectException {
     if (object.kind() != (byte) kind) {
       throw new InvalidObjectException(
-          "its type is '" + (char) object.kind() + "' where '" + kind + "' was expected");
+          "expected type '" + kind + "', found '" + (char) object.kind() + "'");
     }
     return new BodyReader(object.body());
   }

@@ -110,7 +110,7 @@ final class Entry {
         throw new LibraryException(
             "version "
                 + version
-                + " is the default; to unpublish it, first choose another with 'intarsia default'");
+                + " is the default; to unpublish it, first choose another default with 'intarsia default'");
       }
     }
   }

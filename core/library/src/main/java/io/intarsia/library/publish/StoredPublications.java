@@ -82,7 +82,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
         throw new LibraryException("an administrator has disabled publishing");
       } else if (!request.backups() && file.isBackup(found.image().id(), found.number())) {
         throw new LibraryException(
-            "VM backups may contain secrets; add --allow-backups to publish this one anyway");
+            "VM backups may contain secrets; add --allow-backups to publish this backup anyway");
       }
       Entry entry = Entry.of(request, found, record, present(workspace, found.image().id()));
       entry.hash = hash(name);

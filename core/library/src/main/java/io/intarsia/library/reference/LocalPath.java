@@ -36,7 +36,7 @@ public final class LocalPath {
     throw new LibraryException(
         "'"
             + path
-            + "' looks like a remote address, but not a supported one: "
+            + "' looks like a remote address of an unsupported type: "
             + supported
             + "; for a local directory of that name, use './"
             + path

@@ -230,7 +230,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireAdministrator() throws NotAllowedException {
     if (!principal.administrator()) {
-      throw new NotAllowedException("only administrators may do this; it affects all users");
+      throw new NotAllowedException("only administrators may run store-wide operations");
     }
     if (principal.isLimited()) {
       throw beyondToken(
@@ -260,7 +260,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireUser(String name) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(name)) {
-      throw new NotAllowedException("only administrators may do this for another user");
+      throw new NotAllowedException("only administrators may act on behalf of another user");
     }
     if (principal.isLimited()) {
       throw beyondToken("managing passwords and tokens requires an unrestricted token");

@@ -81,7 +81,7 @@ public record PathPattern(ObjectSource objects, VersionTree tree) {
     if (glob.matches(entry.name())) {
       if (children.size() == MAX_PATHS) {
         throw new LibraryException(
-            "more than " + MAX_PATHS + " files match; specify their directory instead");
+            "more than " + MAX_PATHS + " files match; specify the directory that contains them");
       }
       children.add(directory.child(entry));
     }

@@ -53,7 +53,7 @@ public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Readin
         entries.add(reading.read(body));
       }
     } catch (IllegalArgumentException e) {
-      throw new DamagedException(name, "it is not a list of " + what);
+      throw new DamagedException(name, "the file does not contain a valid list of " + what);
     }
     return entries;
   }

@@ -171,7 +171,7 @@ public final class ServiceFiles {
     if (length < 0
         || !new String(all, length, CHECKSUM_LENGTH, StandardCharsets.ISO_8859_1)
             .equals("\n" + checksum(all, length))) {
-      throw new DamagedException(key, "its checksum is wrong");
+      throw new DamagedException(key, "checksum mismatch");
     }
     return new String(all, 0, length, StandardCharsets.UTF_8);
   }

@@ -53,7 +53,7 @@ final class SpaceWalk {
     long entries = entries(view);
     if (entries > Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 2 / BYTES_PER_ENTRY)) {
       throw new LibraryException(
-          "not enough memory to measure a store with " + entries + " index entries");
+          "not enough memory to compute space usage for " + entries + " index entries");
     }
     this.view = view;
     this.reader = reader;

@@ -52,7 +52,8 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       VersionFinder.Found found = VersionFinder.version(workspace, version);
       SharedNames names = names(workspace);
       if (names instanceof KeyedNames && !workspace.isWritable()) {
-        throw new LibraryException("an encrypted store must be writable to send versions");
+        throw new LibraryException(
+            "sending versions from an encrypted store requires write access to that store");
       }
       Fingerprint id = names.open(found.manifest());
       return Offering.of(workspace, names, found, id);
@@ -96,7 +97,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       for (Group group = Group.read(in); group != null; group = Group.read(in)) {
         asked += 1 + group.items().size() + group.bases().size();
         if (asked > 3 * MAX_NAMES) {
-          throw new LibraryException("the request asks for more data than one call can return");
+          throw new LibraryException("the client requested too much data in a single request");
         }
         reach.requireAll(group.bases());
         reach.requireAll(group.items().stream().map(Group.Item::name).toList());

@@ -62,7 +62,7 @@ final class VersionCheck {
       checkReferences(manifest);
       ImageManifest image = ImageManifest.get(objects, manifest);
       if (image.disks().isEmpty()) {
-        throw new InvalidObjectException("it has no disk");
+        throw new InvalidObjectException("the manifest lists no disks");
       }
       long bytes = 0;
       for (Fingerprint disk : image.disks()) {
@@ -111,7 +111,7 @@ final class VersionCheck {
 
   private void requireObject(Fingerprint name, boolean isObject) throws IOException {
     if (index.isObject(name) != isObject) {
-      throw new InvalidObjectException("it has a reference of the wrong type");
+      throw new InvalidObjectException("a reference has the wrong type");
     }
   }
 
@@ -236,7 +236,7 @@ final class VersionCheck {
     ContentId content = entry.content();
     if (content.kind() == ContentId.Kind.CHUNK) {
       if (length(content.requireFingerprint()) != entry.size()) {
-        throw new InvalidObjectException("the size of a file does not match its content");
+        throw new InvalidObjectException("a file's recorded size does not match its content");
       }
     } else if (content.kind() == ContentId.Kind.LIST && isNew(content.requireFingerprint())) {
       ContentList list = ContentList.open(objects, content.requireFingerprint());

@@ -89,7 +89,7 @@ public final class ContentBytes {
   /** Reads a small regular file as UTF-8, or throws {@link LibraryException}. */
   static String text(ChunkReader reader, DirectoryEntry file, int maxBytes) throws IOException {
     if (file.type() != FileType.FILE || file.size() > maxBytes) {
-      throw new LibraryException("not a regular file of at most " + maxBytes + " bytes");
+      throw new LibraryException("not a regular file, or larger than " + maxBytes + " bytes");
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     copy(reader, file.content(), text);

@@ -119,7 +119,7 @@ public final class FileView extends AbstractSource {
     int made = Deflaters.deflate(piece.packing(), plain, packed);
     if (made != piece.length()) {
       throw new InvalidObjectException(
-          "a block of " + description + " has " + made + " bytes, not " + piece.length());
+          description + ": a recompressed block is " + made + " bytes, expected " + piece.length());
     }
     System.arraycopy(packed, (int) from, target, targetOffset, length);
   }

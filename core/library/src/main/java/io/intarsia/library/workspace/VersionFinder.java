@@ -216,7 +216,7 @@ public final class VersionFinder {
       throw new NoSuchVersionException(
           "there is no image '"
               + digits
-              + "', and no version ID or SHA-256 starts with these digits (a SHA-256 is known only after 'intarsia digest NAME')");
+              + "', and no version ID or SHA-256 starts with these digits (a SHA-256 is known only after you run 'intarsia digest NAME')");
     }
     return all;
   }

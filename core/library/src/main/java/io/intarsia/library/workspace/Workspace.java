@@ -218,7 +218,7 @@ public final class Workspace implements AutoCloseable {
     if (keys() instanceof KeyRing ring) {
       return KeyChanges.list(ring);
     }
-    throw new KeyException(directory() + " is not encrypted: it has no keys");
+    throw new KeyException(directory() + " is not encrypted, so it has no keys");
   }
 
   /**
@@ -359,7 +359,7 @@ public final class Workspace implements AutoCloseable {
         damages.add(
             new DamagedException(
                 healed.getFirst(),
-                "the data read from it" + others + " was repaired in memory from parity"));
+                "the data read from this pack" + others + " was repaired in memory from parity"));
       }
     }
     return damages;

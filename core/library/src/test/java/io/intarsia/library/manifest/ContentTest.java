@@ -173,6 +173,6 @@ class ContentTest {
 
     assertThatThrownBy(() -> read(content, 0, 100))
         .isInstanceOf(InvalidObjectException.class)
-        .hasMessageContaining("ends at byte 99 instead of reaching byte 100");
+        .hasMessageContaining("expected 100 bytes, found 99");
   }
 }
