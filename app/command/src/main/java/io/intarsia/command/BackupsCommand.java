@@ -92,7 +92,7 @@ final class BackupsCommand extends LibraryCommand {
     }
     long bad = vms.stream().filter(vm -> vm.state(limit) != BackupStatus.State.GOOD).count();
     if (bad > 0) {
-      program.note("VMs whose backup needs attention: " + bad + " of " + vms.size());
+      program.note("VMs with backup problems: " + bad + " of " + vms.size());
     }
     return bad > 0 ? ExitStatus.FAILED : ExitStatus.DONE;
   }

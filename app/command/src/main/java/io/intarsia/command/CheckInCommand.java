@@ -142,8 +142,7 @@ public class CheckInCommand extends LibraryCommand {
         "--layers cannot be used with --backing or standard input");
     refuseIf(
         keepFile.get() && (freeSpace.get() == FreeSpaceOption.drop || !drop.get().isEmpty()),
-        "--keep-file cannot be used with --free-space drop or --drop, because it preserves"
-            + " every byte");
+        "--keep-file preserves every byte, so it cannot be used with --free-space drop or --drop");
     refuseIf(
         BoxVersions.isInvalid(message.orElse("")),
         "invalid box_version in --message: expected a version that starts with a digit, such as 2.1.0");

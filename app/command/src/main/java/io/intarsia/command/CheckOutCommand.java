@@ -209,7 +209,7 @@ final class CheckOutCommand extends LibraryCommand {
               + disk.get()
               + " is at a different position in "
               + backing.get()
-              + "; check it out without --backing");
+              + "; run the checkout again without --backing");
     }
     CheckOutRequest request =
         new CheckOutRequest(

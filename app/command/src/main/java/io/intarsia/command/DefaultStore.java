@@ -57,7 +57,7 @@ record DefaultStore(Path location, @Nullable String source) {
           parent
               + " does not exist, but "
               + source
-              + " specifies it as the store; mount or create it");
+              + " specifies it as the store; mount or create the directory");
     }
   }
 

@@ -314,7 +314,7 @@ public final class Intarsia extends Command {
     ServerAddress server = server();
     if (server != null) {
       if (!keyFile.isAbsent()) {
-        throw new KeyException("the server holds the key to its store; omit --key-file");
+        throw new KeyException("--key-file cannot be used with a server, which holds its own key");
       }
       return open(server);
     }

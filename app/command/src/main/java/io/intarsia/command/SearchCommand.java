@@ -226,7 +226,7 @@ public final class SearchCommand extends LibraryCommand {
         Stream.of(glob, sha256, text, size, changed, owner, mode).allMatch(Argument::isAbsent)
             && !setuid.get();
     if (!packages.get().isEmpty()) {
-      refuseIf(!hasNoFileCondition, "--package cannot be combined with conditions on files");
+      refuseIf(!hasNoFileCondition, "--package cannot be combined with file search criteria");
       return;
     }
     refuseIf(

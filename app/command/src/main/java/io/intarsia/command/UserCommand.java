@@ -187,7 +187,7 @@ final class UserCommand extends LibraryCommand {
       throw new LibraryException(
           "'"
               + other.name()
-              + "' cannot be merged: --same-as needs a second account that logs in through OpenID Connect");
+              + "' cannot be merged: --same-as must name a different account that uses OpenID Connect");
     }
     return account.withSubject(other.subject());
   }

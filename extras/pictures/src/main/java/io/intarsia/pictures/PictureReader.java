@@ -47,7 +47,7 @@ public final class PictureReader {
     try (ImageInputStream in = new FileImageInputStream(file.toFile())) {
       Iterator<ImageReader> readers = ImageIO.getImageReaders(in);
       if (!readers.hasNext()) {
-        throw new PictureException("this is not a PNG or JPEG picture");
+        throw new PictureException("the file is not a PNG or JPEG picture");
       }
       ImageReader reader = readers.next();
       try {

@@ -98,7 +98,7 @@ public final class DirectoryFile {
               + path
               + " "
               + request.name()
-              + "', which shows the --allow-backing option that is needed",
+              + "' to see the required --allow-backing option",
           e);
     }
   }

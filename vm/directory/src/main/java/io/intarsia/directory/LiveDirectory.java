@@ -53,7 +53,7 @@ public final class LiveDirectory implements Closeable {
       throws IOException {
     if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "an encrypted store cannot have a live directory, whose files are unencrypted");
+          "an encrypted store cannot have a live directory, because its files would be unencrypted");
     }
     Path root = library.directory().resolve("directory");
     DirectoryOwner.createDirectories(root);

@@ -64,7 +64,7 @@ final class LiveLock implements AutoCloseable {
   private static @Nullable LiveLock tryTake(Path directory, String name) throws IOException {
     synchronized (HELD) {
       if (HELD.contains(directory)) {
-        throw new LibraryException("the live image '" + name + "' is open in this process");
+        throw new LibraryException("the live image '" + name + "' is already open in this process");
       }
       FileChannel channel;
       try {

@@ -79,7 +79,7 @@ final class ClientRequest {
       takeError(
           error.getInt(0), new String(error.array(), ERROR_HEAD, text, StandardCharsets.UTF_8));
     } else if (type != 0 || bytes != 0) {
-      throw new IOException("it violated the NBD protocol");
+      throw new IOException("the server violated the NBD protocol");
     }
   }
 
@@ -109,7 +109,7 @@ final class ClientRequest {
 
   private void takeError(int error, String text) throws IOException {
     if (error == Protocol.ESHUTDOWN) {
-      throw new IOException("it is shutting down"); // and waits until its clients have left
+      throw new IOException("the server is shutting down"); // and waits until its clients have left
     }
     String reason = text.isEmpty() ? "error " + error : text;
     String verb = target == null ? "access" : "read";

@@ -179,7 +179,7 @@ final class BackupCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     if (chosen.isEmpty()) {
-      program.note(virsh().uri() + " has no VM to back up");
+      program.note(virsh().uri() + " has no VMs to back up");
     }
     if (!set.get().isEmpty()) {
       checkSettings(library);

@@ -242,7 +242,7 @@ final class EditCommand extends LibraryCommand {
       program.note("no matching images");
     }
     if (retry.get() && !message.isAbsent()) {
-      program.note("skipping images that have this message, even if another command set it");
+      program.note("skipping images that already have this message, even from another command");
     }
     int[] status = {ExitStatus.DONE};
     int failed;

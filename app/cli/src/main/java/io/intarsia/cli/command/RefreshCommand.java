@@ -139,7 +139,7 @@ final class RefreshCommand extends LibraryCommand {
             image
                 + "@"
                 + result.version()
-                + " is the new download; it does not include the changes made to the image after "
+                + " is a fresh download, without the changes made to the image since "
                 + reference(last.version));
       }
     }

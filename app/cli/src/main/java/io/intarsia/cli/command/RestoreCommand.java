@@ -124,7 +124,7 @@ final class RestoreCommand extends LibraryCommand {
     refuseIf(
         !name.isAbsent()
             && !name.get().matches("[^/\\p{Cntrl}\\s]([^/\\p{Cntrl}]*[^/\\p{Cntrl}\\s])?"),
-        "--name must be one line, without '/' and without leading or trailing spaces");
+        "--name must not contain '/' or line breaks, or begin or end with a space");
     refuseIf(
         copy.isAbsent() && !replace.get() && program.server() != null,
         "live images cannot be used when restoring from a server; use --copy DIR to restore"

@@ -128,7 +128,7 @@ record RestoreReport(Restored restored, String uri) {
   }
 
   String startFailure() {
-    return "the VM was restored, but did not start: %s; edit its definition with: %s; then run: %s"
+    return "the VM was restored, but did not start: %s; fix its definition with: %s; then start it with: %s"
         .formatted(restored.startError(), virsh("edit"), virsh("start"));
   }
 

@@ -117,8 +117,8 @@ final class TransferCommand extends LibraryCommand {
     refuseIf(
         words.get().size() != (all.get() || backups.get() ? 1 : 2),
         all.get() || backups.get()
-            ? "with --all or --backups, specify only the other store"
-            : "specify a version and the other store, or --all and the other store");
+            ? "with --all or --backups, specify only a store, not a version"
+            : "specify a version (or --all) and the store to push to or pull from");
     refuseIf(all.get() && !as.isAbsent(), "--as cannot be used with --all");
   }
 

@@ -81,7 +81,7 @@ public final class VerifyReport {
     }
     if (kinds.contains(Kind.RECORD)) {
       advice.add(
-          "if repair cannot rebuild the damaged version records, restore them from a backup of this store");
+          "if 'intarsia repair' cannot rebuild the damaged version records, restore them from a backup of this store");
     }
     return String.join("; then ", advice);
   }

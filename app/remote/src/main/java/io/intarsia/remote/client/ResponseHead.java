@@ -82,7 +82,7 @@ record ResponseHead(int status, Map<String, String> headers) {
               + protocol
               + ", but this client uses version "
               + Operation.PROTOCOL
-              + ": upgrade the older one");
+              + ": upgrade whichever is older");
     }
     if (protocol != null || headers.getOrDefault("content-type", "").contains("json")) {
       return;
@@ -131,7 +131,7 @@ record ResponseHead(int status, Map<String, String> headers) {
                       + address
                       + " is not an Intarsia server"
                       + code
-                      + ": check the URL, and whether a proxy is denying access"
+                      + ": check the URL, and make sure that no proxy is denying access"
                   : "the server at " + address + " redirects to " + location);
     };
   }

@@ -71,7 +71,7 @@ final class Keyring {
 
   /** Returns the fingerprint of the primary key behind the first good signature. */
   String verify(String what, byte[] data, byte[] signatureFile) throws LibraryException {
-    String problem = "it is not an OpenPGP signature";
+    String problem = "not an OpenPGP signature";
     boolean isKeyKnown = false;
     for (PGPSignature signature : signatures(signatureFile)) {
       if (!isKeyKnown) {

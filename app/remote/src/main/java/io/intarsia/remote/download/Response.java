@@ -112,7 +112,7 @@ record Response(WebAddress address, int status, HttpURLConnection connection)
       throw new BrokenException(address, String.valueOf(e.getMessage()));
     }
     if (body.length <= maxBytes && body.length < connection.getContentLengthLong()) {
-      throw new BrokenException(address, "the connection was closed early");
+      throw new BrokenException(address, "the connection was closed unexpectedly");
     }
     return body;
   }

@@ -49,7 +49,7 @@ record FlatProvenance(
           new ProvenanceNode(
               flat.image, flat.version, flat.created, flat.removed, flat.asked, below);
       if (flat.parent >= made.size() || (flat.parent < 0) != made.isEmpty()) {
-        throw new MalformedMessageException("a node of the provenance tree has no parent");
+        throw new MalformedMessageException("a provenance tree node has an invalid parent");
       }
       if (flat.parent >= 0) {
         derived.get(flat.parent).add(node);

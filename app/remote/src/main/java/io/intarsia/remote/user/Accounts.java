@@ -256,7 +256,7 @@ public final class Accounts implements AccountService {
             name
                 + " already has "
                 + MAX_TOKENS_PER_USER
-                + " tokens, which is the limit: revoke one");
+                + " tokens, the maximum: revoke a token first");
       }
       return valid.with(new StoredTokens.Entry(token, hash));
     });

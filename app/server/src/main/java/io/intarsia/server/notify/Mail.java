@@ -56,7 +56,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
                 "smtps")
             .getUserInfo();
     if (user != null && user.contains(":")) {
-      throw new LibraryException("give the password separately, not in the mail server's URL");
+      throw new LibraryException("specify the password separately, not in the mail server URL");
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(

@@ -41,7 +41,7 @@ public record NotifySettings(
       // reported below
     }
     // the text is not repeated, because any part of it may be a secret
-    throw new LibraryException("invalid URL: expected one such as " + example);
+    throw new LibraryException("invalid URL: expected a URL such as " + example);
   }
 
   public static String checkedLink(String text) throws LibraryException {

@@ -68,7 +68,7 @@ public record Replace(
         record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
       } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
         throw new LibraryException(
-            "an earlier 'restore --replace' of other disks is unfinished; omit --disk to complete it");
+            "an earlier 'restore --replace' of a different set of disks did not finish; run the command again without --disk");
       } else if (backup.equals(record.get("argument"))
           || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
         target = library.show(ImageReference.parse(record.get("version")));
@@ -99,7 +99,7 @@ public record Replace(
       patches.getLast().needsResize(); // fails before anything is changed
       if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
         throw new LibraryException(
-            "other hosts may use " + path + "; if the VM is off on all of them, use --yes");
+            "other hosts may use " + path + "; if the VM is off on every host, use --yes");
       }
     }
     define(vm, record.set("disks", String.join(" ", images.keySet())));

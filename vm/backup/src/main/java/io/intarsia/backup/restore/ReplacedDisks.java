@@ -33,7 +33,7 @@ record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
       if (!chosen.containsKey(target) && (!wanted.isEmpty() || chosen.isEmpty())) {
         throw refusal(target, "it is read-only, shareable, or missing from the VM or the backup");
       } else if (!chosen.containsKey(target)) {
-        warnings.accept(target + " is in the backup, but the VM has no such writable disk");
+        warnings.accept(target + " is not restored: the VM has no such writable disk");
       }
     }
     // Locks do not protect the disks and backing files of stopped VMs.

@@ -122,7 +122,7 @@ public record Restore(
     if (machine == null) {
       throw new LibraryException(
           new ImageReference(version.summary().image(), version.summary().version())
-              + " is not a backup of a VM, so it has no definition; use 'intarsia checkout' or"
+              + " is not a backup of a VM, so it has no VM definition; use 'intarsia checkout' or"
               + " 'intarsia clone' to get its disks");
     }
     return machine;

@@ -55,7 +55,7 @@ record Variables(StoredMachine machine, long size) {
         || Files.notExists(file)
         || (format.isEmpty() && Files.size(file) != size)) {
       warnings.accept(
-          "the UEFI variables are left unchanged: the VM has no NVRAM file that matches the backup's");
+          "the UEFI variables are left unchanged: the VM has no NVRAM file that matches the backup");
       return;
     }
     write(file);

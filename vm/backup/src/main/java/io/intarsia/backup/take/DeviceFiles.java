@@ -36,7 +36,7 @@ record DeviceFiles(Virsh virsh, Directories directories, Consumer<String> warnin
                 + ", which is not backed up; keep a copy of the secret");
       }
     } else if (state.first("devices/tpm") != null) {
-      warnings.accept(NO_TPM + ": libvirt does not manage it; keep the guest's recovery keys");
+      warnings.accept(NO_TPM + ": libvirt does not manage it; save the guest's recovery keys");
     }
     for (Xml drive : definition.all("devices/disk")) {
       if (drive.get("device").equals("cdrom") && drive.get("driver", "type").matches("raw|")) {

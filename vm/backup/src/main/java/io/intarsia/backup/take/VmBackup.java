@@ -37,7 +37,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     Xml state = Xml.parse(virsh.run("dumpxml", vm.uuid()));
     if (PendingRollback.of(state) != null
         && !SafetyBackup.image(library, vm).equals(request.image())) {
-      throw new LibraryException("a rollback is unfinished; run 'restore --replace' again");
+      throw new LibraryException("an earlier 'restore --replace' did not finish; run it again");
     }
     List<VmDisk> disks = VmDisk.of(virsh, selectDisks(state));
     if (disks.isEmpty()) {
@@ -56,7 +56,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       progress.note(
           "skipped: the VM is off on this host, but may be running from shared disks on "
               + host
-              + ", which made its last backup. To take over its backups, back it up once while it runs on this host");
+              + ", which made its last backup. To move its backups to this host, run one backup while the VM is running here");
       return null;
     }
     return storeStopped(state, disks, last);
@@ -181,7 +181,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         tracking.commit();
       }
       if (vm.hasStopped()) {
-        progress.note("the VM stopped while its backup was ending; check libvirt's log of the VM");
+        progress.note("the VM stopped while its backup was ending; check the VM's libvirt log");
       }
       tracking.removeOld();
       return result;

@@ -30,7 +30,7 @@ record Ssh(Qemu qemu, Scratch scratch, int port) {
         FORWARD.matcher(
             qemu.execute("human-monitor-command", "\"command-line\":\"info usernet\"").text());
     if (!forward.find()) {
-      throw new LibraryException("QEMU does not report the port that it forwards to the guest");
+      throw new LibraryException("QEMU did not report the forwarded SSH port");
     }
     return new Ssh(qemu, scratch, Integer.parseInt(forward.group(1)));
   }

@@ -98,7 +98,7 @@ public final class Machines {
     }
     if (domain.first("os/kernel") != null) {
       throw new UnsupportedGuestException(
-          image + " boots a kernel from its host, which is not part of the backup");
+          image + " uses direct kernel boot, and the kernel is not in the backup");
     }
     Firmware chosen = firmware == null ? firmware(domain) : firmware;
     boolean q35 =

@@ -114,7 +114,7 @@ public final class Qemu implements AutoCloseable {
           "QEMU has exited" + (lines.isEmpty() ? "" : ": " + lines.getLast()), e);
     }
     if (reply == null) {
-      throw new LibraryException("QEMU does not respond");
+      throw new LibraryException("QEMU is not responding");
     } else if (reply.members().containsKey("error")) {
       throw new LibraryException("QEMU refused " + command + ": " + reply.text("error/desc"));
     }

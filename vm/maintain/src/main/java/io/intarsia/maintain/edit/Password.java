@@ -38,7 +38,7 @@ public final class Password implements Login {
               + user
               + (e.getCause() instanceof CharacterCodingException
                   ? "': the file is not UTF-8 text; save it as UTF-8"
-                  : "': --password takes the name of a text file that contains it"));
+                  : "': --password expects a text file that contains the password"));
     }
     if (password.isEmpty() || password.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new LibraryException(

@@ -84,7 +84,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
       all.removeIf(differs.and(old -> KEY.matcher(old.strip()).lookingAt())); // has no options
       if (all.stream().anyMatch(differs)) {
         warnings.accept(
-            "a key of '%s' is already in authorized_keys, so its line was kept, including options such as from= or command=; to replace the line, delete it with a command in the same edit"
+            "a key for '%s' is already in authorized_keys, so its line was kept, including options such as from= or command=. To replace the line, add a command to the edit that deletes it first"
                 .formatted(user));
       } else if (!all.contains(line)) {
         all.add(line);
@@ -114,7 +114,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
               + user
               + "', because other users can write to "
               + account.home()
-              + ": correct its owner and mode with a command in the same edit");
+              + ": add a chown or chmod command to the edit to fix this directory");
     }
     return home;
   }

@@ -42,7 +42,7 @@ public final class DiskGrowth {
   public DiskGrowth(DiskDetails disk, long diskBytes) throws IOException {
     if (diskBytes < disk.virtualBytes()) {
       throw new LibraryException(
-          "the disk already has "
+          "the disk is already "
               + SizeText.of(disk.virtualBytes())
               + " and cannot shrink; to add space, prefix the size with '+', as in --grow +2G");
     }

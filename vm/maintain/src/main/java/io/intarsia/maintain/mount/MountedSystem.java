@@ -137,7 +137,7 @@ final class MountedSystem {
     try {
       mount(part, directory, line.subvolume());
     } catch (LibraryException e) {
-      notes.add(line.directory() + " of the image was not mounted: " + e.getMessage());
+      notes.add(line.directory() + " in the image was not mounted: " + e.getMessage());
       HostProgram.run(
           List.of("mount", "-t", "tmpfs", "-o", "ro", "--", "tmpfs", directory.toString()));
     }

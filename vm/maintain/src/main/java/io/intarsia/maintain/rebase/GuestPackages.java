@@ -96,7 +96,7 @@ final class GuestPackages implements AutoCloseable {
     }
     if (status != 0 && status != WOULD_GO) {
       throw new LibraryException(
-          "the packages of the image conflict with those of its base image (see the apt output"
+          "the image's packages conflict with those of its base image (see the apt output"
               + " above); the image was not changed");
     }
     return plan;

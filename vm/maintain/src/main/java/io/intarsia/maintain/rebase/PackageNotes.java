@@ -26,7 +26,7 @@ final class PackageNotes {
     List<String> notes = new ArrayList<>();
     if (!skipped.isEmpty()) {
       notes.add(
-          "apt keeps back these packages of the base image, because of the image's pins, holds or"
+          "apt kept back these packages from the base image, because of the image's pins, holds or"
               + " dependencies: "
               + String.join(", ", skipped));
     }

@@ -49,7 +49,7 @@ final class Disks {
 
   private static void stored(Xml disk, DiskSource source, HostAccess access) {
     if (disk.tree().anyMatch(each -> each.name().equals("encryption"))) {
-      access.note(name(disk) + " was encrypted by the original host; the restored disk is not");
+      access.note(name(disk) + " was encrypted by the original host, but is restored unencrypted");
     }
     SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
     disk.all("shareable").forEach(Xml::remove);

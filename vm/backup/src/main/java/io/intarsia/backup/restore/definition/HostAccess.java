@@ -56,7 +56,7 @@ final class HostAccess {
   /** Whether the VM may use a resource that it modifies, or that only one VM can use. */
   boolean allowsExclusive(String what) {
     if (besideOriginal) {
-      note("omitted, in use by the original VM: " + what);
+      note("omitted (in use by the original VM): " + what);
       return false;
     }
     return allowsPrivileged(what);
@@ -67,7 +67,7 @@ final class HostAccess {
     if (trusted) {
       grant(what);
     } else {
-      note("omitted, requires --trust: " + what);
+      note("omitted (requires --trust): " + what);
     }
     return trusted;
   }

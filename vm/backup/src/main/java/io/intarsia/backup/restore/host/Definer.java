@@ -62,7 +62,7 @@ public record Definer(Virsh virsh, String definition, Findings findings) {
       omitted.remove(i);
       if (refusal(omitted) != null) {
         omitted.add(i);
-        findings.changes().add("omitted, not supported on this host: " + describe(optional.get(i)));
+        findings.changes().add("omitted (unsupported on this host): " + describe(optional.get(i)));
       }
     }
   }

@@ -90,7 +90,7 @@ public record Networks(
       nic.all("source").forEach(source -> source.set(attribute(nic), target));
     } else {
       throw new LibraryException(
-          "--network: this host has no network or bridge '" + target + "'; it has: " + choices());
+          "--network: this host has no network or bridge '" + target + "'; choices: " + choices());
     }
   }
 

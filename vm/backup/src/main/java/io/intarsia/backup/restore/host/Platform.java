@@ -58,7 +58,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
         .findFirst()
         .orElseThrow(() ->
             new LibraryException(
-                "this host has no emulator for " + name + "; install QEMU for it"));
+                "this host has no emulator for " + name + "; install QEMU for that architecture"));
   }
 
   private void adaptMachine(Xml type, Xml arch) throws LibraryException {
@@ -80,7 +80,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
                 new LibraryException(
                     "this host has no machine type compatible with '"
                         + stored
-                        + "'; choose one from 'virsh capabilities' and use --definition FILE"));
+                        + "'; pick a type from 'virsh capabilities', set it in a copy of the backup's domain.xml, and pass that with --definition"));
     type.set("machine", family);
     findings.changes().add("machine type " + stored + " is not available here: using " + family);
   }
