@@ -67,7 +67,7 @@ class LiveDirectoryTest {
     Tool.run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", disk, image);
     Tool.run("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, above);
     cli.good("commit", image, "vm");
-    cli.refused("its disk in the file '" + disk, "commit", above, "vm");
+    cli.refused("the external file '" + disk, "commit", above, "vm");
     cli.good("umount", point);
     assertThat(Cli.end(server).status()).isZero();
 

@@ -37,8 +37,8 @@ final class CacheCommand extends LibraryCommand {
     super(
         program,
         "cache",
-        "Prefetch the most widely shared data into a local cache.",
-        "The files that occur in the most images are fetched first. Only each image's default version is considered."
+        "Prefetch data that many images have in common into a local cache.",
+        "Files that occur in the largest number of images are fetched first. Only each image's default version is considered."
             + " The report shows how much of each image is cached. Running the command again, for example after an"
             + " interruption, fetches only what is missing.");
     examples(

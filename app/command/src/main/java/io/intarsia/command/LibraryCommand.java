@@ -45,7 +45,7 @@ public abstract class LibraryCommand extends Subcommand {
         "NAME[@V]",
         Converters::image,
         "The image and version. Without @V, the default version is used. You can also identify a"
-            + " version by the first 8 or more digits of its ID or its SHA-256 (see 'intarsia digest').");
+            + " version by its ID or SHA-256 (see 'intarsia digest'). Either can be abbreviated to 8 digits.");
   }
 
   protected final Argument<PathReference> pathParameter() {
@@ -92,8 +92,8 @@ public abstract class LibraryCommand extends Subcommand {
     Argument<Integer> last =
         keep(
             "--keep-last",
-            "Keep the newest N versions. With any --keep option, all versions that are not kept are removed, except"
-                + " the default version.");
+            "Keep the newest N versions. Versions that no --keep option selects are removed, but the default"
+                + " version is always kept.");
     Argument<Integer> daily =
         keep(
             "--keep-daily",

@@ -41,7 +41,7 @@ final class RemoveCommand extends LibraryCommand {
       flag(
           "--purge",
           "Let the next gc free the data, even if the undelete.days setting would keep it for 'undelete'."
-              + " Combined with @V or --all, this option also applies to versions that were removed earlier.");
+              + " A version that was already removed can be purged with @V; --all includes such versions too.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 

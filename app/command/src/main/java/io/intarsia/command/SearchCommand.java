@@ -80,8 +80,8 @@ public final class SearchCommand extends LibraryCommand {
           described(
                   "--package",
                   "PACKAGE",
-                  "Find image versions that have this package installed, such as 'openssl<3.0.15', 'openssl>=3,<3.0.15'"
-                      + " or 'python:requests'. If you repeat the option, all the packages must be installed.")
+                  "Find image versions in which PACKAGE is installed. Examples: 'openssl<3.0.15', 'openssl>=3,<3.0.15',"
+                      + " 'python:requests'. If you repeat the option, all the packages must be installed.")
               .auxiliaryTypes(PackageCondition.class)
               .converters(text -> Converters.parsed(() -> PackageCondition.parse(text))));
 

@@ -92,13 +92,13 @@ public final class DirectoryFile {
     } catch (BackingNotAllowedException e) {
       throw new LibraryException(
           path
-              + " stores part of its disk in the file '"
+              + " depends on the external file '"
               + e.name()
               + "': run 'intarsia checkin "
               + path
               + " "
               + request.name()
-              + "' to see the required --allow-backing option",
+              + "' to find out what to pass to --allow-backing",
           e);
     }
   }

@@ -58,8 +58,8 @@ final class NotifyCommand extends LibraryCommand {
         "notify",
         "Configure notifications by webhook or e-mail.",
         "Once a minute, 'intarsia serve' checks the backups, free space, cluster nodes and scan results."
-            + " It also looks for damage and outdated images. The server sends one notification per problem.",
-        "Without" + " options, the command shows the current settings.");
+            + " It also checks for corrupt data and for outdated images. The server sends one notification per problem.",
+        "Without options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",
         "intarsia notify --mail ops@example.org --smtp smtp://mail.example.org --test",

@@ -14,7 +14,7 @@ public final class BackingNotAllowedException extends IOException {
   public BackingNotAllowedException(String image, String name, String file) {
     super(
         image
-            + " stores part of its disk in the file '"
+            + " depends on the external file '"
             + name
             + "'; to allow reading that file, add "
             + options(List.of(file)));

@@ -90,9 +90,9 @@ record LockedVm(
       return new Directories(uri, System.getenv()).running();
     }
     throw new LibraryException(
-        "cannot back up through "
+        "cannot run a backup over the libvirt connection "
             + uri
-            + "; run the backup on the VM's host, with qemu:///system or qemu:///session");
+            + "; run it on the VM's host, using qemu:///system or qemu:///session");
   }
 
   boolean isRunning() {

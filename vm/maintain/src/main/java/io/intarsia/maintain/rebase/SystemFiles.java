@@ -161,7 +161,7 @@ final class SystemFiles {
   private byte[] bytes(String path, TreeEntry file) throws IOException {
     if (file.size() > MAX_BYTES) {
       throw new LibraryException(
-          "'" + path + "' is too large to be merged; the limit is " + (MAX_BYTES >> 20) + " MiB");
+          "'" + path + "' is too large to merge; the limit is " + (MAX_BYTES >> 20) + " MiB");
     }
     byte[] bytes = new byte[(int) file.size()];
     try (ByteSource source = open(path, file)) {
