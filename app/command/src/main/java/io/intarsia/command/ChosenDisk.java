@@ -15,7 +15,8 @@ import picocli.CommandLine.TypeConversionException;
  * @param number null without the option
  */
 record ChosenDisk(ImageReference image, @Nullable Integer number) {
-  static final String FORMS = "its number (0 is the first) or its name in 'show', such as vdb";
+  static final String FORMS =
+      "its number (0 is the first) or its name as printed by 'show', such as vdb";
 
   static String parse(String text) {
     if (!DiskNames.isValid(text)) {

@@ -29,7 +29,7 @@ final class InventoryCommand extends LibraryCommand {
     super(
         program,
         "inventory",
-        "Export lists of the files and packages in all versions as CSV.",
+        "Export the file and package lists of all versions to CSV files.",
         "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can query them with"
             + " tools such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
             + " rows, split into one file per version.",

@@ -29,9 +29,9 @@ final class StatsCommand extends LibraryCommand {
         "Show the size of the store and what uses the space.",
         "For each image, EXCLUSIVE is the space that no other image uses. Removing the image and running"
             + " 'gc' frees about that much, unless a live image was cloned from the image. Data that several images"
-            + " have in common is divided among them; SHARED is each image's portion. The row '(other)' covers"
+            + " have in common is apportioned among them; SHARED is each image's part. The row '(other)' covers"
             + " metadata and unused data that 'gc' has not yet freed. All rows add up to the size of the store.",
-        "The reported saving is relative to storing every version as a separate sparse file.");
+        "The output also shows the space saved, compared with storing every version as a separate sparse file.");
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
 

@@ -19,7 +19,8 @@ final class Replacement {
    */
   static void replace(Path target, Path rebuilt) throws CatalogException {
     if (Files.exists(Path.of(rebuilt + "-wal"))) {
-      throw new CatalogException("the rebuilt catalog " + rebuilt + " was not closed", null);
+      throw new CatalogException(
+          "the rebuilt catalog " + rebuilt + " was not closed cleanly", null);
     }
     try {
       sync(rebuilt, StandardOpenOption.WRITE);

@@ -51,7 +51,7 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
       blob.read(end, trailer, 0, TRAILER_LENGTH);
       long length = LittleEndian.i64(trailer, 0) * ENTRY_LENGTH;
       if (length < 0 || length > Math.min(MAX_TABLE_BYTES, end - HEADER_LENGTH)) {
-        throw new DamagedException(key, "it is truncated");
+        throw new DamagedException(key, "unexpected end of file");
       }
       byte[] table = new byte[(int) length];
       blob.read(end - length, table, 0, table.length);
@@ -60,7 +60,7 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
       }
       return new FactFile(blobs, key, table, blob.size());
     } catch (EOFException | IndexOutOfBoundsException e) {
-      throw new DamagedException(key, "it is truncated");
+      throw new DamagedException(key, "unexpected end of file");
     }
   }
 
@@ -126,7 +126,7 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
     try (Blob blob = blobs.open(key)) {
       blob.read(position, bytes, 0, length);
     } catch (EOFException e) {
-      throw new DamagedException(key, "it is truncated");
+      throw new DamagedException(key, "unexpected end of file");
     }
     if (TwinCrc.of(bytes, 0, length) != LittleEndian.i64(table, entry + CHECKSUM)) {
       throw new DamagedException(key, "entry checksum mismatch");

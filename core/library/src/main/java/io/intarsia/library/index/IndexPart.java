@@ -45,7 +45,7 @@ final class IndexPart {
   /** Opens a part; {@code file} names it in errors. */
   static IndexPart open(String file, ByteBuffer bytes) throws StoreException {
     if (bytes.capacity() < HEADER_LENGTH) {
-      throw new DamagedException(file, "it is truncated");
+      throw new DamagedException(file, "unexpected end of file");
     }
     byte[] header = new byte[HEADER_LENGTH];
     bytes.get(0, header);

@@ -133,7 +133,7 @@ public final class PackageIndex {
   private static PackageIndex decode(byte[] bytes) throws IOException {
     int end = bytes.length - 8;
     if (end < HEADER_LENGTH) {
-      throw new DamagedException(FILE, "it is truncated");
+      throw new DamagedException(FILE, "unexpected end of file");
     }
     Magic.check(FILE, bytes, MAGIC, FORMAT_VERSION, end);
     BodyReader body = new BodyReader(bytes, HEADER_LENGTH, end - HEADER_LENGTH);

@@ -142,7 +142,7 @@ final class SealedBlobs implements BlobStore {
     try {
       blob.read(0, header, 0, header.length);
     } catch (EOFException e) {
-      throw new DamagedException(key, "it is truncated");
+      throw new DamagedException(key, "unexpected end of file");
     }
     SealedLayout.check(key, header);
     return header;

@@ -73,7 +73,7 @@ final class SealedLayout {
     long body = length - HEADER_LENGTH;
     long last = body % SEALED_UNIT;
     if (body < Primitives.TAG_LENGTH || (last != 0 && last < Primitives.TAG_LENGTH)) {
-      throw new DamagedException(file, "it is truncated");
+      throw new DamagedException(file, "unexpected end of file");
     }
   }
 

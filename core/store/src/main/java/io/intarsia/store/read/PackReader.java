@@ -300,7 +300,7 @@ public final class PackReader implements AutoCloseable {
     try {
       readFrom(frame, into, length);
     } catch (EOFException e) {
-      throw damaged(frame, "it is truncated");
+      throw damaged(frame, "unexpected end of file");
     } catch (NoSuchFileException e) {
       throw damaged(frame, "it is missing");
     } catch (UnreadableException e) {
