@@ -15,7 +15,7 @@ import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** A second process that works on the live image "vm". It opens the store anew for each task. */
+/** A second process that works on the live image "vm". It reopens the store for each task. */
 final class OtherProcess {
   private final Process process;
 
