@@ -31,8 +31,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Print the backups that are due for 'intarsia test-boot', as NAME@V. Selects the P percent of VMs that"
-              + " have gone longest without a boot test, plus the VMs whose last test failed.");
+          "Print the backups that are due for 'intarsia test-boot', as NAME@V. P is the percentage of VMs to select,"
+              + " longest untested first. VMs that failed their last test are always included.");
 
   BackupsCommand(Intarsia program) {
     super(
@@ -40,8 +40,8 @@ final class BackupsCommand extends LibraryCommand {
         "backups",
         "List the backup status of each VM.",
         "Shows each VM's last good backup, last error and warnings. A backup that has been removed or is damaged does"
-            + " not count as good. The exit status is 1 if any VM's latest backup or boot test failed, if any VM has"
-            + " no recent good backup, or if no VM has been backed up.");
+            + " not count as good. The exit status is 1 if a VM's latest backup or boot test failed, if a VM lacks a"
+            + " recent good backup, or if there are no backups at all.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 

@@ -37,7 +37,7 @@ final class CacheCommand extends LibraryCommand {
     super(
         program,
         "cache",
-        "Prefetch data that many images have in common into a local cache.",
+        "Fill a local cache with data that many images have in common.",
         "Files that occur in the largest number of images are fetched first. Only each image's default version is considered."
             + " The report shows how much of each image is cached. Running the command again, for example after an"
             + " interruption, fetches only what is missing.");

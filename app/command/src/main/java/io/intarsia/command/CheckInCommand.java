@@ -91,7 +91,8 @@ public class CheckInCommand extends LibraryCommand {
   protected final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Also store any backing files that are not yet stored, each as a version of an image named after the file.");
+          "Also store any backing files that are not yet in the store. The image names are taken from the backing"
+              + " files' names.");
 
   private final Argument<Boolean> force =
       flag(

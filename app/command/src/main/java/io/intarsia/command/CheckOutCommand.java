@@ -66,9 +66,8 @@ final class CheckOutCommand extends LibraryCommand {
       option(
           "--backing-file",
           "PATH",
-          "With --backing: the backing file name to record in the overlay, relative to FILE. The backing format is"
-              + " recorded as qcow2 if PATH ends in .qcow2, and as raw otherwise. Default: the value of --backing,"
-              + " followed by .raw.");
+          "With --backing: the backing file name to record in the overlay, relative to FILE. Default: the --backing"
+              + " value with .raw appended. If PATH ends in .qcow2, the backing format is qcow2; otherwise it is raw.");
 
   private final Argument<Boolean> layers =
       flag(

@@ -29,8 +29,8 @@ public class CommitCommand extends LibraryCommand {
         program,
         "commit",
         "Store the current state of a live image as a new version.",
-        "Afterwards, the live image is backed by the new version. A VM can keep writing"
-            + " during the commit; the version is then a crash-consistent snapshot of the disk.");
+        "Afterwards, the live image uses the new version as its backing image. A VM can keep writing during the"
+            + " commit; the version is then a crash-consistent snapshot of the disk.");
     examples("intarsia commit vm1", "intarsia commit vm1 web --message \"with nginx\"");
   }
 

@@ -18,7 +18,7 @@ final class DefaultCommand extends LibraryCommand {
       optionalParameter(
           "VERSION",
           List.of(NEWEST),
-          "An alternative to @V: a version number, or 'newest' to always use the newest version as the default.");
+          "A version number, as an alternative to @V. Give 'newest' to have each new version become the default.");
 
   DefaultCommand(Intarsia program) {
     super(

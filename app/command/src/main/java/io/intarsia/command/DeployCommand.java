@@ -22,8 +22,8 @@ final class DeployCommand extends LibraryCommand {
       option(
           "--cache",
           "DIR",
-          "A directory that contains disks you deployed earlier, or one filled by 'cache fill'. Where possible, data"
-              + " is copied from these local files instead of being read from the store.");
+          "A directory that contains previously deployed disks, or data from 'intarsia cache fill'. Where possible,"
+              + " data is copied from these local files instead of being read from the store.");
   private final Argument<String> disk =
       diskOption("The disk to deploy if the version has several: " + ChosenDisk.FORMS + ".");
 
@@ -31,7 +31,7 @@ final class DeployCommand extends LibraryCommand {
     super(
         program,
         "deploy",
-        "Update a raw disk to a version, writing only the differences.",
+        "Make a raw disk match a version, writing only the differences.",
         "FILE is modified in place. A small companion file, FILE.intarsia, records which version FILE contains. If"
             + " FILE.intarsia is missing, all of FILE is read and compared with the version.",
         "If the command is interrupted, FILE is inconsistent until you run the command again.");

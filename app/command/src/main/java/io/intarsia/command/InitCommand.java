@@ -51,7 +51,7 @@ final class InitCommand extends LibraryCommand {
         program,
         "init",
         "Create a new store.",
-        "'intarsia checkin' creates the default store if it does not exist. Use this command to choose a different"
+        "'intarsia checkin' creates the default store if it does not exist. Use 'intarsia init' to choose a different"
             + " location or chunk size, or to enable encryption. Only your user account can read the new store.");
     examples(
         "intarsia init",

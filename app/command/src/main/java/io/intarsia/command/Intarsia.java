@@ -59,8 +59,8 @@ public final class Intarsia extends Command {
           described(
                   "--key-file",
                   "FILE",
-                  "Read the key of an encrypted store from FILE. Default: the output of the command in"
-                      + " $INTARSIA_KEY_COMMAND if that variable is set; otherwise a prompt.")
+                  "Read the key of an encrypted store from FILE. Without this option, Intarsia runs"
+                      + " $INTARSIA_KEY_COMMAND to get the key. If that variable is not set, you are prompted.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Boolean> json = globalFlag("Print the result as JSON.", JSON);

@@ -44,8 +44,8 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter(
         "NAME[@V]",
         Converters::image,
-        "The image and version. Without @V, the default version is used. You can also identify a"
-            + " version by its ID or SHA-256 (see 'intarsia digest'). Either can be abbreviated to 8 digits.");
+        "The image and version. Without @V, the default version is used. You can also give a version's ID, or its"
+            + " SHA-256 from 'intarsia digest'. The first 8 characters are enough.");
   }
 
   protected final Argument<PathReference> pathParameter() {
@@ -79,7 +79,7 @@ public abstract class LibraryCommand extends Subcommand {
   protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
-        "Do not make the new version the default version. You can switch to it later with 'intarsia default'.");
+        "Keep the current default version. You can switch to the new version later with 'intarsia default'.");
   }
 
   protected final Argument<RateLimit> rateOption(String verb) {
@@ -92,8 +92,8 @@ public abstract class LibraryCommand extends Subcommand {
     Argument<Integer> last =
         keep(
             "--keep-last",
-            "Keep the newest N versions. Versions that no --keep option selects are removed, but the default"
-                + " version is always kept.");
+            "Keep the newest N versions. Once you use a --keep option, all versions outside the retention policy are"
+                + " removed, except the default version.");
     Argument<Integer> daily =
         keep(
             "--keep-daily",

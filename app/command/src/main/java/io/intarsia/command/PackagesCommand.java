@@ -22,7 +22,9 @@ final class PackagesCommand extends LibraryCommand {
       optionalVersion("The image and version. Without @V, the default version is used.");
 
   private final Argument<Boolean> all =
-      flag("--all", "List the packages of all images, with the image versions that have them.");
+      flag(
+          "--all",
+          "List the packages in all images, and show which image versions contain each package.");
 
   private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: include only the default version of each image.");

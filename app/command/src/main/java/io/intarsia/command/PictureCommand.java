@@ -47,8 +47,9 @@ final class PictureCommand extends Subcommand {
               .type(Path.class)
               .paramLabel("FILE")
               .description(
-                  "The output file. For 'recover', it is required and its name must end in .png or .jpg. By default, 'sense'"
-                      + " writes PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the picture's file name."));
+                  "The output file. 'recover' requires this option, and FILE must end in .png or .jpg. By default,"
+                      + " 'sense' writes PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the"
+                      + " picture's file name."));
 
   enum Step {
     keygen,
@@ -61,7 +62,7 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Have an untrusted server reconstruct a picture without seeing it.",
+        "Reconstruct a photo on an untrusted server that cannot view it.",
         "There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file"
             + " of scrambled samples. 'solve' runs on the server, without the key, and computes a scrambled answer"
             + " from the samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",

@@ -26,7 +26,7 @@ public final class ReindexCommand extends LibraryCommand {
   private final Argument<Boolean> all = flag("--all", "Reindex all versions of all images.");
 
   private final Argument<Boolean> text =
-      flag("--text", "Add new text files to the full-text index used by 'search --text'.");
+      flag("--text", "Create or update the full-text index used by 'search --text'.");
 
   public ReindexCommand(Intarsia program) {
     super(

@@ -36,12 +36,13 @@ final class RemoveCommand extends LibraryCommand {
           "--keep-within",
           "DAYS",
           Converters.number(1, "a number of days, at least 1"),
-          "With --by-arrival, keep all versions that arrived at most DAYS days before the newest version.");
+          "With --by-arrival: keep all versions from the last DAYS days, counted back from the newest version's"
+              + " arrival.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data, even if the undelete.days setting would keep it for 'undelete'."
-              + " A version that was already removed can be purged with @V; --all includes such versions too.");
+          "Let the next gc free the data, ignoring the recovery period (undelete.days). To purge versions that you"
+              + " removed earlier, specify NAME@V or --all.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -50,9 +51,8 @@ final class RemoveCommand extends LibraryCommand {
         program,
         "remove",
         "Remove versions of an image.",
-        "Removes one version or, with --all, every version. The --keep options define a"
-            + " retention policy: a version is removed unless at least one of these options keeps"
-            + " it.",
+        "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
+            + " retention policy. A version is kept if it matches any of them.",
         "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically."
             + " Until gc frees the data, 'undelete' can recover a version. Version numbers are never reused.");
     examples(

@@ -22,15 +22,16 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "If either store is encrypted and neither is a copy of the other, the repair may have"
-                      + " to read every image in the other store.")
+                  "With encrypted stores, the repair may have to read every image in STORE, unless STORE is a copy of"
+                      + " the damaged store.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of the other stores from FILE, if they are encrypted. Default: the output of the command"
-              + " in $INTARSIA_FROM_KEY_COMMAND if that variable is set; otherwise this store's key, or a prompt.");
+          "Read the key of the other stores from FILE, if they are encrypted. Without this option, Intarsia runs"
+              + " $INTARSIA_FROM_KEY_COMMAND if it is set. If not, it reuses the key from --key-file or"
+              + " $INTARSIA_KEY_COMMAND, or prompts you.");
 
   RepairCommand(Intarsia program) {
     super(
@@ -40,11 +41,10 @@ final class RepairCommand extends LibraryCommand {
         "Reads the whole store. Damaged packs are first repaired from their parity data. Chunks that are still"
             + " missing are recovered from intact data in this store, and then from the stores and image files"
             + " given with --from.",
-        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index,"
-            + " the image catalog, the settings and gc's work list. It restores the store's header and"
-            + " keys from their spare copies, and uses the catalog to restore lost version records.",
-        "If a spare copy is damaged too, or a lost record is not in the catalog, restore the affected file from"
-            + " a backup of this store.",
+        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog,"
+            + " the settings and gc's work list. The store's header and keys are recovered from their spare copies."
+            + " Lost version records are recovered from the catalog.",
+        "If such metadata cannot be recovered, restore the affected file from a backup of this store.",
         "Any remaining damage is listed, and the exit status is then 3.");
     examples(
         "intarsia repair --from /backup/store",

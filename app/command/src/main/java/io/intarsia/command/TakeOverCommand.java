@@ -15,9 +15,9 @@ final class TakeOverCommand extends LibraryCommand {
     super(
         program,
         "takeover",
-        "Move a live image from another cluster host to this one.",
-        "On this host, the live image restarts from its last commit. Uncommitted changes are not moved."
-            + " They stay on the other host, in a live image with that host's name appended, such as vm1-host2.");
+        "Move a live image to this host from another host in the cluster.",
+        "On this host, the live image restarts from its last commit. Uncommitted changes are not moved. They stay on"
+            + " the other host, in a live image named LIVE-HOST, such as vm1-host2.");
     examples("intarsia --store cluster.toml takeover vm1");
   }
 

@@ -34,7 +34,7 @@ final class TokenCommand extends LibraryCommand {
           "For 'revoke', the token's ID. For 'create', a note on what the token is for.");
   private final Argument<Boolean> readOnly = flag("--read-only", "Restrict the token to reading.");
   private final Argument<Boolean> writing =
-      flag("--write", "Restrict the token to reading images and adding versions.");
+      flag("--write", "Allow the token to read images and add versions, but nothing else.");
   private final Argument<Boolean> feed =
       flag(
           "--feed",

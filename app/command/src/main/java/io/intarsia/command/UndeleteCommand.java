@@ -14,7 +14,7 @@ final class UndeleteCommand extends LibraryCommand {
       parameter(
           "NAME[@V]",
           Converters::image,
-          "The image and version. Without @V, the version that was removed last is used.");
+          "The image and version. Without @V, the most recently removed version is recovered.");
 
   UndeleteCommand(Intarsia program) {
     super(

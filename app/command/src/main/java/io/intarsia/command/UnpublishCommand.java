@@ -19,7 +19,7 @@ final class UnpublishCommand extends LibraryCommand {
           "Revoke only this secret link. Give its URL, or its ID from 'intarsia publish'.");
 
   UnpublishCommand(Intarsia program) {
-    super(program, "unpublish", "Stop publishing an image, and revoke its secret links.");
+    super(program, "unpublish", "Stop publishing an image, and revoke its download links.");
     examples("intarsia unpublish debian", "intarsia unpublish debian --link 1f0c9a3b");
   }
 

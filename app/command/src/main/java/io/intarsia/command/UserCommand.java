@@ -41,8 +41,8 @@ final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge the OpenID Connect account USER into the account NAME. The"
-              + " account USER is removed, and future logins with that identity use NAME.");
+          "With 'change': merge the OpenID Connect account USER into the account NAME. USER is removed, and that"
+              + " person is logged in as NAME from then on.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
@@ -69,8 +69,8 @@ final class UserCommand extends LibraryCommand {
         "Manage the user accounts for 'intarsia serve'.",
         "Use 'intarsia access' to grant permissions to users and groups. Administrators can"
             + " manage all accounts; other users can only change their own password.",
-        "Removing a user does not remove their images. A new account with the same name does not inherit these"
-            + " images unless you use --take-over.");
+        "When you remove a user, their images are kept. If you later reuse the user name, the new account inherits"
+            + " those images only if you use --take-over.");
     examples(
         "intarsia user add anna --group web",
         "intarsia user change anna --group web --group db",

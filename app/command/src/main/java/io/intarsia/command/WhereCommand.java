@@ -17,9 +17,10 @@ public final class WhereCommand extends Subcommand {
         program,
         "where",
         "Print the location of the store that commands use.",
-        "Intarsia tries these in order and uses the first that is available: --store, $INTARSIA_STORE,"
-            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, and /etc/intarsia/config.toml. Failing that,"
-            + " it uses a new ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
+        "Intarsia uses the first of the following that is set or exists: --store, $INTARSIA_STORE,"
+            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, and /etc/intarsia/config.toml. If there is"
+            + " none, it uses a new ~/.intarsia. A configuration file contains one line, such as: store ="
+            + " \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
   }
 

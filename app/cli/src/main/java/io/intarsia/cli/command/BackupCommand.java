@@ -49,8 +49,8 @@ final class BackupCommand extends LibraryCommand {
       directoryOption(
           "--scratch",
           "The directory for QEMU's scratch files, which hold the old contents of blocks that the guest overwrites"
-              + " during the backup. Default: the directory that contains the disk or one of libvirt's directories,"
-              + " whichever has more free space.");
+              + " during the backup. Default: either the disk's directory or one of libvirt's directories, whichever"
+              + " has more free space.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
@@ -69,7 +69,7 @@ final class BackupCommand extends LibraryCommand {
           "VM:KEY=VALUE",
           "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
               + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas."
-              + " checkpoint=memory selects the default, in-memory dirty bitmaps. Repeatable.");
+              + " checkpoint=memory keeps the dirty bitmaps in memory, which is the default. Repeatable.");
   private final Argument<String> pre =
       option(
           "--pre-command",

@@ -36,7 +36,7 @@ final class CheckInDiskCommand extends CheckInCommand {
           "--keyring",
           "FILE",
           "Require the --checksums list to be signed by one of the OpenPGP keys in FILE. The signature may be inline,"
-              + " or in a separate file whose name is the list's name followed by .gpg, .sign, .asc or .sig.");
+              + " or in a separate file such as SHA256SUMS.gpg (or .sign, .asc or .sig).");
 
   CheckInDiskCommand(Intarsia program) {
     super(program);

@@ -36,8 +36,8 @@ final class EditCommand extends LibraryCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command. Unless you use --chroot, the command runs on the host and"
-              + " starts in the image's root directory, so use relative paths for files in the image. With --all or"
+          "The images to edit, then '--', then the command. Without --chroot, the command runs on the host, with the"
+              + " mounted image as its working directory. Use relative paths for files in the image. With --all or"
               + " --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
       options(
@@ -74,8 +74,8 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip each image whose newest version has the same message as this edit. Keys"
-              + " and passwords are set again even on those images.");
+          "When editing several images, do not repeat the edit on images that already have it. Intarsia recognizes"
+              + " them by their newest version's message. --ssh-key and --password still apply to every image.");
 
   EditCommand(Intarsia program) {
     super(
@@ -84,12 +84,12 @@ final class EditCommand extends LibraryCommand {
         "Change an image without booting it, and store the result.",
         "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
             + " left unchanged.",
-        "COMMAND is recorded permanently as the version's message. Anyone who can see the image can read this"
-            + " message, which stays in the log even after the version is removed. Keep secrets out of COMMAND, or"
-            + " specify --message.",
+        "COMMAND is recorded permanently as the version's message. Anyone who can see the image can read the message."
+            + " It stays in the log even after the version is removed. Keep secrets out of COMMAND, or specify"
+            + " --message.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
             + " keys and passwords are set afterwards.",
-        "If you are root, all file systems of the guest are mounted. Otherwise only one is mounted, using"
+        "Only root can mount all of an image's file systems at once. Other users get a single file system, through"
             + " fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(

@@ -57,7 +57,7 @@ final class MountCommand extends LibraryCommand {
           "--rw",
           "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
               + " mount an existing live image, give live/NAME in place of the version.",
-          "If you are root, all file systems of the guest are mounted. Otherwise only one is mounted, using"
+          "Only root can mount all of an image's file systems at once. Other users get a single file system, through"
               + " fuse2fs or ntfs-3g.");
 
   private final Argument<Boolean> live =
@@ -87,14 +87,14 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only"
-              + " with --live, and only if you are root and the store belongs to root.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only when"
+              + " root mounts a root-owned store with --live.");
 
   private final Argument<Boolean> background =
       flag(
           "--background",
-          "Return once the directory is mounted, and continue in the background. To capture messages printed after"
-              + " the command returns, redirect standard error to a file.");
+          "Return once the directory is mounted, and continue in the background. To capture later messages, redirect"
+              + " standard error to a file.");
 
   MountCommand(Intarsia program) {
     super(

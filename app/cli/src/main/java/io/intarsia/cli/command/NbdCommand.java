@@ -46,8 +46,7 @@ final class NbdCommand extends LibraryCommand {
       option(
           "--socket-user",
           "USER",
-          "Make USER, such as libvirt's QEMU user, the owner of the --listen socket. Requires"
-              + " root.");
+          "Set the owner of the --listen socket to USER, such as libvirt's QEMU user. Requires root.");
   private final Argument<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
   private final Argument<Boolean> single =
       flag("--single", "Allow only one client at a time for each live image.");

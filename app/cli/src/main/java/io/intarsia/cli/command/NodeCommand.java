@@ -52,9 +52,9 @@ final class NodeCommand extends Subcommand {
         program,
         "node",
         "Serve a cluster's disks to the VMs on this host.",
-        "The node caches the data that it reads. When data is not in the cache, the node asks"
-            + " other nodes first and then the S3 bucket. If the cluster's database and bucket are"
-            + " unavailable, VMs keep running on the data cached here and on other nodes.",
+        "The node caches the data that it reads. When data is not in the cache, the node asks other nodes first and"
+            + " then the S3 bucket. If the cluster's database and bucket are unavailable, VMs keep running, using the"
+            + " data in the nodes' caches.",
         "The node runs until you press Ctrl-C or send SIGTERM. It flushes all writes to disk before it exits.");
     examples(
         "intarsia --store cluster.toml node --listen 10.0.0.5:8470",

@@ -22,7 +22,7 @@ final class NodesCommand extends Subcommand {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Size the Bloom filters of all nodes for a cache of SIZE. A new cluster uses 100GiB.");
+          "Set the cache size that the Bloom filters are designed for. A new cluster uses 100GiB.");
   private final Argument<Double> falsePositives =
       option(
           "--filter-errors",
@@ -36,8 +36,8 @@ final class NodesCommand extends Subcommand {
         "nodes",
         "List a cluster's nodes and servers.",
         "Shows whether each node or server is responding and how much data it has cached.",
-        "Each node publishes a Bloom filter, a compact summary of its cache that tells other"
-            + " nodes what they can fetch from it. The options tune these filters.");
+        "Each node publishes a Bloom filter, a compact summary of its cache. Other nodes use the filters to find"
+            + " data. The options tune these filters.");
     examples(
         "intarsia --store cluster.toml nodes",
         "intarsia --store cluster.toml nodes --filter-cache-size 500GiB");

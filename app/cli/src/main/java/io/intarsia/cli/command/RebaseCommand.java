@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 final class RebaseCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
-      optionalVersion(
-          "The image to rebase. It must be derived from an older version of the image given with --onto.");
+      optionalVersion("The image to rebase. It must be derived from an older version of BASE.");
   private final Argument<ImageReference> onto =
       option(
           "--onto", "BASE[@V]", Converters::image, "The version of the base image to rebase onto.");
@@ -36,9 +35,9 @@ final class RebaseCommand extends LibraryCommand {
           Converters::name,
           "Rebase all images that are derived from an older version of the image BASE, one at a time.");
   private final Argument<Boolean> ours =
-      flag("--ours", "Resolve conflicts by keeping the image's file.");
+      flag("--ours", "Resolve conflicts by keeping the derived image's copy.");
   private final Argument<Boolean> theirs =
-      flag("--theirs", "Resolve conflicts by taking the base's file.");
+      flag("--theirs", "Resolve conflicts by taking the base image's copy.");
   private final Argument<String> command =
       option(
           "--resolve",
@@ -62,11 +61,12 @@ final class RebaseCommand extends LibraryCommand {
     super(
         program,
         "rebase",
-        "Apply updates from a base image to an image derived from it.",
-        "The result is stored as a new version of the image. Packages are upgraded by running apt inside the"
-            + " image. The image keeps its host name, keys and logs. The command requires root, except with --dry-run.",
-        "A file that changed in both the image and the base is a conflict. Unless you give --ours, --theirs or"
-            + " --resolve, the image's file is kept and the exit status is 1.");
+        "Apply a base image's updates to a derived image.",
+        "The result is stored as a new version of the derived image. Packages are upgraded by running apt inside the"
+            + " image. The image keeps its host name, keys and logs. The command requires root, except with"
+            + " --dry-run.",
+        "A conflict occurs when a file has changed in both images. By default, the derived image's copy is kept and"
+            + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.");
     examples(
         "intarsia rebase web --onto debian --dry-run",
         "sudo intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",

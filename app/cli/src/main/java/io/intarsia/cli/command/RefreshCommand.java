@@ -47,9 +47,9 @@ final class RefreshCommand extends LibraryCommand {
         program,
         "refresh",
         "Download an image again if its source has changed.",
-        "Repeats the image's last download, with the same URL, verification and check-in"
-            + " options. A new version is stored only if the file has changed. With --all, if one"
-            + " image fails, the others are still refreshed and the exit status is 1.");
+        "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
+            + " if the file has changed. With --all, if one image fails, the others are still refreshed and the exit"
+            + " status is 1.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 

@@ -65,8 +65,7 @@ final class RestoreCommand extends LibraryCommand {
       option(
           "--name",
           "VM",
-          "The name of the restored VM. Default: the original name, followed by -restored if the original VM still"
-              + " exists.");
+          "The name of the restored VM. Default: the original name. If that VM still exists, '-restored' is appended.");
   private final Argument<List<String>> network =
       options(
           "--network",
@@ -98,9 +97,10 @@ final class RestoreCommand extends LibraryCommand {
         program,
         "restore",
         "Restore a libvirt VM from a backup and start it.",
-        "By default, the disks are not copied: the VM starts immediately from live images. If the original VM"
-            + " still exists, the restored VM gets a new name, a new UUID and new MAC addresses, and its NICs are"
-            + " disconnected. If the restored VM fails to start, it stays defined and the exit status is 1.");
+        "By default, the disks are not copied: the VM starts immediately from live images (copy-on-write clones in"
+            + " the store). If the original VM still exists, the restored VM gets a new name, a new UUID and new MAC"
+            + " addresses, and its NICs are disconnected. If the restored VM fails to start, it stays defined and the"
+            + " exit status is 1.");
     examples(
         "sudo intarsia restore web",
         "sudo intarsia restore web --move-to /var/lib/libvirt/images",

@@ -37,7 +37,9 @@ final class RunCommand extends VmCommand {
               .auxiliaryTypes(Forward.class)
               .converters(RunCommand::forward));
   private final Argument<Boolean> network =
-      flag("--network", "Allow outbound connections. This is the default, except for VM backups.");
+      flag(
+          "--network",
+          "Allow outbound connections. This is the default, unless the version is a VM backup.");
   private final Argument<Boolean> noNetwork =
       flag("--no-network", "Block outbound connections. --port still works.");
   private final Argument<Path> sshKey =
@@ -55,13 +57,13 @@ final class RunCommand extends VmCommand {
         program,
         "run",
         "Boot a clone of a version and open a shell in it.",
-        "Starts QEMU and logs in as root over SSH; no password is needed. This requires an"
-            + " SSH server in the image, plus either cloud-init or systemd (252 or later). Without"
-            + " them, you get the serial console. Neither root nor libvirt is needed on the host.",
+        "Starts QEMU and logs in as root over SSH; no password is needed. For this, the image needs an SSH server,"
+            + " plus either cloud-init or systemd (252 or later). Other images give you the serial console instead."
+            + " Neither root nor libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
-            + " image, which you can commit or discard. Without --rm, the exit status is 1 if the VM does not shut"
-            + " down within --timeout.");
+            + " image, which you can commit or discard. If a clone is kept but its shutdown timed out, the exit"
+            + " status is 1.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(

@@ -40,8 +40,8 @@ final class ScanCommand extends LibraryCommand {
   private final Argument<Path> advisories =
       directoryOption(
           "--advisories",
-          "Check installed packages against the advisories in DIR. First download the"
-              + " advisories from osv.dev or the Debian security tracker.");
+          "Check installed packages against the advisories in DIR. You must first download them from osv.dev or the"
+              + " Debian security tracker.");
 
   private final Argument<String> scanner =
       option(
@@ -64,7 +64,8 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--exit-code",
                   "N",
-                  "The exit status to return if anything is found. Default: ${DEFAULT-VALUE}.")
+                  "Exit with status N if anything is found, even if the scan is incomplete. The default,"
+                      + " ${DEFAULT-VALUE}, turns this off.")
               .converters(Converters.number(0, "an exit status, such as 4"))
               .defaultValue("0"));
 
@@ -75,8 +76,8 @@ final class ScanCommand extends LibraryCommand {
         "Scan image versions for vulnerable packages or malware.",
         "Use --advisories to check the installed packages for known vulnerabilities. Use"
             + " --with to check the files with an external scanner, such as ClamAV.",
-        "If the scan finds anything and --exit-code N is nonzero, the exit status is N. In"
-            + " all other cases, an incomplete scan exits with status 5.");
+        "The exit status is 0 if the scan is complete, and 5 if it is incomplete. Findings do not affect the exit"
+            + " status unless you use --exit-code.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");

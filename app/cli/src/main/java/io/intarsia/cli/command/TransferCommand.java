@@ -49,17 +49,18 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Copy all images with their versions, names, default versions, locks, labels, descriptions, owners and"
-              + " permissions. Settings that were changed at the destination are kept, as are images and versions"
-              + " that exist only there.");
+          "Copy all versions of all images. Locks, labels, descriptions, owners, permissions and the choice of"
+              + " default version are copied too. The destination keeps its own images and versions, and any settings"
+              + " that were changed there.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
   private final Argument<Path> otherKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of the other store from FILE, if that store is encrypted. Default: the output of the"
-              + " command in $INTARSIA_FROM_KEY_COMMAND if that variable is set; otherwise this store's key, or a prompt.");
+          "Read the key of the other store from FILE, if that store is encrypted. Without this option, Intarsia runs"
+              + " $INTARSIA_FROM_KEY_COMMAND if it is set. If not, it reuses the key from --key-file or"
+              + " $INTARSIA_KEY_COMMAND, or prompts you.");
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -70,8 +71,9 @@ final class TransferCommand extends LibraryCommand {
     super(program, name, description);
     this.isPush = isPush;
     String backupsHelp =
-        "For each VM, copy the backups that are newer than its last backup at the destination. Omit NAME[@V]. After"
-            + " the copy, any --keep options remove old backups from the destination. 'intarsia backups' shows the result.";
+        "For each VM, find the latest backup that the destination already has, and copy all newer backups. Omit"
+            + " NAME[@V]. After the copy, any --keep options remove old backups from the destination. 'intarsia"
+            + " backups' shows the result.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");
@@ -92,8 +94,7 @@ final class TransferCommand extends LibraryCommand {
           "intarsia push debian https://images.example.org"
         },
         "Copy versions to another store.",
-        "Only data missing from the destination is sent, and"
-            + " changed files inside an image are sent as deltas.",
+        "Only data that the destination lacks is sent. Changed files inside an image are sent as deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 
@@ -104,8 +105,7 @@ final class TransferCommand extends LibraryCommand {
         "pull",
         new String[] {"intarsia pull debian /backup/store", "intarsia pull --all /backup/store"},
         "Copy versions from another store.",
-        "Only data missing from the destination is fetched, and"
-            + " changed files inside an image are fetched as deltas.",
+        "Only data that this store lacks is fetched. Changed files inside an image are fetched as deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 
