@@ -118,7 +118,7 @@ class VagrantBoxTest {
     assertThat(version.notes()).isEmpty();
 
     CheckInResult changed = grow(id, 8 << 20);
-    assertThat(changed.notes()).anyMatch(note -> note.contains("no longer a Vagrant box"));
+    assertThat(changed.notes()).anyMatch(note -> note.contains("cannot be used as a Vagrant box"));
     assertThat(StableFiles.of(library).box(changed.id())).isNull();
   }
 

@@ -136,7 +136,7 @@ public abstract class CatalogContract {
     assertThat(catalog.versions(1, true).getFirst().removedAt()).isEqualTo(Changes.START);
     assertThat(catalog.roots()).isEmpty();
     refused(Changes.added(2, 1, "web"), "belongs to another image");
-    refused(Changes.added(1, 1, "web"), "already had a version 1");
+    refused(Changes.added(1, 1, "web"), "duplicate version web@1");
     refused(new VersionRemoved(new VersionId(1, 1), Changes.START), "was removed");
     refused(new VersionReplaced(new VersionId(1, 1), new byte[32], SIZES, List.of()), "removed");
     apply(Changes.added(1, 2, "web"));
@@ -150,7 +150,7 @@ public abstract class CatalogContract {
     refused(new ImageRenamed(1, "db"), "belongs to another image");
     refused(new ImageRenamed(3, "x"), "no image 3");
     apply(new ImageRenamed(1, "www"));
-    refused(Changes.added(1, 2, "web"), "is www, not web");
+    refused(Changes.added(1, 2, "web"), "is named www, not web");
     apply(Changes.added(1, 2, "www"));
     apply(Changes.added(3, 1, "web"));
     assertThat(catalog.images()).extracting(Image::name).containsExactly("db", "web", "www");
@@ -158,11 +158,13 @@ public abstract class CatalogContract {
 
   @Test
   void idsAreTheNextOnesAndNumbersAreUsedOnce() throws CatalogException {
-    refused(Changes.added(2, 1, "web"), "id 2 is out of sequence");
-    refused(derived(new VersionId(1, 1), "web", new VersionId(1, 1), List.of()), "is unknown");
+    refused(Changes.added(2, 1, "web"), "ID 2 is out of sequence");
+    refused(
+        derived(new VersionId(1, 1), "web", new VersionId(1, 1), List.of()),
+        "parent version of web does not exist");
     apply(Changes.added(1, 4, "web"));
     apply(Changes.added(1, 2, "web"));
-    refused(Changes.added(1, 2, "web"), "already had a version 2");
+    refused(Changes.added(1, 2, "web"), "duplicate version web@2");
     assertThat(catalog.image("web")).extracting(Image::newestVersion).isEqualTo(4L);
     assertThat(catalog.nextVersionNumber(1)).isEqualTo(5);
     VersionFileSystem twice = new VersionFileSystem(0, "p1", "ext4", null, 1);
@@ -349,8 +351,7 @@ public abstract class CatalogContract {
     LiveBase base = new LiveBase(added.id(), added.manifest(), 0);
     refused(live("vm", base), "does not exist");
     apply(added);
-    refused(
-        live("vm", new LiveBase(added.id(), Changes.fingerprint(98), 0)), "a different manifest");
+    refused(live("vm", new LiveBase(added.id(), Changes.fingerprint(98), 0)), "manifest mismatch");
     apply(live("vm", base));
     refused(live("vm", null), "duplicate live image vm");
     refused(new LiveDiscarded(1), "no live image 1");

@@ -89,10 +89,10 @@ record ChangeApplier(Database database) {
     VersionId id = added.id();
     boolean isNew = requireImageFor(added);
     if (Versions.find(database, id) != null) {
-      throw refused(added.imageName() + " already had a version " + id.number());
+      throw refused("duplicate version " + added.imageName() + "@" + id.number());
     }
     if (added.derivedFrom() != null && Versions.find(database, added.derivedFrom()) == null) {
-      throw refused("the parent version of " + added.imageName() + " is unknown");
+      throw refused("the parent version of " + added.imageName() + " does not exist");
     }
     Version version =
         new Version(
@@ -119,7 +119,7 @@ record ChangeApplier(Database database) {
     ImageRow image = Images.row(database, imageId);
     if (image == null) {
       if (imageId != nextImageId()) {
-        throw refused("image id " + imageId + " is out of sequence");
+        throw refused("image ID " + imageId + " is out of sequence");
       }
       requireFree(added.imageName());
       Images.insert(
@@ -128,7 +128,8 @@ record ChangeApplier(Database database) {
       return true;
     }
     if (!image.name().equals(added.imageName())) {
-      throw refused("image " + imageId + " is " + image.name() + ", not " + added.imageName());
+      throw refused(
+          "image " + imageId + " is named " + image.name() + ", not " + added.imageName());
     }
     return false;
   }
@@ -152,8 +153,7 @@ record ChangeApplier(Database database) {
   private void undelete(VersionId id) throws CatalogException {
     Version old = Versions.find(database, id);
     if (old == null || old.present()) {
-      throw refused(
-          "version " + id.number() + " of image " + id.imageId() + " has not been removed");
+      throw refused("no removed version " + id.number() + " to undelete in image " + id.imageId());
     }
     write(old, old.manifest(), old.sizes(), old.manifestRecordNumber(), null);
   }
@@ -269,14 +269,14 @@ record ChangeApplier(Database database) {
   /** The data of a removed version may be gone. */
   private void requireManifest(LiveBase base) throws CatalogException {
     if (!Arrays.equals(requirePresent(base.version()).manifest(), base.manifest())) {
-      throw refused("the backing version of a live image has a different manifest");
+      throw refused("manifest mismatch between a live image and its backing version");
     }
   }
 
   private void requireFree(String name) throws CatalogException {
     Image holder = Images.selectOne(database, "WHERE i.name = ?", Sealed.lookUp(Images.NAME, name));
     if (holder != null) {
-      throw refused("the name " + name + " belongs to another image");
+      throw refused("the name " + name + " already belongs to another image");
     }
   }
 

@@ -205,7 +205,7 @@ final class Database implements AutoCloseable {
     }
     if (code == SQLiteErrorCode.SQLITE_BUSY.code) {
       return new CatalogException(
-          message + " is being written by another process; try again: " + e.getMessage(), e);
+          message + " is locked by another process (" + e.getMessage() + "); try again", e);
     }
     if (code == SQLiteErrorCode.SQLITE_CONSTRAINT.code) {
       return new ChangeRefusedException(

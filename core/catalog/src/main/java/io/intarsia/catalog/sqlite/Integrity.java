@@ -18,7 +18,7 @@ final class Integrity {
     }
     try (Rows rows = database.query("PRAGMA foreign_key_check")) {
       if (rows.next()) {
-        throw database.damaged("a row of " + rows.text(1) + " refers to a row that is missing");
+        throw database.damaged("foreign key violation in table " + rows.text(1));
       }
     }
     try (Dump dump = new Dump(database)) {

@@ -15,7 +15,7 @@ final class Origin {
         return false;
       }
       if (!rows.text(1).equals(store)) {
-        throw database.damaged("it belongs to another store");
+        throw database.damaged("the file belongs to another store");
       }
       return true;
     }

@@ -73,7 +73,7 @@ final class Rows implements AutoCloseable {
     try {
       return text == null ? null : database.cipher().open(context, text);
     } catch (IllegalArgumentException e) {
-      throw database.damaged("column " + column + " of a row failed authentication");
+      throw database.damaged("cannot decrypt the value in column " + column);
     }
   }
 
@@ -87,7 +87,7 @@ final class Rows implements AutoCloseable {
     try {
       return HiddenNumbers.numbers(joined, count);
     } catch (IllegalArgumentException e) {
-      throw database.damaged("a number is missing");
+      throw database.damaged("a numeric field is missing or invalid");
     }
   }
 
@@ -99,7 +99,7 @@ final class Rows implements AutoCloseable {
     try {
       return HexFormat.of().parseHex(sealed(column, context));
     } catch (IllegalArgumentException e) {
-      throw database.damaged("column " + column + " of a row is not hexadecimal");
+      throw database.damaged("invalid hexadecimal value in column " + column);
     }
   }
 
@@ -119,7 +119,7 @@ final class Rows implements AutoCloseable {
 
   byte[] requireFingerprint(byte[] value) throws CatalogException {
     if (value.length != CatalogLimits.FINGERPRINT_BYTES) {
-      throw database.damaged("a fingerprint has the wrong length");
+      throw database.damaged("invalid fingerprint length");
     }
     return value;
   }
@@ -152,7 +152,7 @@ final class Rows implements AutoCloseable {
 
   private <T> T required(@Nullable T value, int column) throws CatalogException {
     if (value == null) {
-      throw database.damaged("column " + column + " of a row has no value");
+      throw database.damaged("unexpected NULL in column " + column);
     }
     return value;
   }

@@ -27,7 +27,7 @@ final class ScratchCopy {
       throw new CatalogException(
           "the catalog "
               + file
-              + " is read-only and needs recovery, but a temporary copy cannot be created: "
+              + " is read-only, and cannot be copied to a temporary directory for recovery: "
               + e.getMessage(),
           e);
     }

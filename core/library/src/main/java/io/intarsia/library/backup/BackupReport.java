@@ -124,7 +124,8 @@ final class BackupReport {
     Integer number = attempt.version();
     if (number == null) {
       if (attempt.error() == null && attempt.warnings().isEmpty()) {
-        throw new LibraryException("a backup report needs a version, an error or a warning");
+        throw new LibraryException(
+            "invalid backup report: expected a version, an error or a warning");
       }
       return null;
     }

@@ -147,7 +147,8 @@ record BackupView(ImageRights rights, ImagesById images) {
       }
     }
     if (time.isAfter(recorded.plus(BackupStatus.MAX_CLOCK_SKEW))) {
-      warnings.add("the clock was set back, so the time of the previous backup is shown");
+      warnings.add(
+          "the clock was set back between backups; the time shown is that of an earlier backup");
     }
     return time;
   }

@@ -49,7 +49,7 @@ public final class FillDirectory {
 
   /** The error for a store that has no built-in cache. */
   public static LibraryException needsDirectory() {
-    return new LibraryException("a cache directory is required unless the store is a cluster");
+    return new LibraryException("specify a cache directory; only a cluster has a default one");
   }
 
   public CacheResult run() throws IOException {

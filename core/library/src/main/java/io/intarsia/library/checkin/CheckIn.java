@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 public record CheckIn(
     Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
   private static final String BOX_NOT_KEPT =
-      "Only the disks of this Vagrant box were stored, so Vagrant cannot download it. To keep the whole box, check it in without --drop or --free-space drop. For a zip file or a split disk, also add --keep-file, which stores the data twice.";
+      "Only the disks of this Vagrant box were stored, so Vagrant cannot download it. Check the box in again without --drop or --free-space drop. If the box is a zip file or has a split disk, also add --keep-file (this stores the data twice).";
   private static final String BOX_NOT_DERIVED =
-      "This version is no longer a Vagrant box: only libvirt and qemu boxes with a"
-          + " single disk remain boxes after a change.";
+      "The new version cannot be used as a Vagrant box: changes are supported only"
+          + " for single-disk libvirt and qemu boxes.";
 
   public CheckIn(Workspace workspace, CheckInRequest request, Progress progress) {
     this(workspace, request, null, progress);

@@ -93,7 +93,8 @@ final class DiskFiles {
     long padded = format.paddedSize(size, sectors.bytes());
     List<String> warnings = new ArrayList<>();
     if (padded != size) {
-      warnings.add("the disk was padded with zeros, from " + size + " to " + padded + " bytes");
+      warnings.add(
+          "the disk was padded from " + size + " to " + padded + " bytes to fit the format");
     }
     String lost = file != null && isDevice(file) ? sectors.lostOn(file) : sectors.lostIn(format);
     if (lost != null) {
@@ -219,9 +220,9 @@ final class DiskFiles {
     }
     if (isDevice(file) && !request.format().equals("raw")) {
       throw new LibraryException(
-          "cannot write this format to '"
+          "'"
               + file
-              + "', which is not a regular file; use the raw format");
+              + "' is not a regular file, so only raw images can be written to it; use --format raw");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent, new LinkOption[0])) {

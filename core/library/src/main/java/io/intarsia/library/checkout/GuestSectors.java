@@ -38,11 +38,11 @@ public record GuestSectors(int stated) {
   @Nullable String lostIn(ContainerFormat format) {
     return bytes() == DEFAULT || format.statesSectors()
         ? null
-        : ""
+        : "the "
             + format.formatName()
-            + " cannot record the disk's sector size of "
+            + " format cannot record the disk's sector size of "
             + stated
-            + " bytes: set the sector size when you attach the disk (QEMU: logical_block_size="
+            + " bytes; set the sector size when you attach the disk (QEMU: logical_block_size="
             + stated
             + ",physical_block_size="
             + stated

@@ -171,7 +171,7 @@ public final class Quarantine {
   public void requireCurrent() throws IOException {
     if (!isCurrent()) {
       throw new LibraryException(
-          "cannot store the version because of damaged packs; run 'intarsia repair' and try again");
+          "cannot store the version: damaged pack files were found in the store; run 'intarsia repair' and try again");
     }
   }
 

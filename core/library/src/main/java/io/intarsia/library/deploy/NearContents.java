@@ -33,7 +33,7 @@ final class NearContents {
       return keys.isEmpty() ? null : new NearContents(origin, files, keys);
     } catch (AccessDeniedException e) {
       progress.note(
-          "ignoring the cache '" + cache + "': permission denied; it may belong to another user");
+          "cannot read the cache '" + cache + "': permission denied; continuing without it");
       return null;
     }
   }

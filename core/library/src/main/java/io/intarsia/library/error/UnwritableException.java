@@ -28,7 +28,7 @@ public final class UnwritableException extends LibraryException {
   /** Converts an error that occurred while creating a file. */
   public static UnwritableException ofCreation(String file, FileSystemException e) {
     String reason = e instanceof AccessDeniedException ? "permission denied" : e.getReason();
-    return of(file, reason == null ? "it cannot be created" : reason, e);
+    return of(file, reason == null ? "file creation failed" : reason, e);
   }
 
   /**

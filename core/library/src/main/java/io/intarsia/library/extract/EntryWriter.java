@@ -121,7 +121,7 @@ final class EntryWriter {
       missing(
           absence == null
               ? "files were skipped because they were unreadable at check-in (see 'intarsia show')"
-              : "files were skipped: their " + absence.reason(),
+              : "files were skipped because their " + absence.reason(),
           entry);
       return false;
     }
@@ -166,7 +166,7 @@ final class EntryWriter {
   private boolean symlink(DirectoryEntry entry) throws IOException {
     byte[] target = entry.target();
     if (target != null && target.length == 0) {
-      missing("symbolic links were skipped: their targets are encrypted", entry);
+      missing("symbolic links were skipped because their targets are encrypted", entry);
       return false;
     }
     if (target == null || target.length > MAX_TARGET_BYTES || HostPath.hasZero(target)) {
@@ -216,7 +216,7 @@ final class EntryWriter {
     }
     switch (-result) {
       case Posix.EEXIST ->
-          missing("files were skipped because their names occur twice in one directory", entry);
+          missing("files were skipped because of duplicate names within a directory", entry);
       case Posix.ENAMETOOLONG, Posix.EILSEQ, Posix.EINVAL -> noteName(entry);
       default -> throw where.failure(entry.name(), result);
     }

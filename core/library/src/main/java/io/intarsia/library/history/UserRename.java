@@ -31,7 +31,7 @@ public record UserRename(String from, String to) {
               + from
               + "' still owns live images: "
               + String.join(", ", live)
-              + "; first commit and then discard each one, or transfer them to the new user with --take-over");
+              + "; commit and discard them first, or add --take-over to give them to the new user");
     }
     for (Image image : catalog.images()) {
       if (image.owner().equals(from)) {

@@ -66,10 +66,7 @@ record LayerFile(Path file, @Nullable String format) {
       if (!(source instanceof FileSource file) || files.size() == MAX_LAYERS) {
         source.close();
         throw new LibraryException(
-            top.file
-                + ": the backing chain is too long; at most "
-                + MAX_LAYERS
-                + " uncompressed files are supported");
+            top.file + ": the backing chain is too long; the limit is " + MAX_LAYERS + " files");
       }
       layer = new LayerFile(file.path(), name.format());
       below = next.files();

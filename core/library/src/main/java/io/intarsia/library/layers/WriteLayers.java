@@ -89,7 +89,7 @@ public record WriteLayers(
                 + layer.file
                 + "' already exists and is not recognized as the layer for "
                 + layer.name
-                + (below == null ? "" : " backed by " + below.name)
+                + (below == null ? "" : " (based on " + below.name + ")")
                 + "; remove the file or specify another directory");
       }
       return new Layer(layer.file, layer.name, true, virtualBytes, 0);

@@ -98,7 +98,7 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
           long size = chosen.manifest().size();
           if (virtualBytes != null && virtualBytes < size) {
             throw new LibraryException(
-                found.name() + " is " + size + " bytes; a clone must be at least that large");
+                "a clone cannot be smaller than " + found.name() + " (" + size + " bytes)");
           }
           return new Beginning(
               virtualBytes == null ? size : virtualBytes,

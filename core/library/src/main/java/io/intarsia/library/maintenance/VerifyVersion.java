@@ -83,7 +83,7 @@ record VerifyVersion(Workspace workspace, Progress progress) {
     for (PackId pack : suspects.stream().sorted().toList()) {
       String file = PackLayout.key(pack);
       if (damaged.stream().noneMatch(each -> each.file().equals(file))) {
-        String what = "a read failed";
+        String what = "part of the file is unreadable";
         damaged.add(
             new Damage(file, what, Kind.PACK, pack.toString(), null, List.of(), List.of(), 0));
       }

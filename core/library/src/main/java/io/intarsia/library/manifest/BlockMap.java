@@ -258,8 +258,7 @@ public final class BlockMap {
       pos += length;
     }
     if (pos != end) {
-      throw new InvalidObjectException(
-          "invalid block map segment length of " + (pos - start) + " bytes");
+      throw new InvalidObjectException("invalid block map segment length " + (pos - start));
     }
   }
 }

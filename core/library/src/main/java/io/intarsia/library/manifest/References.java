@@ -45,7 +45,8 @@ final class References {
       BodyReader body, StoredObject object, String what, long size) throws InvalidObjectException {
     int count = body.count(Integer.MAX_VALUE, 1);
     if (count != BlockMap.nodeCount(size)) {
-      throw new InvalidObjectException("wrong block map node count for " + what + " size " + size);
+      throw new InvalidObjectException(
+          "invalid block map node count for " + what + " size " + size);
     }
     List<@Nullable Fingerprint> nodes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -57,7 +58,7 @@ final class References {
   static BodyReader open(StoredObject object, char kind) throws InvalidObjectException {
     if (object.kind() != (byte) kind) {
       throw new InvalidObjectException(
-          "expected type '" + kind + "', found '" + (char) object.kind() + "'");
+          "expected object type '" + kind + "', found '" + (char) object.kind() + "'");
     }
     return new BodyReader(object.body());
   }

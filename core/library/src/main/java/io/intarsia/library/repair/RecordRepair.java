@@ -76,7 +76,7 @@ final class RecordRepair {
     if (contradicted != null && !lost.isEmpty()) {
       // for example, the catalog of a copy of this store that has diverged
       notes.add(
-          "cannot restore the damaged records: the catalog does not match the intact record "
+          "cannot restore the damaged records: the catalog is unusable because it conflicts with "
               + contradicted);
       return List.of();
     }

@@ -246,7 +246,7 @@ public record ImageRights(Principal principal) {
   public void requireOverview() throws NotAllowedException {
     if (!seesAll()) {
       throw principal.administrator()
-          ? beyondToken("this operation needs a token that is valid for all images")
+          ? beyondToken("the token is limited to specific images")
           : new NotAllowedException("only administrators may see information about all images");
     }
   }
@@ -325,7 +325,7 @@ public record ImageRights(Principal principal) {
    */
   public static LibraryException nameTaken(String name) {
     return new LibraryException(
-        "the name '" + name + "' belongs to another image, possibly removed; choose another name");
+        "the name '" + name + "' belongs to another image (existing or removed); choose another");
   }
 
   /**

@@ -77,7 +77,7 @@ public final class ScanContents {
     for (VersionFinder.Found each : found) {
       IndexedVersion version = index.version(each.manifest());
       if (version == null || version.roots().isEmpty()) {
-        notes.add(each.name() + " has no file system");
+        notes.add(each.name() + " was not scanned: no supported file system was found");
       }
     }
     BitSet files = index.entries(found.stream().map(VersionFinder.Found::manifest).toList());
@@ -99,8 +99,7 @@ public final class ScanContents {
       }
     }
     if (unreadable > 0) {
-      notes.add(
-          "the contents of " + unreadable + " files could not be read from their file systems");
+      notes.add("unreadable files that were not scanned: " + unreadable);
     }
     long bytes = unknown.stream().mapToLong(DirectoryEntry::size).sum();
     scan(unknown, bytes, temporary);

@@ -41,7 +41,7 @@ final class Cells implements BlockMap.Visitor {
     for (Cell cell : cells) {
       Fingerprint found = reader.fingerprints().ofChunk(bytes, cell.offset, cell.length);
       if (!found.equals(cell.fingerprint)) {
-        throw new InvalidObjectException("a fingerprint in a block map does not match its data");
+        throw new InvalidObjectException("fingerprint mismatch in a block map");
       }
     }
   }

@@ -111,7 +111,7 @@ final class VersionCheck {
 
   private void requireObject(Fingerprint name, boolean isObject) throws IOException {
     if (index.isObject(name) != isObject) {
-      throw new InvalidObjectException("a reference has the wrong type");
+      throw new InvalidObjectException("a reference points to an object of the wrong type");
     }
   }
 
@@ -245,7 +245,7 @@ final class VersionCheck {
           list.size(),
           (_, length, fingerprint) -> {
             if (length(fingerprint) != length) {
-              throw new InvalidObjectException("a file chunk has the wrong length");
+              throw new InvalidObjectException("chunk length mismatch in a file");
             }
           });
     }

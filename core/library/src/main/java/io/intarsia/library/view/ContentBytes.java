@@ -62,7 +62,7 @@ public final class ContentBytes {
             + " reason"
         : "this file cannot be read: its "
             + absence.reason()
-            + "; the disk itself is stored completely";
+            + "; the stored disk image is nevertheless complete";
   }
 
   public static void copy(ChunkReader reader, ContentId content, OutputStream out)

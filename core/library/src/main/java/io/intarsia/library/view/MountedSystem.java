@@ -150,7 +150,8 @@ public final class MountedSystem {
       }
       if (target == null || target.entry().type() != source.entry().type()) {
         throw new LibraryException(
-            "the mount point does not exist; the files are in " + source.fileSystem().partition());
+            "the mount point does not exist; the files are in partition "
+                + source.fileSystem().partition());
       }
       mounts.mount(point, source);
     } catch (LibraryException e) {
@@ -172,7 +173,7 @@ public final class MountedSystem {
     }
     MountedPath source = find(root, line.device());
     if (source == null || source.problem() != null) {
-      throw new LibraryException("that directory is not in this version");
+      throw new LibraryException("the source of this bind mount was not found in this version");
     }
     return source;
   }
@@ -199,11 +200,11 @@ public final class MountedSystem {
       if (isMounted) {
         return null;
       }
-      throw new LibraryException("the entry has the noauto option; the files are in " + names);
+      throw new LibraryException("the entry is marked noauto; the files are in partition " + names);
     }
     if (places.size() > 1 && !lenient) {
       throw new LibraryException(
-          "that device matches " + names + "; choose one with NAME:PART:/path");
+          "the device is ambiguous (it matches " + names + "); choose one with NAME:PART:/path");
     }
     FileSystemManifest fs = places.getFirst().fileSystem();
     if (fs == null) {
@@ -212,7 +213,7 @@ public final class MountedSystem {
     MountedPath top = MountedPath.top(new Named(places.getFirst().name(), fs));
     MountedPath source = fs.type().equals("btrfs") ? find(top, subvolume(line, fs, names)) : top;
     if (source == null) {
-      throw new LibraryException(names + " has no such subvolume");
+      throw new LibraryException("the subvolume was not found in " + names);
     }
     return source;
   }
@@ -225,7 +226,7 @@ public final class MountedSystem {
     }
     if (line.options().stream().anyMatch(option -> option.startsWith("subvolid="))) {
       throw new LibraryException(
-          "the subvolid option is not supported; the files are in " + partition);
+          "the subvolid option is not supported; the files are in partition " + partition);
     }
     byte[] chosen = fs.defaultRoot();
     return chosen == null ? "/" : new String(chosen, StandardCharsets.UTF_8);

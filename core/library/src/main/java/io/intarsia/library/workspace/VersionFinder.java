@@ -214,9 +214,9 @@ public final class VersionFinder {
     List<Found> all = VersionIds.find(workspace, catalog, digits);
     if (all.isEmpty()) {
       throw new NoSuchVersionException(
-          "there is no image '"
+          "no image name, version ID or SHA-256 matches '"
               + digits
-              + "', and no version ID or SHA-256 starts with these digits (a SHA-256 is known only after you run 'intarsia digest NAME')");
+              + "'; to find a version by SHA-256, first run 'intarsia digest NAME'");
     }
     return all;
   }

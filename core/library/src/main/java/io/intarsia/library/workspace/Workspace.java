@@ -358,8 +358,7 @@ public final class Workspace implements AutoCloseable {
         String others = healed.size() == 1 ? "" : " and " + (healed.size() - 1) + " other packs";
         damages.add(
             new DamagedException(
-                healed.getFirst(),
-                "the data read from this pack" + others + " was repaired in memory from parity"));
+                healed.getFirst(), "parity was used to reconstruct data from this pack" + others));
       }
     }
     return damages;

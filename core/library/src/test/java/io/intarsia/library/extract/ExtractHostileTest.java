@@ -98,7 +98,7 @@ class ExtractHostileTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith("files were skipped because their names occur twice in one directory: 2 files");
+        .startsWith("files were skipped because of duplicate names within a directory: 2 files");
     assertThat(elsewhere).isEmptyDirectory();
     assertThat(into.resolve("d/x")).isSymbolicLink();
   }

@@ -282,8 +282,7 @@ class RecordRepairTest {
     Files.write(catalog(), copied);
     Fate.FLIPPED.befall(record(2), random);
     assertThat(repaired().notes())
-        .anyMatch(
-            note -> note.contains("does not match the intact record " + RecordFile.key(RECORDS)));
+        .anyMatch(note -> note.contains("it conflicts with " + RecordFile.key(RECORDS)));
     assertThat(record(RECORDS)).hasBinaryContent(other);
     assertThat(verified()).anyMatch(damage -> damage.file().equals(RecordFile.key(2)));
   }

@@ -140,7 +140,9 @@ class ScanContentsTest {
       ScanResult result = library.scan(versions, broken, temporary, visitor, Progress.none());
       assertThat(failed).containsExactly("5 evil");
       assertThat(result.notes())
-          .containsExactly("blocks@1 has no file system", "disk@1:p0:/a: 5 evil");
+          .containsExactly(
+              "blocks@1 was not scanned: no supported file system was found",
+              "disk@1:p0:/a: 5 evil");
       assertThat(scan(library, "1", "disk@1")).hasSize(1);
     }
   }
