@@ -59,7 +59,8 @@ final class Failures {
 
   private static String message(Throwable e) {
     return switch (e) {
-      case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
+      case NoSuchFileException missing when missing.getReason() == null ->
+          missing.getFile() + ": no such file or directory";
       case AccessDeniedException denied ->
           denied.getFile()
               + ": permission denied"

@@ -126,7 +126,7 @@ class LostKeysTest {
         assertThat(run.status()).as(global + command + ": " + run.err()).isEqualTo(3);
         assertThat(run.err())
             .as(global + command)
-            .startsWith("intarsia: keys is damaged: it is missing")
+            .startsWith("intarsia: keys is damaged: the file is missing")
             .containsOnlyOnce("\n");
         assertThat(files()).as(global + command).isEqualTo(before);
       }

@@ -167,9 +167,7 @@ public record ClusterSettings(
             file
                 + " does not set "
                 + key
-                + (variable == null
-                    ? ""
-                    : ", nor is it set by the environment variable " + variable));
+                + (variable == null ? "" : ", and $" + variable + " is not set either"));
       }
       return value;
     }

@@ -211,7 +211,7 @@ class ClusterLocationTest {
   void aBucketThatIsMissingIsNamed() throws Exception {
     bucket.missing = true;
     try (BlobWriter writer = one.blobs().create("packs/ab/1.pack")) {
-      assertThatThrownBy(writer::commit).hasMessageContaining("has no bucket images");
+      assertThatThrownBy(writer::commit).hasMessageContaining("bucket images does not exist");
     } finally {
       bucket.missing = false;
     }

@@ -296,7 +296,7 @@ public final class Store implements AutoCloseable {
     if (parts.keys() instanceof KeyRing ring) {
       return new KeyChanges(ring, files, parts.coordination());
     }
-    throw new KeyException(directory() + " is not encrypted: it has no keys");
+    throw new KeyException(directory() + " is not encrypted, so it has no keys");
   }
 
   /** The reader of this store; always the same one. */

@@ -25,7 +25,7 @@ public final class StoreHeaderCopies {
       try {
         sound.put(key, StoreHeaderFile.read(raw, key));
       } catch (NoSuchFileException e) {
-        damages.add(new DamagedException(key, "it is missing"));
+        damages.add(new DamagedException(key, "the file is missing"));
       } catch (DamagedException e) {
         damages.add(e);
       } catch (StoreException e) {
@@ -36,9 +36,9 @@ public final class StoreHeaderCopies {
     StoreHeader copy = sound.get(StoreHeaderFile.COPY);
     if (header != null && copy != null && !header.equals(copy)) {
       String what =
-          "it is not a copy of "
+          "the file differs from "
               + StoreHeaderFile.KEY
-              + ": one of the two files belongs to another store";
+              + "; one of the two belongs to another store";
       damages.add(new DamagedException(StoreHeaderFile.COPY, what));
     }
   }

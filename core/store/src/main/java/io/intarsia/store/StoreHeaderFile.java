@@ -52,7 +52,7 @@ public final class StoreHeaderFile {
       read(blobs, KEY);
       return null;
     } catch (NoSuchFileException e) {
-      return new DamagedException(KEY, "it is missing");
+      return new DamagedException(KEY, "the file is missing");
     } catch (DamagedException e) {
       return e;
     }

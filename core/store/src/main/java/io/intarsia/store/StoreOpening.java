@@ -49,7 +49,7 @@ final class StoreOpening {
     }
     if (keys.isEncrypted() && !header.isEncrypted()) {
       throw new DamagedException(
-          StoreHeaderFile.KEY, "it marks the store as unencrypted, but key files exist");
+          StoreHeaderFile.KEY, "the store is marked unencrypted, but key files exist");
     }
   }
 

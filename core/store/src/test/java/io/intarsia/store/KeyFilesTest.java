@@ -109,7 +109,7 @@ class KeyFilesTest {
     assertThatThrownBy(() -> open(Access.READ))
         .isInstanceOf(DamagedException.class)
         .hasMessageContaining("keys is damaged")
-        .hasMessageContaining("the store header");
+        .hasMessageContaining("belongs to a different store");
   }
 
   @Test
@@ -120,7 +120,7 @@ class KeyFilesTest {
     assertThat(copy).hasBinaryContent(after);
     assertThat(StoreKeys.open(StoreLocation.of(directory), KEY).check())
         .singleElement()
-        .satisfies(damage -> assertThat(damage).hasMessageContaining("outdated"));
+        .satisfies(damage -> assertThat(damage).hasMessageContaining("older than its copy"));
     assertThat(repair()).containsExactly("keys");
     assertBothAre(after);
     assertThat(damaged()).isEmpty();

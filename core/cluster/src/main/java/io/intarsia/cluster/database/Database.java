@@ -124,7 +124,8 @@ public final class Database implements AutoCloseable {
           return result;
         } catch (SQLException e) {
           if (MISSING_TABLE.equals(e.getSQLState())) {
-            throw new NoSuchFileException("the store's tables in the database");
+            throw new NoSuchFileException(
+                "cluster database", null, "the store's tables are missing; check database.url");
           }
           if (!passes(e)) {
             throw new ClusterException(

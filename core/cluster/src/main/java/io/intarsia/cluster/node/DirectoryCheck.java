@@ -29,14 +29,15 @@ final class DirectoryCheck {
     String message = null;
     if (!Files.exists(directory.resolve(NodeId.LOCK))) {
       message =
-          directory + " was deleted; restart the node, or it will not survive a database outage";
+          directory
+              + " was deleted; restart the node so that it can keep working during a database outage";
     } else if (trouble != null) {
       message =
           "the cache in "
               + directory
-              + " cannot grow, so data may be fetched repeatedly: "
+              + " cannot grow ("
               + trouble.getMessage()
-              + "; free some space or choose a smaller --cache-size";
+              + "), so data may be fetched repeatedly; free some space or lower --cache-size";
     }
     long now = System.nanoTime();
     if (message != null && (toldNanos == null || now - toldNanos > REPEAT_INTERVAL_NANOS)) {

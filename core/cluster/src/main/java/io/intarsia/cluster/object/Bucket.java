@@ -299,7 +299,7 @@ public final class Bucket implements AutoCloseable {
           }
           if (!passes(e)) {
             throw new ClusterException(
-                what + " in the bucket " + name + " failed: " + e.getMessage(), e);
+                what + " failed (bucket " + name + "): " + e.getMessage(), e);
           }
           if (!waiting.again()) {
             throw new ClusterException(
@@ -336,7 +336,7 @@ public final class Bucket implements AutoCloseable {
     }
     if ("NoSuchBucket".equals(code)) {
       throw new ClusterException(
-          "the S3 service has no bucket " + name + ": check [s3] in the cluster file", answer);
+          "the S3 bucket " + name + " does not exist: check [s3] in the cluster file", answer);
     }
     if (answer.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
       throw new NoSuchFileException(what.substring(what.indexOf(' ') + 1));
@@ -345,7 +345,7 @@ public final class Bucket implements AutoCloseable {
       throw new ClusterException(
           "the bucket "
               + name
-              + " is in "
+              + " is in the region "
               + region
               + ": set s3.region accordingly in the cluster file",
           answer);

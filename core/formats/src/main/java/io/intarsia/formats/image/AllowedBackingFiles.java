@@ -52,7 +52,7 @@ public final class AllowedBackingFiles implements BackingFiles {
               + "', which is not a file path; convert the disk to a single image file first");
     }
     if (asked != null && isOneOf(asked, chain)) {
-      throw new MalformedException(image.toString(), "its backing chain has a loop at " + name);
+      throw new MalformedException(image.toString(), "the backing chain has a loop at " + name);
     }
     for (Path place : places(name, asked)) {
       if (isAllowed(place) && !isOneOf(place, chain)) {
@@ -60,7 +60,8 @@ public final class AllowedBackingFiles implements BackingFiles {
       }
     }
     if (asked != null && isNamed(asked) && Files.notExists(asked)) {
-      throw new NoSuchFileException(asked.toString(), null, image + " requires this file");
+      throw new NoSuchFileException(
+          asked.toString(), null, "no such file or directory; required by " + image);
     }
     Path there = found(name);
     String file = there != null ? there.toString() : asked == null ? name : asked.toString();

@@ -84,7 +84,7 @@ public final class DiskImages {
     if (depth > MAX_DEPTH) {
       throw new MalformedException(
           file.description(),
-          "its backing chain is too long or has a loop; the limit is "
+          "the backing chain is too long or has a loop; the limit is "
               + MAX_DEPTH
               + " files (fewer if the image is in an archive)");
     }

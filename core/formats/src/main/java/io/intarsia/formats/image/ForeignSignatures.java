@@ -21,7 +21,7 @@ enum ForeignSignatures {
   LZ4("\u0004\"M\u0018", "compressed with lz4; decompress it first"),
   LZOP("\u0089LZO\0", "compressed with lzop; decompress it first"),
   LZIP("LZIP\u0001", "compressed with lzip; decompress it first"),
-  COMPRESS("\u001F\u009D\u0090", "compressed with compress; decompress it first"),
+  COMPRESS("\u001F\u009D\u0090", "compressed with Unix compress (.Z); decompress it first"),
   PARTCLONE("partclone-image", "a partclone image; restore it to a raw file first"),
   EWF("EVF\t\r\n\u00FF\0", "a forensic image (EWF); convert it to a raw disk with 'ewfexport'"),
   APPLE_SPARSE("sprs\0\0", "a macOS sparse image; convert it to a raw disk with 'hdiutil convert'"),
@@ -63,27 +63,27 @@ enum ForeignSignatures {
     String head = text(file, 0);
     for (ForeignSignatures each : values()) {
       if (head.startsWith(each.magic)) {
-        throw new UnsupportedException(where, each.what + "; " + Archives.NO_ARCHIVE);
+        throw new UnsupportedException(
+            where, "the file is " + each.what + "; " + Archives.NO_ARCHIVE);
       }
     }
     if (file.size() >= SECTOR && text(file, file.size() - SECTOR).startsWith(DMG_TRAILER)) {
       throw new UnsupportedException(
-          where, "it is a macOS disk image (DMG); convert it with qemu-img first");
+          where, "the file is a macOS disk image (DMG); convert it with qemu-img first");
     }
     if (isWebPage(file)) {
       throw new UnsupportedException(
           where,
-          "it is a web page (HTML or XML), not a disk image; the download may have failed: check the URL,"
-              + " or use --format raw to store the file as it is");
+          "the file is a web page (HTML or XML), not a disk image; check the download URL, or use --format raw to store the file unchanged");
     }
     if (ARCHIVE_PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
-          where, "it is one part of a split archive; join the parts first; " + RAW);
+          where, "the file is one part of a split archive; join the parts first; " + RAW);
     }
     if (PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "it is one extent of a split disk; check in the small .vmdk descriptor file instead, and"
+          "the file is one extent of a split disk; check in the small .vmdk descriptor file instead, and"
               + " pass its directory to --allow-backing; "
               + RAW);
     }

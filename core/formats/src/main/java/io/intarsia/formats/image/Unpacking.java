@@ -15,7 +15,7 @@ public interface Unpacking {
   /** Rejects all streams, for callers without temporary space. */
   static Unpacking none() {
     return (_, description) -> {
-      throw new UnsupportedException(description, "it is compressed; decompress it first");
+      throw new UnsupportedException(description, "the file is compressed; decompress it first");
     };
   }
 }

@@ -140,8 +140,7 @@ public final class AdvisoryFiles {
     }
     if ((!isWhole || count == before) && !OTHER.matcher(name).matches()) {
       unread.add(
-          new Unread(
-              path, "it is neither an osv.dev advisory nor data from the Debian security tracker"));
+          new Unread(path, "unknown format; expected osv.dev or Debian security tracker data"));
     }
   }
 

@@ -25,19 +25,18 @@ final class Gaps {
 
   private String reason(InstalledPackage each, List<Subject> names) {
     if (each.version().isEmpty()) {
-      return each.manager() + ": no version is recorded";
+      return each.manager() + " (no version is recorded)";
     }
     if (Distributed.isOfSystem(each)) {
       return (software.system() == null ? "an unknown system" : software.system().name())
-          + ": not covered by the advisories";
+          + " (not covered by the advisories)";
     }
     if (!names.isEmpty()) {
-      String registry = names.getFirst().ecosystem().family();
-      return registry + ": none of the advisory files covers " + registry;
+      return names.getFirst().ecosystem().family() + " (not covered by the advisories)";
     }
     return each.manager().equals("java")
-        ? "java: the archives do not specify a group id"
-        : each.manager() + ": not supported by this version of Intarsia";
+        ? "Java archives (no Maven group id is recorded)"
+        : each.manager() + " (not supported by this version of Intarsia)";
   }
 
   List<String> texts() {
@@ -46,7 +45,7 @@ final class Gaps {
       texts.add("no package database was found");
     }
     packages.forEach((reason, count) ->
-        texts.add(count + (count == 1 ? " package of " : " packages of ") + reason));
+        texts.add(count + (count == 1 ? " package from " : " packages from ") + reason));
     texts.addAll(software.notes());
     return texts;
   }

@@ -27,7 +27,7 @@ public final class TextFile {
   /** Reads all bytes; throws {@link InvalidFileException} above {@code max}. */
   public static byte[] bytes(ByteSource source, int max) throws IOException {
     if (source.size() > max) {
-      throw new InvalidFileException("it is larger than " + max + " bytes");
+      throw new InvalidFileException("the file is larger than " + max + " bytes");
     }
     return source.read(0, (int) source.size());
   }

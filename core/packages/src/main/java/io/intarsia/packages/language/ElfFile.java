@@ -88,7 +88,7 @@ final class ElfFile {
         return address - first + number(segments, at + (isLong ? 8 : 4));
       }
     }
-    throw new InvalidFileException("it refers to an address outside its segments");
+    throw new InvalidFileException("invalid ELF file: an address is outside all segments");
   }
 
   private ByteBuffer read(long offset, int length) throws IOException {

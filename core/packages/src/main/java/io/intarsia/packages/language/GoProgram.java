@@ -76,7 +76,7 @@ public final class GoProgram {
   private static String[] pointedTo(ElfFile program, byte[] header) throws IOException {
     int size = header[POINTER_BYTES];
     if (size != Integer.BYTES && size != Long.BYTES) {
-      throw new InvalidFileException("its module list is damaged");
+      throw new InvalidFileException("the Go module list is damaged");
     }
     ByteOrder order =
         (header[FLAGS] & BIG_ENDIAN) == 0 ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN;
@@ -100,7 +100,7 @@ public final class GoProgram {
 
   private static String text(ByteSource source, long at, long length) throws IOException {
     if (length < 0 || length > MAX_TEXT_BYTES) {
-      throw new InvalidFileException("its module list is damaged");
+      throw new InvalidFileException("the Go module list is damaged");
     }
     return new String(source.read(at, (int) length), StandardCharsets.UTF_8);
   }

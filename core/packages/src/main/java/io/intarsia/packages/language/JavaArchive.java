@@ -99,7 +99,7 @@ public final class JavaArchive {
       throws IOException {
     bytesLeft -= entry.bytes();
     if (bytesLeft < 0) {
-      throw new InvalidFileException("its nested archives exceed 1 GiB");
+      throw new InvalidFileException("the nested archives exceed the limit of 1 GiB");
     }
     return archive.open(entry, maxBytes);
   }

@@ -41,7 +41,7 @@ public final class NodePackage {
         }
       }
     } catch (JacksonException e) {
-      throw new InvalidFileException("it is not valid JSON: " + e.getOriginalMessage());
+      throw new InvalidFileException("invalid JSON: " + e.getOriginalMessage());
     }
     if (name != null && version != null) {
       packages.add(new InstalledPackage("node", name, version).withLicence(licence));

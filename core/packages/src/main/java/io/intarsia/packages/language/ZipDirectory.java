@@ -39,7 +39,7 @@ final class ZipDirectory {
       end--;
     }
     if (end < 0) {
-      throw new InvalidFileException("it is not a ZIP archive");
+      throw new InvalidFileException("not a ZIP archive");
     }
     long length = LittleEndian.u32(tail, end + 12);
     // A program may stand before the archive, so that its offsets count from a later byte.
@@ -47,7 +47,7 @@ final class ZipDirectory {
     long shift = at - LittleEndian.u32(tail, end + 16);
     if (length > MAX_DIRECTORY_BYTES || at < 0) {
       throw new InvalidFileException(
-          "its central directory is damaged, or the archive is larger than 4 GiB");
+          "the ZIP central directory is damaged, or the archive is larger than 4 GiB");
     }
     readEntries(source.read(at, (int) length), shift);
   }
@@ -58,7 +58,7 @@ final class ZipDirectory {
       int name = LittleEndian.u16(directory, at + 28);
       int next = at + ENTRY_BYTES + name;
       if (LittleEndian.i32(directory, at) != ENTRY_MAGIC || next > directory.length) {
-        throw new InvalidFileException("its central directory is damaged");
+        throw new InvalidFileException("the ZIP central directory is damaged");
       }
       entries.add(
           new Entry(

@@ -68,14 +68,14 @@ final class FoundPackages {
           source,
           each -> {
             if (found.size() == MAX_PACKAGES) {
-              throw new InvalidFileException("it lists more than " + MAX_PACKAGES + " packages");
+              throw new InvalidFileException("too many packages; the limit is " + MAX_PACKAGES);
             }
             found.add(each);
           });
     } catch (InvalidFileException | OutOfRangeException e) {
       problem = e.getMessage();
     } catch (RuntimeException e) {
-      problem = "it is damaged"; // malformed data made a reader fail
+      problem = "the file is damaged"; // malformed data made a reader fail
     } catch (LostFileException e) {
       lost(path, e);
       return new InstalledSoftware(null, found, List.of());

@@ -32,7 +32,7 @@ final class NdbPackages {
       byte[] slots = source.read(page * PAGE_BYTES, PAGE_BYTES);
       for (int at = page == 0 ? HEADER_BYTES : 0; at < PAGE_BYTES; at += SLOT_BYTES) {
         if (LittleEndian.i32(slots, at) != SLOT_MAGIC) {
-          throw new InvalidFileException("its package table is damaged");
+          throw new InvalidFileException("the package table is damaged");
         }
         long block = LittleEndian.u32(slots, at + 8);
         if (block != 0) {

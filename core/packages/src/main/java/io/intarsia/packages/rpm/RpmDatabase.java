@@ -25,7 +25,7 @@ public final class RpmDatabase {
         header -> {
           left[0] -= header.length;
           if (left[0] < 0) {
-            throw new InvalidFileException("its package headers exceed the file size");
+            throw new InvalidFileException("the package headers exceed the file size");
           }
           RpmHeader.read(header, packages);
         };
@@ -36,7 +36,7 @@ public final class RpmDatabase {
     } else if (BerkeleyHash.isDatabase(magic)) {
       new BerkeleyHash(database).read(headers);
     } else {
-      throw new InvalidFileException("it is not an rpm database");
+      throw new InvalidFileException("not an rpm database");
     }
   }
 }

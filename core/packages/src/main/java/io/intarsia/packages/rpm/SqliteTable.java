@@ -50,7 +50,7 @@ final class SqliteTable {
               }
             });
     if (root[0] == 0) {
-      throw new InvalidFileException("it has no table '" + table + "'");
+      throw new InvalidFileException("the database has no table '" + table + "'");
     }
     new SqliteTable(pages).walk(root[0], columns -> values.header(columns.last()));
   }
@@ -61,7 +61,7 @@ final class SqliteTable {
     while (!todo.isEmpty()) {
       long number = todo.pop();
       if (--pagesLeft < 0) {
-        throw new InvalidFileException("its pages form a cycle");
+        throw new InvalidFileException("the database pages form a cycle");
       }
       byte[] page = pages.page(number);
       int start = number == 1 ? DATABASE_HEADER_BYTES : 0;
@@ -69,7 +69,7 @@ final class SqliteTable {
       boolean isLeaf = page[start] == LEAF;
       int pointers = start + (isLeaf ? LEAF_HEADER_BYTES : INTERIOR_HEADER_BYTES);
       if ((!isLeaf && page[start] != INTERIOR) || pointers + 2 * cells > page.length) {
-        throw new InvalidFileException("page " + number + " is not part of a table");
+        throw new InvalidFileException("page " + number + " is not a valid table page");
       }
       if (!isLeaf) {
         todo.push(BigEndian.u32(page, start + 8));

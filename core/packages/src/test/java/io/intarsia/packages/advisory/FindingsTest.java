@@ -185,13 +185,13 @@ class FindingsTest {
     assertThat(compare(DEBIAN, debian, python.withPath("/usr/lib/python3/PKG-INFO")).gaps())
         .isEmpty();
     assertThat(compare(DEBIAN, debian, python.withPath("/srv/PKG-INFO")).gaps())
-        .containsExactly("1 package of PyPI: none of the advisory files covers PyPI");
+        .containsExactly("1 package from PyPI (not covered by the advisories)");
     assertThat(compare(DEBIAN, debian, new InstalledPackage("cargo", "thing", "1.0")).gaps())
-        .containsExactly("1 package of cargo: not supported by this version of Intarsia");
+        .containsExactly("1 package from cargo (not supported by this version of Intarsia)");
     assertThat(compare(null).gaps()).containsExactly("no package database was found");
     for (String id : List.of("linuxmint", "kali", "raspbian", "pop")) {
       assertThat(compare(system(id, "Derived 12", "12"), debian, debian).gaps())
-          .containsExactly("2 packages of Derived 12: not covered by the advisories");
+          .containsExactly("2 packages from Derived 12 (not covered by the advisories)");
     }
   }
 

@@ -218,8 +218,7 @@ class SoftwareReaderTest {
     assertThat(software.packages()).hasSize(2);
     assertThat(software.notes())
         .containsExactly(
-            "/var/lib/rpm/Packages: it is not an rpm database",
-            "/srv/app.jar: it is not a ZIP archive");
+            "/var/lib/rpm/Packages: not an rpm database", "/srv/app.jar: not a ZIP archive");
   }
 
   private static final class NoFacts implements Facts {

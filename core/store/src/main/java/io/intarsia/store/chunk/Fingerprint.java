@@ -50,7 +50,7 @@ public final class Fingerprint implements Comparable<Fingerprint> {
   /** The fingerprint of a chunk whose SHA-256 is known; {@code digest} has 32 bytes. */
   public static Fingerprint ofSha256(byte[] digest) {
     if (digest.length != LENGTH) {
-      throw new IllegalArgumentException("a SHA-256 has 32 bytes, not " + digest.length);
+      throw new IllegalArgumentException("invalid SHA-256 length: " + digest.length);
     }
     return read(digest, 0);
   }

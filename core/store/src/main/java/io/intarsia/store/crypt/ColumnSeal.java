@@ -50,7 +50,7 @@ public final class ColumnSeal {
   public String open(String context, String sealed) {
     byte[] all = Base64.getDecoder().decode(sealed);
     if (all.length < Primitives.NONCE_LENGTH + Primitives.TAG_LENGTH) {
-      throw new IllegalArgumentException("it is too short");
+      throw new IllegalArgumentException("the encrypted value is truncated");
     }
     byte[] nonce = Arrays.copyOf(all, Primitives.NONCE_LENGTH);
     byte[] rest = Arrays.copyOfRange(all, Primitives.NONCE_LENGTH, all.length);
@@ -58,7 +58,7 @@ public final class ColumnSeal {
       byte[] plain = Primitives.open(key, nonce, context.getBytes(StandardCharsets.UTF_8), rest);
       return new String(plain, StandardCharsets.UTF_8);
     } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException("it was changed", e);
+      throw new IllegalArgumentException("the encrypted value failed authentication", e);
     }
   }
 

@@ -69,7 +69,7 @@ final class KeyCopies {
     try {
       KeyFile file = KeyFile.read(raw, name);
       if (storeId != null && !Arrays.equals(storeId, file.storeId())) {
-        throw new DamagedException(name, "it belongs to a different store than the store header");
+        throw new DamagedException(name, "the key file belongs to a different store");
       }
       return file;
     } catch (StoreException e) {
@@ -121,7 +121,8 @@ final class KeyCopies {
 
   private StoreException nothingUsable() {
     StoreException problem =
-        unusable.getOrDefault(KeyFile.KEY, new DamagedException(KeyFile.KEY, "it is missing"));
+        unusable.getOrDefault(
+            KeyFile.KEY, new DamagedException(KeyFile.KEY, "the file is missing"));
     StoreException other = unusable.get(KeyFile.COPY);
     if (other != null) {
       problem.addSuppressed(other);
@@ -143,7 +144,7 @@ final class KeyCopies {
   private static DamagedException forked() {
     return new DamagedException(
         KeyFile.COPY,
-        "it differs from " + KeyFile.KEY + ", and the newer copy cannot be determined");
+        "the file differs from " + KeyFile.KEY + "; cannot tell which of the two is newer");
   }
 
   static List<DamagedException> check(BlobStore raw, KeyRing keys) throws IOException {
@@ -169,7 +170,7 @@ final class KeyCopies {
       damages.add(forked());
     } else if (damages.isEmpty() && copy.generation() > first.generation()) {
       damages.add(
-          new DamagedException(KeyFile.KEY, "it is outdated: " + KeyFile.COPY + " is newer"));
+          new DamagedException(KeyFile.KEY, "the file is older than its copy " + KeyFile.COPY));
     }
     return damages;
   }

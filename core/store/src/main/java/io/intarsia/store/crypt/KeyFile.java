@@ -59,7 +59,7 @@ record KeyFile(
     try {
       return decode(key, Blobs.readAll(raw, key, MAX_LENGTH));
     } catch (NoSuchFileException e) {
-      throw new DamagedException(key, "it is missing");
+      throw new DamagedException(key, "the file is missing");
     }
   }
 
@@ -118,19 +118,19 @@ record KeyFile(
 
   static KeyFile decode(String key, byte[] bytes) throws StoreException {
     if (bytes.length < HEADER_LENGTH + CHECKSUM_LENGTH) {
-      throw new DamagedException(key, "it is too short");
+      throw new DamagedException(key, "the file is truncated");
     }
     Magic.check(key, bytes, MAGIC, VERSION, HEADER_CHECKSUM);
     int end = bytes.length - CHECKSUM_LENGTH;
     if (TwinCrc.of(bytes, 0, end) != LittleEndian.i64(bytes, end)) {
-      throw new DamagedException(key, "the checksum is wrong");
+      throw new DamagedException(key, "checksum mismatch");
     }
     int count = LittleEndian.u16(bytes, 10);
     int sealedAt = HEADER_LENGTH + count * KeySlot.LENGTH;
     if (count < 1
         || count > MAX_SLOTS
         || sealedAt + LittleEndian.u32(bytes, NONCE_AT + Primitives.NONCE_LENGTH) != end) {
-      throw new DamagedException(key, "its length does not match its header");
+      throw new DamagedException(key, "the file size does not match the header");
     }
     try {
       return new KeyFile(

@@ -57,8 +57,7 @@ public final class KeyRing implements StoreKeys {
         return keys;
       }
     }
-    throw new KeyException(
-        "wrong passphrase or key: it does not unlock any of the store's key slots");
+    throw new KeyException("wrong passphrase or key: no key slot of the store matches");
   }
 
   private static @Nullable KeyRing open(

@@ -30,9 +30,8 @@ public final class LostKeys {
   public static DamagedException damage() {
     return new DamagedException(
         KeyFile.KEY,
-        "it is missing, and so is "
+        "the file is missing, and so is its copy "
             + KeyFile.COPY
-            + "; this encrypted store cannot be read without one of these two files: restore"
-            + " either from a backup of the store");
+            + "; this encrypted store cannot be read until you restore one of them from a backup");
   }
 }

@@ -3,6 +3,6 @@ package io.intarsia.store.error;
 /** Another process changed a value of the store while this one worked on it. */
 public final class ChangedException extends StoreException {
   public ChangedException(String file) {
-    super("another process changed " + file + " at the same time; nothing was written: try again");
+    super("another process changed " + file + " concurrently, so nothing was written; try again");
   }
 }

@@ -7,7 +7,7 @@ public final class MissingChunkException extends StoreException {
   private final Fingerprint fingerprint;
 
   public MissingChunkException(Fingerprint fingerprint) {
-    super("the store has no chunk or object " + fingerprint + ": run 'intarsia verify'");
+    super("chunk or object " + fingerprint + " is missing from the store; run 'intarsia verify'");
     this.fingerprint = fingerprint;
   }
 

@@ -11,7 +11,7 @@ public final class UnreadableException extends IOException {
   private final String what;
 
   public UnreadableException(String file, IOException cause) {
-    this(file, "it cannot be read: " + cause.getMessage(), cause);
+    this(file, "read error: " + cause.getMessage(), cause);
   }
 
   private UnreadableException(String file, String what, IOException cause) {

@@ -51,7 +51,7 @@ public final class Bases {
     }
     int end = length(count) - CHECKSUM_LENGTH;
     if (TwinCrc.of(stored, offset, end) != LittleEndian.i64(stored, offset + end)) {
-      throw new InvalidObjectException("a frame's delta base list has a wrong checksum");
+      throw new InvalidObjectException("checksum mismatch in a frame's list of delta bases");
     }
     List<Fingerprint> bases = new ArrayList<>(count);
     for (int at = COUNT_LENGTH; at < end; at += Fingerprint.LENGTH) {

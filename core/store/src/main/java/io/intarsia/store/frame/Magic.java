@@ -43,10 +43,10 @@ public final class Magic {
     if (TwinCrc.of(bytes, 0, checksumAt) != LittleEndian.i64(bytes, checksumAt)) {
       throw new DamagedException(
           file,
-          "the checksum is wrong"
+          "checksum mismatch"
               + (found == version
                   ? ""
-                  : ", or another version of Intarsia wrote the file in format version "
+                  : "; another version of Intarsia may have written the file in format version "
                       + found
                       + " (this program uses "
                       + version

@@ -115,7 +115,7 @@ record HealFile(Blob blob, long packLength, StripeLayout deal, byte[] table) imp
         file = read(key, blob, blob.size() - HEADER_LENGTH);
       }
       if (file == null) {
-        throw new DamagedException(key, "its header or its table has no intact copy");
+        throw new DamagedException(key, "both copies of the header or checksum table are corrupt");
       }
       return file;
     } catch (IOException | RuntimeException | Error e) {
@@ -145,12 +145,12 @@ record HealFile(Blob blob, long packLength, StripeLayout deal, byte[] table) imp
         || width < 1
         || width > blocks
         || blocks > (long) width * StripeLayout.ROWS) {
-      throw new DamagedException(key, "its header has invalid values");
+      throw new DamagedException(key, "the header has invalid values");
     }
     StripeLayout deal = new StripeLayout((int) blocks, width);
     if (header[PARITIES] != deal.parities()
         || LittleEndian.i32(header, STRIPES) != deal.stripes()) {
-      throw new DamagedException(key, "its header is inconsistent");
+      throw new DamagedException(key, "the header is inconsistent");
     }
     byte[] table = new byte[tableLength(deal)];
     for (long from : new long[] {HEADER_LENGTH, length(deal) - HEADER_LENGTH - table.length}) {

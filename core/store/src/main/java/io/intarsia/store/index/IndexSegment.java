@@ -218,7 +218,7 @@ public final class IndexSegment {
       checksums.update(page, 0, IndexLayout.PAGE_ROWS);
     }
     if (checksums.value() != LittleEndian.i64(SegmentHeader.footer(pages), 0)) {
-      throw damaged("the footer's checksum is wrong");
+      throw damaged("checksum mismatch in the footer");
     }
     for (int frame = 0; frame < shape.frames(); frame++) {
       frame(frame);

@@ -26,7 +26,7 @@ final class SegmentHeader {
   /** Reads the header and footer; throws if the segment is damaged, too old or too new. */
   static SegmentShape read(SegmentPages pages) throws StoreException {
     if (pages.length() < IndexLayout.HEADER_LENGTH + IndexLayout.FOOTER_LENGTH) {
-      throw pages.damaged("it is truncated at byte " + pages.length());
+      throw pages.damaged("the file is truncated at byte " + pages.length());
     }
     byte[] header = new byte[IndexLayout.HEADER_LENGTH];
     pages.raw(0, header);
@@ -64,7 +64,7 @@ final class SegmentHeader {
         return shape;
       }
     }
-    throw pages.damaged("its length does not match its header");
+    throw pages.damaged("the file size does not match the header");
   }
 
   static byte[] footer(SegmentPages pages) throws DamagedException {

@@ -119,7 +119,7 @@ final class SegmentPages {
     }
     int length = IndexLayout.PAGE_LENGTH - IndexLayout.PAGE_ROWS;
     if (TwinCrc.of(into, IndexLayout.PAGE_ROWS, length) != LittleEndian.i64(into, 0)) {
-      throw damaged("the checksum of page " + number + " is wrong");
+      throw damaged("checksum mismatch in page " + number);
     }
   }
 

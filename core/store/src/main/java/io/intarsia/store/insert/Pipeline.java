@@ -201,7 +201,7 @@ public final class Pipeline {
 
   /** Discards unsealed packs, even if the thread is interrupted. */
   public void abandon() throws IOException {
-    failure.compareAndSet(null, new IOException("the inserter was closed"));
+    failure.compareAndSet(null, new IOException("writing to the store was canceled"));
     boolean interrupted = Thread.interrupted();
     try {
       awaitFrames();

@@ -84,7 +84,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
       throw new DamagedException(key, "invalid pack type " + kind);
     }
     if (LittleEndian.i64(header, PackLayout.HEADER_SESSION) != id.session()) {
-      throw new DamagedException(key, "its id does not match its file name");
+      throw new DamagedException(key, "the session id in the header does not match the file name");
     }
     return kind;
   }
@@ -96,7 +96,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     Magic.check(key, footer, PackLayout.FOOTER_MAGIC_AT, PackLayout.FOOTER_MAGIC);
     if (TwinCrc.of(footer, 0, PackLayout.FOOTER_CHECKSUM)
         != LittleEndian.i64(footer, PackLayout.FOOTER_CHECKSUM)) {
-      throw new DamagedException(key, "the footer's checksum is wrong");
+      throw new DamagedException(key, "checksum mismatch in the footer");
     }
     long tocOffset = LittleEndian.i64(footer, PackLayout.FOOTER_TOC_OFFSET);
     long tocLength = length - footer.length - tocOffset;
@@ -110,7 +110,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     blob.read(tocOffset, stored, 0, stored.length);
     if (TwinCrc.of(stored, 0, stored.length)
         != LittleEndian.i64(footer, PackLayout.FOOTER_TOC_CHECKSUM)) {
-      throw new DamagedException(key, "the table of contents has a wrong checksum");
+      throw new DamagedException(key, "checksum mismatch in the table of contents");
     }
     List<PackFrame> frames =
         decode(key, kind, stored, LittleEndian.u32(footer, PackLayout.FOOTER_TOC_PLAIN));
@@ -130,7 +130,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
       }
       return PackToc.decode(plain, kind);
     } catch (ZstdException | InvalidObjectException e) {
-      throw new DamagedException(key, "table of contents: " + e.getMessage());
+      throw new DamagedException(key, "cannot read the table of contents: " + e.getMessage());
     }
   }
 

@@ -79,8 +79,7 @@ public final class IndexPlaces implements PlaceSource {
       searched = view.segments();
     }
     if (unindexed.size() > MAX_UNINDEXED || unindexed.find(fingerprint) != null) {
-      throw new DamagedException(
-          IndexLayout.ALL, "one of its files is missing" + IndexLayout.ADVICE);
+      throw new DamagedException(IndexLayout.ALL, "an index file is missing" + IndexLayout.ADVICE);
     }
   }
 

@@ -181,8 +181,7 @@ public final class PackReader implements AutoCloseable {
           head = Bases.length(needed.size());
           prefix = bases.prefix(needed);
         } catch (StoreException e) {
-          DamagedException damaged =
-              damaged(frame, "a frame's delta base cannot be read: " + e.getMessage());
+          DamagedException damaged = damaged(frame, "cannot read a delta base: " + e.getMessage());
           damaged.initCause(e);
           throw damaged;
         }
@@ -281,7 +280,7 @@ public final class PackReader implements AutoCloseable {
   private static void checkStored(FrameId frame, byte[] stored, int offset)
       throws DamagedException {
     if (TwinCrc.of(stored, offset, frame.storedLength()) != frame.checksum()) {
-      throw damaged(frame, "a frame's checksum is wrong");
+      throw damaged(frame, "checksum mismatch in a frame");
     }
   }
 
@@ -302,7 +301,7 @@ public final class PackReader implements AutoCloseable {
     } catch (EOFException e) {
       throw damaged(frame, "unexpected end of file");
     } catch (NoSuchFileException e) {
-      throw damaged(frame, "it is missing");
+      throw damaged(frame, "the file is missing");
     } catch (UnreadableException e) {
       throw e.asDamage(frame.offset());
     }

@@ -56,7 +56,7 @@ public final class BlobRecordLog implements RecordLog {
   }
 
   private static DamagedException missing(long number) {
-    return new DamagedException(RecordFile.key(number), "it is missing");
+    return new DamagedException(RecordFile.key(number), "the file is missing");
   }
 
   @Override

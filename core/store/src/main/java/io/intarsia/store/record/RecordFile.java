@@ -59,20 +59,20 @@ public final class RecordFile {
   static byte[] decode(long number, byte[] bytes) throws StoreException {
     String key = key(number);
     if (bytes.length < OVERHEAD) {
-      throw new DamagedException(key, "it is too short");
+      throw new DamagedException(key, "the file is truncated");
     }
     int version = Math.clamp(Magic.version(bytes), RecordLog.VERSION, RecordLog.UNDELETE_VERSION);
     Magic.check(key, bytes, MAGIC, version, HEADER_CHECKSUM);
     int end = bytes.length - 8;
     if (TwinCrc.of(bytes, 0, end) != LittleEndian.i64(bytes, end)) {
-      throw new DamagedException(key, "the checksum is wrong");
+      throw new DamagedException(key, "checksum mismatch");
     }
     if (LittleEndian.u32(bytes, 12) != end - HEADER_LENGTH
         || end - HEADER_LENGTH > RecordLog.MAX_PAYLOAD) {
-      throw new DamagedException(key, "its length does not match its header");
+      throw new DamagedException(key, "the file size does not match the header");
     }
     if (LittleEndian.i64(bytes, 16) != number) {
-      throw new DamagedException(key, "its record number does not match its file name");
+      throw new DamagedException(key, "the record number does not match the file name");
     }
     return Arrays.copyOfRange(bytes, HEADER_LENGTH, end);
   }

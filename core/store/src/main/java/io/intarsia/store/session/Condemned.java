@@ -144,13 +144,13 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
 
   static Condemned decode(byte[] bytes) throws StoreException {
     if (bytes.length < HEADER_LENGTH + 8) {
-      throw damaged("it is too short");
+      throw damaged("the file is truncated");
     }
     int end = bytes.length - 8;
     Magic.check(KEY, bytes, MAGIC, VERSION, end);
     long count = LittleEndian.u32(bytes, 12);
     if (HEADER_LENGTH + count * ENTRY_LENGTH != end) {
-      throw damaged("its length does not match its pack count of " + count);
+      throw damaged("the file size does not match the pack count of " + count);
     }
     long epoch = LittleEndian.i64(bytes, 16);
     if (epoch < 0 || epoch >= Session.ALL_SEEN) {

@@ -64,7 +64,7 @@ final class FrameCheck {
     } catch (ClosedChannelException | KeyException e) {
       throw e; // an interrupt, or a key that was removed: nothing is known of the frame
     } catch (IOException e) {
-      unreadable(id, stored.frame, "its delta base cannot be read: " + e.getMessage(), findings);
+      unreadable(id, stored.frame, "cannot read a delta base: " + e.getMessage(), findings);
       return;
     }
     List<Fingerprint> wrong = new ArrayList<>();

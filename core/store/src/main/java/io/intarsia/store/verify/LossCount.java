@@ -73,7 +73,7 @@ record LossCount(
     addDependents(
         frame -> !now.isLive(frame.pack()) && !hasBases(frame, this::isThere),
         (pack, chunks) -> {
-          String what = "delta bases are missing (affected chunks: " + chunks.size() + ")";
+          String what = chunks.size() + " chunk(s) depend on a missing delta base";
           damages.add(new Damages.Found(PackLayout.key(pack), what, chunks, true));
         });
   }
@@ -83,7 +83,7 @@ record LossCount(
     addDependents(
         frame -> !hasBases(frame, this::isIntact),
         (pack, chunks) -> {
-          String what = "delta bases are damaged (affected chunks: " + chunks.size() + ")";
+          String what = chunks.size() + " chunk(s) depend on a damaged delta base";
           damages.add(PackLayout.key(pack), what, chunks);
         });
   }

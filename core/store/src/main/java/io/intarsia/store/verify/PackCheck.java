@@ -106,7 +106,7 @@ final class PackCheck implements AutoCloseable {
     } catch (NoSuchFileException e) {
       if (index.covers(id)) { // otherwise a gc that ran out of space deleted it
         damagedFrames.addAll(id);
-        damages.add(key, "it is missing", affected(id));
+        damages.add(key, "the file is missing", affected(id));
       }
     }
   }
@@ -138,7 +138,7 @@ final class PackCheck implements AutoCloseable {
     if (segment != null) {
       damages.add(
           segment,
-          "it does not match the table of contents of "
+          "the index does not match the table of contents of "
               + PackLayout.key(pack.id())
               + IndexLayout.ADVICE);
     }
@@ -226,7 +226,7 @@ final class PackCheck implements AutoCloseable {
       } catch (UnreadableException e) {
         frames.unreadable(id, frame, e.what(), findings);
       } catch (IOException e) {
-        frames.unreadable(id, frame, "it cannot be read: " + e.getMessage(), findings);
+        frames.unreadable(id, frame, "read error: " + e.getMessage(), findings);
       }
       at += frame.storedLength();
     }

@@ -69,7 +69,7 @@ final class SegmentCheck {
   private void checkAll(Damages damages) throws IOException {
     for (String key : blobs.list(IndexLayout.PREFIX)) {
       if (!key.endsWith(IndexLayout.SUFFIX)) {
-        damages.add(key, "it is not an index file");
+        damages.add(key, "unexpected file in the index directory");
         continue;
       }
       try {

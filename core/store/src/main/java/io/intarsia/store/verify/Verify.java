@@ -167,7 +167,7 @@ public final class Verify {
     try {
       StoreHeader header = Store.header(location);
       if (header.isEncrypted() != keys.isEncrypted()) {
-        damages.add("store", "its encryption flag is wrong");
+        damages.add("store", "the header has an incorrect encryption flag");
       }
       checkSettings(header);
     } catch (NoSuchStoreException e) {
@@ -214,12 +214,12 @@ public final class Verify {
     for (String key : blobs.list(RecordFile.PREFIX)) {
       long number = RecordFile.number(key);
       if (number == 0) {
-        damages.add(key, "its name is not a valid record name");
+        damages.add(key, "invalid file name for a record");
       }
       last = Math.max(last, number);
     }
     if (last > 1_000_000_000_000L) {
-      damages.add(RecordFile.key(last), "its record number is out of range");
+      damages.add(RecordFile.key(last), "the record number is out of range");
       return;
     }
     for (long number = 1; number <= last; number++) {
@@ -238,7 +238,7 @@ public final class Verify {
     for (String key : blobs.list(PackLayout.PREFIX)) {
       PackId id = PackLayout.id(key);
       if (id == null) {
-        damages.add(key, "its name is not a valid pack name");
+        damages.add(key, "invalid file name for a pack");
       } else {
         packs.add(id);
         allBytes += (long) (Blobs.sizeIfPresent(blobs, key) * options.percent() / 100);

@@ -132,7 +132,7 @@ final class VerifyState {
   private void decode(byte[] bytes) throws StoreException {
     onDisk = true;
     if (bytes.length < HEADER_LENGTH + 8) {
-      throw new DamagedException(KEY, "it is too short");
+      throw new DamagedException(KEY, "the file is truncated");
     }
     int end = bytes.length - 8;
     Magic.check(KEY, bytes, MAGIC, VERSION, end);

@@ -51,7 +51,7 @@ class DirectoryBlobsTest extends BlobStoreContract {
     try (Blob blob = blobs.open("settings")) {
       assertThatThrownBy(() -> blob.read(0, new byte[1], 0, 1))
           .isInstanceOf(UnreadableException.class)
-          .hasMessageStartingWith("settings: it cannot be read: ")
+          .hasMessageStartingWith("settings: read error: ")
           .hasMessageContaining("intarsia repair");
     }
   }

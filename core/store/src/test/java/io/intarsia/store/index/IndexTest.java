@@ -318,7 +318,7 @@ class IndexTest {
     assertThat(found).isBetween(300, 1000);
     assertThatThrownBy(() -> view.segments().getFirst().checkAll())
         .isInstanceOf(DamagedException.class)
-        .hasMessageContaining("the checksum of page");
+        .hasMessageContaining("checksum mismatch in page");
   }
 
   @Test

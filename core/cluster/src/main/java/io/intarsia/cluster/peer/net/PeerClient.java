@@ -57,8 +57,7 @@ public final class PeerClient {
       throws IOException {
     byte[] bytes = ask(address, new PeerRequest.ForRange(self, range, fetches), range.length());
     if (bytes != null && bytes.length != range.length()) {
-      throw new IOException(
-          address + " sent " + bytes.length + " bytes, the wrong length for " + range);
+      throw new IOException(address + " sent a response of the wrong length for " + range);
     }
     return bytes;
   }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Which file of an archive is the disk. */
 public final class Archives {
   /** Advice for an archive that cannot be read as an image. */
-  public static final String UNPACK_IT = "unpack it and check in the disk that it contains";
+  public static final String UNPACK_IT = "unpack the archive and check in the disk image";
 
   /** Advice for a disk that was mistaken for an archive. */
   public static final String NO_ARCHIVE =
@@ -84,11 +84,10 @@ public final class Archives {
     if (listed.size() > MAX_NAMED) {
       names.append(String.format(Locale.ROOT, " and %d more", listed.size() - MAX_NAMED));
     }
-    String holds = members.isEmpty() ? "" : " (" + names + ")";
     return (found.isEmpty()
-            ? "the archive contains no disk image" + holds
-            : "the archive contains %d disk images%s; unpack it and check in each one"
-                .formatted(found.size(), holds))
+            ? "the archive contains no disk image" + (members.isEmpty() ? "" : ", only " + names)
+            : "the archive contains %d disk images (%s); unpack it and check in each one"
+                .formatted(found.size(), names))
         + "; "
         + NO_ARCHIVE;
   }

@@ -232,7 +232,7 @@ public final class TarReader {
           file.description(),
           "the archive's sparse files have more than "
               + SparseParts.MAX_PARTS
-              + " parts; "
+              + " extents; "
               + Archives.UNPACK_IT);
     }
     return SparseParts.open(stored, map, size);

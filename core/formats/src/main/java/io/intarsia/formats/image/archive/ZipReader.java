@@ -125,7 +125,7 @@ public final class ZipReader {
     }
     if (LittleEndian.u16(tail, at + 4) != 0 && LittleEndian.u16(tail, at + 4) != 0xFFFF) {
       throw new UnsupportedException(
-          file.description(), "it is one part of a split zip archive; " + Archives.UNPACK_IT);
+          file.description(), "the file is one part of a split zip archive; " + Archives.UNPACK_IT);
     }
     return directory(start + at, LittleEndian.u32(tail, at + 12), LittleEndian.u32(tail, at + 16));
   }

@@ -46,7 +46,7 @@ public final class PlainStream extends BulkInputStream {
     try {
       if (file.size() == 0) {
         // Not all libraries think that this is an error.
-        throw new EOFException("it is empty");
+        throw new EOFException("the file is empty");
       }
       return new PlainStream(file, packed, decoder.open(packed));
     } catch (IOException | RuntimeException e) {
@@ -77,7 +77,7 @@ public final class PlainStream extends BulkInputStream {
                 file.description(), "cannot decompress the file: " + e.getMessage())
             : new MalformedException(
                 file.description(),
-                "its compressed data is damaged or truncated: "
+                "the compressed data is damaged or truncated: "
                     + reason(e)
                     + "; use --format raw to store the file unchanged");
     typed.initCause(e);
@@ -85,7 +85,7 @@ public final class PlainStream extends BulkInputStream {
   }
 
   private static String reason(Exception e) {
-    String unsaid = e instanceof EOFException ? "unexpected end" : e.getClass().getSimpleName();
+    String unsaid = e instanceof EOFException ? "unexpected EOF" : e.getClass().getSimpleName();
     return Objects.requireNonNullElse(e.getMessage(), unsaid);
   }
 

@@ -88,7 +88,7 @@ public final class ZipMethods {
         throw new IOException("checksum mismatch");
       }
       if (n < 0 && count < size) {
-        throw new EOFException("unexpected end");
+        throw new EOFException("unexpected EOF");
       }
       return n;
     }

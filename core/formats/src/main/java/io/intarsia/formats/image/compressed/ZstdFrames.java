@@ -33,7 +33,7 @@ final class ZstdFrames extends BulkInputStream {
     while (!plain.hasRemaining()) {
       if (needsInput() && !fill()) {
         if (inFrame) {
-          throw new EOFException("unexpected end");
+          throw new EOFException("unexpected EOF");
         }
         return -1;
       }

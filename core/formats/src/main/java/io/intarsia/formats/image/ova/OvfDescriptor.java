@@ -106,7 +106,7 @@ record OvfDescriptor(List<Disk> disks) {
     BigInteger unit = unit(stated.toLowerCase(Locale.ROOT).replaceAll("\\s", ""));
     if (unit.signum() == 0 || !capacity.matches("\\d{1,18}")) {
       throw new MalformedException(
-          where, "unsupported disk capacity: " + capacity + " times " + stated);
+          where, "unsupported disk capacity: " + capacity + " (unit '" + stated + "')");
     }
     BigInteger bytes = new BigInteger(capacity).multiply(unit);
     if (bytes.bitLength() > Long.SIZE - 1 || bytes.longValue() > MAX_BYTES) {

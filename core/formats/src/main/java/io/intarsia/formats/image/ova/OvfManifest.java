@@ -99,7 +99,7 @@ record OvfManifest(List<Line> lines) {
     if (!found.equals(line.digest)) {
       throw new MalformedException(
           file.description(),
-          "its "
+          "the file's "
               + line.algorithm
               + " checksum is "
               + found

@@ -28,7 +28,7 @@ record Qcow2Extensions(
         break;
       }
       if (length > end - at) {
-        throw new MalformedException(where, "a header extension is longer than the header");
+        throw new MalformedException(where, "a qcow2 header extension is too long");
       }
       int bytes = (int) length;
       switch (type) {

@@ -65,7 +65,7 @@ record Qcow2Header(
     Qcow2Header parse() throws IOException {
       require(file.size() >= Qcow2Layout.V2_HEADER_BYTES, "the header is truncated");
       byte[] fixed = file.read(0, Qcow2Layout.V2_HEADER_BYTES);
-      require(BigEndian.i32(fixed, 0) == Qcow2Layout.MAGIC, "it is not a qcow2 file");
+      require(BigEndian.i32(fixed, 0) == Qcow2Layout.MAGIC, "not a qcow2 image");
       long version = BigEndian.u32(fixed, Qcow2Layout.VERSION_OFFSET);
       if (version != 2 && version != 3) {
         throw new UnsupportedException(where, "qcow2 version " + version + " is not supported");
@@ -114,10 +114,7 @@ record Qcow2Header(
       if (unknown != 0) {
         int bit = Qcow2Layout.KNOWN_FEATURES + Long.numberOfTrailingZeros(unknown);
         throw new UnsupportedException(
-            where,
-            "the required qcow2 feature "
-                + extensions.nameOfIncompatible(bit)
-                + " is not supported");
+            where, "unsupported qcow2 feature " + extensions.nameOfIncompatible(bit));
       }
     }
 
@@ -161,7 +158,7 @@ record Qcow2Header(
       if (method != 0) {
         String name = method == 1 ? "AES" : method == 2 ? "LUKS" : "method " + method;
         throw new UnsupportedException(
-            where, "it is encrypted (" + name + "), which is not supported");
+            where, "encrypted qcow2 images (" + name + ") are not supported");
       }
     }
 

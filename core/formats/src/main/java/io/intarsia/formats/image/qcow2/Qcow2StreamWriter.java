@@ -75,7 +75,7 @@ public final class Qcow2StreamWriter {
     long tables = Math.max(1, Math.ceilDiv(diskSize, perTable));
     if (diskSize < 0 || tables * Qcow2Layout.ENTRY_BYTES > Qcow2Layout.MAX_L1_BYTES) {
       throw new IllegalArgumentException(
-          "a qcow2 disk with this cluster size cannot have " + diskSize + " bytes");
+          "unsupported disk size for this qcow2 cluster size: " + diskSize + " bytes");
     }
     if (backing != null && nameBytes(backing).length > Qcow2Layout.MAX_BACKING_NAME_BYTES) {
       throw new IllegalArgumentException("the backing file name is too long");

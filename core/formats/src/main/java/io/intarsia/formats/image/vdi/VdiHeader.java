@@ -56,7 +56,7 @@ record VdiHeader(
     if (kind == VdiLayout.KIND_DIFFERENCING || hasParent) {
       throw new UnsupportedException(
           where,
-          "it is a differencing VDI image whose parent has UUID "
+          "the file is a differencing VDI image whose parent has UUID "
               + LittleEndian.guid(bytes, VdiLayout.PARENT_UUID_OFFSET)
               + "; convert it to a full image with VirtualBox");
     }

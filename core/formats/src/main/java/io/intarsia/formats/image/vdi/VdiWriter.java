@@ -35,7 +35,7 @@ public final class VdiWriter implements BlockWriter {
     long mapBytes = data.blockCount() * VdiLayout.ENTRY_BYTES;
     long dataPlace = (MAP_PLACE + mapBytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     if (dataPlace > Integer.MAX_VALUE) {
-      throw new IllegalArgumentException("a VDI image cannot have " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("disk too large for VDI: " + data.diskSize() + " bytes");
     }
     long size = dataPlace + data.dataCount() * BLOCK_BYTES;
     return new VdiWriter(new ImageFileWriter(file, size), data, dataPlace);

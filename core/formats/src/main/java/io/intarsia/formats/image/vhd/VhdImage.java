@@ -32,7 +32,7 @@ public final class VhdImage extends ContainerImage {
     if (footer.kind() == VhdLayout.KIND_FIXED) {
       if (size > footer.place()) {
         throw new MalformedException(
-            file.description(), "the VHD file is truncated: the disk size is " + size + " bytes");
+            file.description(), "the VHD file is truncated: expected " + size + " bytes of data");
       }
       return new VhdImage(file, footer, null, file.slice("disk", 0, size));
     }

@@ -43,7 +43,7 @@ public final class VhdWriter implements BlockWriter {
    */
   public static VhdWriter create(FileChannel file, DataBlocks data) throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("a VHD image cannot have " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("disk too large for VHD: " + data.diskSize() + " bytes");
     }
     long tableBytes = data.blockCount() * VhdLayout.ENTRY_BYTES;
     long dataPlace = (TABLE_PLACE + tableBytes + VhdLayout.SECTOR - 1) & -VhdLayout.SECTOR;

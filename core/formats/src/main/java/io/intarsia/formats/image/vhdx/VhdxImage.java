@@ -59,7 +59,7 @@ public final class VhdxImage extends ContainerImage {
       parent.close();
       throw new MalformedException(
           file.description(),
-          "its parent '" + locator.name() + "' has changed since this image was created");
+          "the parent image '" + locator.name() + "' has changed since this image was created");
     }
     return parent;
   }

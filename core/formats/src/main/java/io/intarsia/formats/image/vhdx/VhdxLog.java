@@ -60,7 +60,7 @@ final class VhdxLog {
     if (header.logBytes() > MAX_LOG_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "the VHDX log needs replay but is too large ("
+          "the VHDX log is too large to replay ("
               + header.logBytes()
               + " bytes); the limit is "
               + (MAX_LOG_BYTES >> 20)

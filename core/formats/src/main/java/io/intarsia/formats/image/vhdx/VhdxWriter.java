@@ -58,7 +58,7 @@ public final class VhdxWriter implements BlockWriter {
   public static VhdxWriter create(FileChannel file, DataBlocks data, int sectorBytes)
       throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("a VHDX image cannot have " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("disk too large for VHDX: " + data.diskSize() + " bytes");
     }
     long dataPlace = TABLE_PLACE + roundedToMib(tableBytes(data, sectorBytes));
     long size = dataPlace + data.dataCount() * data.blockBytes();

@@ -64,7 +64,7 @@ public final class VmdkImage extends ContainerImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "it is one extent of a split VMDK disk; check in the small .vmdk descriptor file"
+          "the file is one extent of a split VMDK disk; check in the small .vmdk descriptor file"
               + " instead, and pass its directory to --allow-backing; to store only this extent,"
               + " use --format vmdk");
     }
@@ -84,7 +84,7 @@ public final class VmdkImage extends ContainerImage {
     String where = file.description();
     if (header == null) {
       if (file.size() > VmdkLayout.MAX_DESCRIPTOR_BYTES) {
-        throw new MalformedException(where, "it is neither a VMDK extent nor a VMDK descriptor");
+        throw new MalformedException(where, "not a VMDK extent or descriptor");
       }
       return VmdkDescriptor.parse(where, file.read(0, (int) file.size()));
     }
@@ -116,7 +116,8 @@ public final class VmdkImage extends ContainerImage {
         && vmdk.descriptor.contentId() != descriptor.parentContentId()) {
       parent.close();
       throw new MalformedException(
-          file.description(), "its parent '" + name + "' has changed since this image was created");
+          file.description(),
+          "the parent image '" + name + "' has changed since this image was created");
     }
     return parent;
   }

@@ -50,7 +50,7 @@ public final class VmdkStreamWriter {
   public VmdkStreamWriter(OutputStream out, long diskSize, String name, int sectorBytes)
       throws IOException {
     if (diskSize < 0 || diskSize > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("a VMDK image cannot have " + diskSize + " bytes");
+      throw new IllegalArgumentException("unsupported VMDK disk size: " + diskSize + " bytes");
     }
     this.out = out;
     this.capacity = SparsePlan.capacity(diskSize);

@@ -58,7 +58,7 @@ public final class VmdkWriter implements BlockWriter {
   public static VmdkWriter create(FileChannel file, DataBlocks data, String name, int sectorBytes)
       throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("a VMDK image cannot have " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("disk too large for VMDK: " + data.diskSize() + " bytes");
     }
     return new VmdkWriter(file, data, name, sectorBytes);
   }
