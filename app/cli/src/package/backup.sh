@@ -33,7 +33,7 @@ key=$(printf '%s\n' "$options" | sed -n -e '/^--key-file$/{n;p;}' -e 's/^--key-f
 if [ "$INTARSIA_STORE" = /var/lib/intarsia ] && [ ! -e /var/lib/intarsia/store ]; then
   case "${INTARSIA_KEY_COMMAND:+--key-file} $options" in
   *--key-file*)
-    echo "intarsia: there is no store in $INTARSIA_STORE, and a key is configured: create it with 'intarsia init --encrypt'" >&2
+    echo "intarsia: a key is configured, but there is no store in $INTARSIA_STORE; create one with 'intarsia init --encrypt'" >&2
     exit 1
     ;;
   esac

@@ -94,7 +94,7 @@ class ScanTest {
   /** A scanner that says nothing has not said that files are clean. */
   @Test
   void failuresAreNoResults() {
-    cli.refused("reported no file", "scan", "disk", "--with", "false");
+    cli.refused("did not print the name of any affected file", "scan", "disk", "--with", "false");
     cli.refused(
         "status 9: out of order", "scan", "disk", "--with", "echo out of order >&2; exit 9;");
     cli.refused("status 127", "scan", "disk", "--with", "no-such-program");

@@ -11,11 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Objects;
 import picocli.CommandLine.ParameterException;
@@ -59,19 +56,12 @@ final class Failures {
 
   private static String message(Throwable e) {
     return switch (e) {
-      case NoSuchFileException missing when missing.getReason() == null ->
-          missing.getFile() + ": no such file or directory";
       case AccessDeniedException denied ->
-          denied.getFile()
-              + ": permission denied"
+          Failure.of(denied).message()
               + StoreOwner.remedy(Path.of(String.valueOf(denied.getFile())));
-      case FileAlreadyExistsException exists -> exists.getFile() + ": already exists";
-      case NotDirectoryException file -> file.getFile() + ": not a directory";
       case FileSystemException other -> Failure.of(other).message();
-      case InvalidPathException _ ->
-          "'"
-              + MessageLine.printable(String.valueOf(e.getMessage()))
-              + "': local file names must be valid UTF-8";
+      case InvalidPathException path ->
+          "the file name '" + MessageLine.printable(path.getInput()) + "' is not valid UTF-8";
       case OutOfMemoryError _ -> "out of memory: " + e.getMessage();
       // The JVM throws this on an I/O error in a memory-mapped file, such as an index segment.
       case InternalError _ ->

@@ -24,14 +24,8 @@ final class StoreOwner {
       for (Path at = denied; at != null && !at.equals(store); at = at.getParent()) {
         String other = Files.exists(at) ? Files.getOwner(at).getName() : owner;
         if (!other.equals(owner)) {
-          return ": the file is owned by "
-              + other
-              + " but the store by "
-              + owner
-              + "; as root, run chown -R "
-              + owner
-              + " "
-              + store;
+          return "; the file belongs to %s, but the store belongs to %s; as root, run chown -R %2$s %3$s"
+              .formatted(other, owner, store);
         }
       }
       return "";

@@ -186,7 +186,7 @@ class FailuresTest {
     }
     Run run = Run.at(home, "--store", "\udcfc", "list"); // as the launcher gives the byte FC
     assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
-    assertThat(run.err()).startsWith("intarsia: a file name is not valid UTF-8;");
+    assertThat(run.err()).startsWith("intarsia: the file name is not valid UTF-8;");
   }
 
   /** Of a document nothing is written when there is none. */
@@ -217,7 +217,7 @@ class FailuresTest {
     Files.setAttribute(lock, "unix:uid", 12_345);
     assertThat(StoreOwner.remedy(lock))
         .isEqualTo(
-            ": the file is owned by 12345 but the store by root; as root, run chown -R root "
+            "; the file belongs to 12345, but the store belongs to root; as root, run chown -R root "
                 + store);
   }
 

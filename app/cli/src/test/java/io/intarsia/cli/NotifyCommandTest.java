@@ -56,7 +56,7 @@ class NotifyCommandTest {
       assertThat(root.page("/notifications")).contains("b@example.org").doesNotContain("hunter2");
       assertThat(root.post("/notifications", mail)).isEqualTo("/notifications");
       assertThat(root.post("/notifications", mail + "2"))
-          .contains("and a password", "value=\"smtp://me@127.0.0.1:12\"")
+          .contains("the SMTP user needs a password", "value=\"smtp://me@127.0.0.1:12\"")
           .doesNotContain("--smtp");
       assertThat(root.post("/notifications", mail + "&webhook=ftp://127.0.0.1/hunter2"))
           .contains("invalid URL")

@@ -93,7 +93,7 @@ class PublishTest {
     assertThat(failure(checkIn + "v3.0")).contains("invalid box_version");
     assertThat(failure(checkIn + "3.0_rc1")).contains("invalid box_version");
     assertThat(run(checkIn + "3.0").err()).doesNotContain("box_version");
-    assertThat(run(checkIn + "3.0").err()).contains("Vagrant lists this version as 3.0.0.2");
+    assertThat(run(checkIn + "3.0").err()).contains("Vagrant will list the new version as 3.0.0.2");
   }
 
   private Run run(String words) {

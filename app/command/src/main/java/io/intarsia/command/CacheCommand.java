@@ -69,10 +69,8 @@ final class CacheCommand extends LibraryCommand {
     result.warnings().forEach(program::note);
     if (result.sizeBytes() < size.get()) {
       program.note(
-          "only "
-              + Sizes.text(result.sizeBytes())
-              + " (half of this host's cache) can be prefetched; to enlarge the cache, set local.cache-size in the"
-              + " cluster file or use 'intarsia node --cache-size'");
+          "prefetching is limited to half of this host's cache (%s); to enlarge the cache, set local.cache-size in the cluster file or use 'intarsia node --cache-size'"
+              .formatted(Sizes.text(result.sizeBytes())));
     }
     printReport(json -> json(json, result), text -> text(text, result));
     return ExitStatus.DONE;

@@ -204,11 +204,8 @@ final class CheckOutCommand extends LibraryCommand {
         && !Objects.equals(
             chosen.number(), ChosenDisk.of(library, backing.get(), disk.orNull()).number())) {
       throw new LibraryException(
-          "the disk "
-              + disk.get()
-              + " is at a different position in "
-              + backing.get()
-              + "; run the checkout again without --backing");
+          "cannot use --backing: disk %s has a different disk number in %s than in %s"
+              .formatted(disk.get(), backing.get(), image.get()));
     }
     CheckOutRequest request =
         new CheckOutRequest(

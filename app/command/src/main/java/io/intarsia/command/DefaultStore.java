@@ -54,10 +54,8 @@ record DefaultStore(Path location, @Nullable String source) {
     Path parent = location.getParent();
     if (source != null && !source.startsWith("$") && parent != null && Files.notExists(parent)) {
       throw new IOException(
-          parent
-              + " does not exist, but "
-              + source
-              + " specifies it as the store; mount or create the directory");
+          "cannot create the store configured in %s: %s does not exist; mount or create that directory"
+              .formatted(source, parent));
     }
   }
 

@@ -66,8 +66,7 @@ final class InitCommand extends LibraryCommand {
       if (place.exists() && !StoreKeys.exist(place)) {
         throw new StoreExistsException(
             place.name()
-                + " already contains a store, which cannot be encrypted in place: create another"
-                + " with 'intarsia --store NEW --key-file KEY init --encrypt', and copy the images"
+                + " already contains an unencrypted store, and stores cannot be encrypted in place; create a new one with 'intarsia --store NEW --key-file KEY init --encrypt', and copy the images"
                 + " with 'intarsia push --all NEW --from-key-file KEY'");
       }
       Libraries.Encrypted created =

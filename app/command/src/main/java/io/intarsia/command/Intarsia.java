@@ -363,7 +363,7 @@ public final class Intarsia extends Command {
     }
     if (keys().isConfigured()) {
       throw new KeyException(
-          "$INTARSIA_KEY_COMMAND is set: unset it, or run 'intarsia init --encrypt'");
+          "refusing to create an unencrypted store while $INTARSIA_KEY_COMMAND is set; run 'intarsia init --encrypt', or unset the variable");
     }
   }
 

@@ -57,7 +57,9 @@ final class PublishCommand extends LibraryCommand {
     boolean switches = enable.get() || disable.get();
     refuseIf(
         image.isAbsent() ? secret.get() : switches,
-        "--secret requires an image name; --enable and --disable do not take an image name");
+        image.isAbsent()
+            ? "--secret requires an image name"
+            : "--enable and --disable do not take an image name");
     refuseIf(!expires.isAbsent() && !secret.get(), "--expires requires --secret");
     if (!image.isAbsent()) {
       publish(service);

@@ -187,10 +187,10 @@ public final class SearchCommand extends LibraryCommand {
     String count = files.size() == 1 ? "1 large file" : files.size() + " large files";
     program.note(
         size.isAbsent()
-            ? "could not compare "
+            ? "skipped "
                 + count
-                + " whose SHA-256 is unknown; give the file's size with --size to hash all files of that size"
-            : "the SHA-256 of " + count + " is still unknown; the store is read-only or damaged");
+                + " whose SHA-256 is unknown; to search large files too, add --size with the size of the file you are looking for"
+            : "cannot compute the SHA-256 of " + count + ": the store is read-only or damaged");
   }
 
   private void noteUnread(List<ImageReference> versions) {

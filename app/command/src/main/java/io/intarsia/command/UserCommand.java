@@ -155,15 +155,12 @@ final class UserCommand extends LibraryCommand {
     }
     if (former > 0) {
       program.note(
-          "a removed user with this name had permissions on "
-              + Counts.text(former, "image", "images")
-              + "; the new user does not inherit them unless you run 'intarsia user change "
-              + user
-              + " --take-over'");
+          "a removed user with this name had permissions on %s; to give the new user those permissions, run 'intarsia user change %s --take-over'"
+              .formatted(Counts.text(former, "image", "images"), user));
     }
     if (own > 0) {
       program.note(
-          "'" + user + "' already has permissions on " + Counts.text(own, "image", "images"));
+          "'" + user + "' inherits existing permissions on " + Counts.text(own, "image", "images"));
     }
   }
 

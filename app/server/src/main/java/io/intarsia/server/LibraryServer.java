@@ -288,7 +288,7 @@ public final class LibraryServer implements AutoCloseable {
             response.getStatus() == HttpStatus.SERVICE_UNAVAILABLE_503
                 ? new Failure(Failure.Kind.BUSY, "the server is stopping: try again later")
                 : new Failure(
-                    Failure.Kind.MALFORMED, reason == null ? "refused" : reason.toString()));
+                    Failure.Kind.MALFORMED, reason == null ? "bad request" : reason.toString()));
     callback.succeeded();
     return true;
   }

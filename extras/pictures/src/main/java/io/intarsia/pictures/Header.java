@@ -95,7 +95,7 @@ record Header(int samples, int planes, int width, int height, String id) {
   static Header read(InputStream in, byte[] magic, String what) throws IOException {
     byte[] header = in.readNBytes(BYTES);
     if (header.length < BYTES || !Arrays.equals(header, 0, magic.length, magic, 0, magic.length)) {
-      throw new PictureException("the file is not a picture " + what + " file");
+      throw new PictureException("not a valid " + what + " file");
     }
     ByteBuffer bytes = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
     int version = bytes.position(magic.length).getShort();

@@ -54,7 +54,7 @@ public final class PictureKey {
   public static PictureKey of(String text) throws PictureException {
     Matcher line = LINE.matcher(text.strip());
     if (!line.matches()) {
-      throw new PictureException("is not a key created by 'intarsia picture keygen'");
+      throw new PictureException("not a key file created by 'intarsia picture keygen'");
     }
     return new PictureKey(HexFormat.of().parseHex(line.group(1)));
   }

@@ -70,7 +70,8 @@ public final class PictureReader {
         throw new PictureException("CMYK pictures are not supported; convert to RGB first");
       }
     } else if (!format.equals("PNG")) {
-      throw new PictureException("this is a " + format + " picture; convert it to PNG or JPEG");
+      throw new PictureException(
+          format + " pictures are not supported; convert to PNG or JPEG first");
     }
     in.seek(0);
     reader.setInput(in, true, false);
@@ -83,7 +84,7 @@ public final class PictureReader {
     reader.addIIOReadWarningListener((_, warning) -> cutShort |= warning.contains("premature end"));
     BufferedImage image = reader.read(0);
     if (cutShort) {
-      throw new PictureException("the picture is damaged: it is truncated");
+      throw new PictureException("the picture is damaged: the file is truncated");
     }
     if (image.getSampleModel().getSampleSize(0) > Byte.SIZE) {
       throw new PictureException("the picture has 16 bits per channel; convert it to 8 bits first");

@@ -48,7 +48,8 @@ final class Recovery {
     }
     double limit = sealed.read();
     if (found.distance(sums) > limit * limit) {
-      throw new PictureException("the answer is incorrect: it does not reconstruct the picture");
+      throw new PictureException(
+          "the answer file failed verification; run 'intarsia picture solve' again");
     }
     return new Picture(header.width(), header.height(), planes);
   }

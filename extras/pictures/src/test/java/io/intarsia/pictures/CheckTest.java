@@ -99,7 +99,7 @@ class CheckTest {
   private static void refuses(Owner owner, byte[] file, byte[] answer) {
     assertThatThrownBy(() -> recover(owner, file, answer))
         .isInstanceOf(PictureException.class)
-        .hasMessageContaining("incorrect");
+        .hasMessageContaining("failed verification");
   }
 
   @Test

@@ -159,7 +159,8 @@ final class BackupCommand extends LibraryCommand {
             valid
                 ? " does not match any VM"
                 : " has an invalid key or value (see 'intarsia help backup')";
-        unmatched.add("--set " + word + why + "; no old backups are removed until you correct it");
+        unmatched.add(
+            "--set " + word + why + "; old backups will be kept until this option is fixed");
         program.note(unmatched.getLast());
         misconfigured = true;
       }
@@ -276,7 +277,8 @@ final class BackupCommand extends LibraryCommand {
     } catch (IOException e) {
       return report.error() != null || result == null
           ? report
-          : report.withError("'intarsia backups' will not list this backup: " + message(e));
+          : report.withError(
+              "the backup was stored, but its status was not recorded: " + message(e));
     }
   }
 

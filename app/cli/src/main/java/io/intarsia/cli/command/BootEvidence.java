@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.command.Intarsia;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ record BootEvidence(@Nullable Path consoleLog, @Nullable Path screenshot) {
               log.isEmpty() ? null : log.getBytes(StandardCharsets.UTF_8)),
           write(place.resolve("screen.png"), result.screenshot()));
     } catch (IOException e) {
-      program.note("cannot save the console log and screenshot in " + place);
+      program.note("cannot save the console log and screenshot: " + Failure.of(e).message());
       return new BootEvidence(null, null);
     }
   }

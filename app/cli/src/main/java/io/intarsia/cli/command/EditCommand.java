@@ -153,7 +153,7 @@ final class EditCommand extends LibraryCommand {
             .dropWhile(word -> !word.equals(words.get().get(commandStart())))
             .anyMatch(word -> word.matches("-[qv]+|--quiet|--verbose"))) {
       // We would consume the option, and 'grep -v' without it does the opposite.
-      throw program.wrongUsage("put '--' before a command that has options");
+      throw program.wrongUsage("put '--' before the command, as in 'edit debian -- rm -f FILE'");
     }
     refuseIf(
         retry.get() && !isOfMany(), "--retry requires several images, --all or --derived-from");
@@ -242,7 +242,7 @@ final class EditCommand extends LibraryCommand {
       program.note("no matching images");
     }
     if (retry.get() && !message.isAbsent()) {
-      program.note("skipping images that already have this message, even from another command");
+      program.note("--retry skips every image whose newest version has the same --message");
     }
     int[] status = {ExitStatus.DONE};
     int failed;

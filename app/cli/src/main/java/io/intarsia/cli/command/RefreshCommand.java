@@ -18,8 +18,8 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -112,10 +112,7 @@ final class RefreshCommand extends LibraryCommand {
         if (Thread.currentThread().isInterrupted()) {
           throw e;
         }
-        String problem =
-            e instanceof FileSystemException file
-                ? "cannot access " + file.getMessage()
-                : e.getMessage();
+        String problem = Failure.of(e).message();
         program.note(image.name() + ": " + problem);
         outcomes.add(new Outcome(image.name(), FAILED, null, problem));
       }
@@ -136,11 +133,8 @@ final class RefreshCommand extends LibraryCommand {
       new DefaultVersion(library).after(result).forEach(program::note);
       if (!last.isNewest) {
         program.note(
-            image
-                + "@"
-                + result.version()
-                + " is a fresh download, without the changes made to the image since "
-                + reference(last.version));
+            "%s@%s is a fresh download and does not include the changes made after %s"
+                .formatted(image, result.version(), reference(last.version)));
       }
     }
     if (!program.json()) {
@@ -174,9 +168,9 @@ final class RefreshCommand extends LibraryCommand {
 
   private static String untrusted(Downloaded last) {
     String image = last.version.image();
-    return "the source of "
+    return "the download URL of "
         + reference(last.version)
-        + " was set by another user or on another host; "
+        + " is not trusted, because it was recorded by another user or on another host; "
         + (last.origin.source().lacksQuery()
             ? "run 'intarsia checkin URL " + image + "' with the complete URL"
             : "review it with 'intarsia show "

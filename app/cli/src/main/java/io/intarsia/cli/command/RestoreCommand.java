@@ -139,7 +139,7 @@ final class RestoreCommand extends LibraryCommand {
           "invalid --network '" + word + "': expected OLD=NEW");
       refuseIf(
           networks.put(names[0], names[1]) != null,
-          "--network names '" + names[0] + "' more than once");
+          "--network is given more than once for '" + names[0] + "'");
     }
   }
 
@@ -213,10 +213,7 @@ final class RestoreCommand extends LibraryCommand {
       needed.add(KEY_COMMAND);
     } else if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "the NBD server for the VM's disks needs the store's key each time it starts; pass a regular file to"
-              + " --key-file, set $"
-              + KEY_COMMAND
-              + ", or use --copy DIR");
+          "the store is encrypted, and the VM's NBD server must be able to read the key unattended; pass a regular file to --key-file, set $INTARSIA_KEY_COMMAND, or use --copy DIR");
     }
     variables.keySet().retainAll(needed);
     return new RestoreRequest.Program(words, variables);

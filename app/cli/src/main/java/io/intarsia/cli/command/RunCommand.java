@@ -79,7 +79,8 @@ final class RunCommand extends VmCommand {
         return new Forward(ends[0], ends[1]);
       }
     }
-    throw new TypeConversionException("expected two ports, such as 8080:80, not '" + text + "'");
+    throw new TypeConversionException(
+        "invalid --port '" + text + "': expected two ports, such as 8080:80");
   }
 
   @Override
@@ -134,7 +135,7 @@ final class RunCommand extends VmCommand {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
       if (bytes.length > MAX_FILE_BYTES) {
-        throw new LibraryException(file + " is larger than 16 MiB");
+        throw new LibraryException(file + " is too large: the limit is 16 MiB");
       }
       boolean marked = Arrays.equals(Arrays.copyOf(bytes, 3), BYTE_ORDER_MARK);
       return marked ? Arrays.copyOfRange(bytes, 3, bytes.length) : bytes;

@@ -102,7 +102,7 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
         + name
         + "' exited with status "
         + status
-        + (status == FOUND ? " but reported no file" : "")
+        + (status == FOUND ? " but did not print the name of any affected file" : "")
         + (output.isEmpty() ? "" : ": " + TextFile.value(output));
   }
 }

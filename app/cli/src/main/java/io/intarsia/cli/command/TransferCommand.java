@@ -113,7 +113,9 @@ final class TransferCommand extends LibraryCommand {
   protected void check() {
     refuseIf(
         backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING),
-        "the --keep options require --backups, and --backups cannot be used with --all or --as");
+        backups.get()
+            ? "--backups cannot be used with --all or --as"
+            : "the --keep options require --backups");
     refuseIf(
         words.get().size() != (all.get() || backups.get() ? 1 : 2),
         all.get() || backups.get()
@@ -147,11 +149,11 @@ final class TransferCommand extends LibraryCommand {
             Retries.whileBroken(
                 () -> new PushAll(from, to, progress, refused, rate).run(results::add));
         if (isAppendOnly.get()) {
-          program.hint("the SSH key is append-only: versions were copied, image settings were not");
+          program.hint("image settings were not copied, because the SSH key is append-only");
         }
         if (!kept.isEmpty()) {
           program.note(
-              "the owner, permissions and description were not copied for: "
+              "kept the owner, permissions and description that were set at the destination for: "
                   + String.join(", ", kept));
         }
         if (ServerAddress.parse(store) == null && !(library instanceof AccountService.Provider)) {
@@ -187,7 +189,7 @@ final class TransferCommand extends LibraryCommand {
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */
   private void mirrorService(Library from, Library to) throws IOException {
     if (!MirroredAccounts.bring(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
-      program.note("accounts and tokens were not copied");
+      program.note("accounts and tokens were not copied, because the destination has its own");
     }
     MirroredImages.bring(from, to);
   }

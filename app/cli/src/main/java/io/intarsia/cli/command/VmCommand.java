@@ -51,7 +51,8 @@ abstract class VmCommand extends LibraryCommand {
   private static long memory(String text) {
     long bytes = Sizes.parseLong(text);
     if (bytes < MIN_MEMORY_BYTES) {
-      throw new TypeConversionException("'" + text + "' is too small; add a unit, as in 4GiB");
+      throw new TypeConversionException(
+          "--memory " + text + " is too small; add a unit, as in 4GiB");
     }
     return bytes;
   }
@@ -60,7 +61,9 @@ abstract class VmCommand extends LibraryCommand {
     return switch (text) {
       case "bios" -> Firmware.BIOS;
       case "uefi" -> Firmware.UEFI;
-      default -> throw new TypeConversionException("expected bios or uefi, not '" + text + "'");
+      default ->
+          throw new TypeConversionException(
+              "invalid --firmware '" + text + "': expected bios or uefi");
     };
   }
 

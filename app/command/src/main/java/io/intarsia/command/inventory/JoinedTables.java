@@ -65,7 +65,7 @@ record JoinedTables(
       Files.delete(file);
     } else if (Files.exists(file)) {
       notes.accept(
-          file + " was not updated (--parts-only); delete it if it is an old inventory table");
+          file + " is not updated with --parts-only; delete the file if it is from an earlier run");
     }
   }
 

@@ -33,7 +33,7 @@ public final class BoxVersions {
     return label == null || label.equals(stated.group(1))
         ? made
         : made.withNote(
-            stated.group() + " was used before, so Vagrant lists this version as " + label);
+            stated.group() + " is already taken, so Vagrant will list the new version as " + label);
   }
 
   /** Labels by version number. Removed versions count too, so that no label changes or returns. */

@@ -102,7 +102,8 @@ public final class Converters {
   public static RateLimit rate(String text) {
     long rate = Sizes.parseLong(text.replaceFirst("/s$", ""));
     if (rate < 100_000) {
-      throw new TypeConversionException("'" + text + "' is below the minimum of 100kB per second");
+      throw new TypeConversionException(
+          "invalid rate '" + text + "': the minimum is 100kB per second");
     }
     return new RateLimit(rate);
   }

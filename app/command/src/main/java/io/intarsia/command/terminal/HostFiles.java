@@ -23,7 +23,7 @@ public final class HostFiles {
     }
     if (NameBytes.hasEscapes(name)) {
       throw new LibraryException(
-          "a file name is not valid UTF-8; rename the file, or use a link to it");
+          "the file name is not valid UTF-8; rename the file, or use a link to it");
     }
     return Path.of(name);
   }

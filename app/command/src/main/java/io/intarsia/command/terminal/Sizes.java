@@ -21,7 +21,7 @@ public final class Sizes {
     try {
       return Math.toIntExact(parseLong(text));
     } catch (ArithmeticException e) {
-      throw new TypeConversionException("'" + text + "' is too large");
+      throw new TypeConversionException("the size '" + text + "' is too large");
     }
   }
 

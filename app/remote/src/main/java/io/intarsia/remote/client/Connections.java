@@ -184,9 +184,9 @@ final class Connections implements AutoCloseable {
   private void requireSafe(boolean isHere) throws LibraryException {
     if (!access.address().tls() && !isHere && !access.allowsPlain()) {
       throw new LibraryException(
-          access
-              + " would send your token and disks unencrypted: use https://, or set"
-              + " INTARSIA_INSECURE=1 on a trusted network");
+          "refusing to send your token and disks unencrypted to "
+              + access
+              + "; use https://, or set INTARSIA_INSECURE=1 on a trusted network");
     }
   }
 

@@ -41,7 +41,7 @@ final class ReconnectingDisk extends AbstractSource {
   private ByteSource take() throws IOException {
     synchronized (this) {
       if (closed) {
-        throw new IOException(description + " is closed");
+        throw new IOException("cannot read " + description + ": already closed");
       }
       ByteSource rested = resting.pollLast();
       if (rested != null) {

@@ -38,8 +38,8 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
   private static final class LostBaseException extends LibraryException {
     LostBaseException(IOException cause) {
       super(
-          "the previous version is damaged or was removed; run the check-in again: "
-              + cause.getMessage(),
+          "the image's previous version is damaged or was removed (%s); run the check-in again"
+              .formatted(cause.getMessage()),
           cause);
     }
   }

@@ -48,7 +48,7 @@ record ResponseHead(int status, Map<String, String> headers) {
       return line(in);
     } catch (EOFException | SocketException e) {
       throw TransientException.unreachable(
-          address, "it closed the connection without a response" + otherScheme(address), e);
+          address, "connection closed without a response" + otherScheme(address), e);
     }
   }
 
@@ -132,7 +132,7 @@ record ResponseHead(int status, Map<String, String> headers) {
                       + " is not an Intarsia server"
                       + code
                       + ": check the URL, and make sure that no proxy is denying access"
-                  : "the server at " + address + " redirects to " + location);
+                  : address + " redirects to " + location + "; specify the server's final URL");
     };
   }
 

@@ -36,8 +36,7 @@ final class TransientException extends LibraryException {
     return new TransientException(
         "the server at "
             + address
-            + " was restarted, or abandoned the request after the connection was down for"
-            + " several minutes: check whether the operation completed, then try again",
+            + " lost track of the request after a restart or a long network outage; check whether the operation completed before you try again",
         0,
         false,
         new SocketException("call reset"));

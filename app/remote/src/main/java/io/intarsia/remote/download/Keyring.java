@@ -75,11 +75,7 @@ final class Keyring {
     boolean isKeyKnown = false;
     for (PGPSignature signature : signatures(signatureFile)) {
       if (!isKeyKnown) {
-        problem =
-            "it was made by key "
-                + HEX.toHexDigits(signature.getKeyID())
-                + ", which is not in "
-                + name;
+        problem = "signing key " + HEX.toHexDigits(signature.getKeyID()) + " is not in " + name;
       }
       for (PGPPublicKeyRing certificate : certificates) {
         PGPPublicKey key = certificate.getPublicKey(signature.getKeyID());
@@ -102,7 +98,7 @@ final class Keyring {
       throws PGPException {
     int type = signature.getSignatureType();
     if (WEAK_HASHES.contains(signature.getHashAlgorithm())) {
-      throw new PGPException("it uses an insecure hash algorithm, such as SHA-1");
+      throw new PGPException("the signature uses an insecure hash algorithm, such as SHA-1");
     }
     signature.init(new BcPGPContentVerifierBuilderProvider(), key);
     signature.update(data);
@@ -112,7 +108,7 @@ final class Keyring {
     }
     PGPSignatureSubpacketVector signed = signature.getHashedSubPackets();
     requireUnexpired(
-        "it",
+        "the signature",
         signature.getCreationTime().toInstant(),
         signed == null ? 0 : signed.getSignatureExpirationTime(),
         "");

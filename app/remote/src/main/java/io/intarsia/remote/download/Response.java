@@ -80,7 +80,8 @@ record Response(WebAddress address, int status, HttpURLConnection connection)
     String encoding = header("Content-Encoding");
     if (status == HttpURLConnection.HTTP_OK) {
       if (encoding.matches("(?i)br|deflate|compress")) {
-        throw new LibraryException(address + " has the unsupported Content-Encoding " + encoding);
+        throw new LibraryException(
+            "cannot download " + address + ": unsupported Content-Encoding " + encoding);
       }
       return;
     }

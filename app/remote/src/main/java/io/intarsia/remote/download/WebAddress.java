@@ -70,15 +70,15 @@ public record WebAddress(URI uri, @Nullable String login) {
                   ? withoutQuery() + location
                   : uri.resolve(location.replace(" ", "%20")).toString());
     } catch (IllegalArgumentException | LibraryException e) {
-      throw new LibraryException(this + " redirects to something other than an http or https URL");
+      throw new LibraryException(this + " redirects to an invalid or non-HTTP URL");
     }
     if (uri.getScheme().equals("https") && !target.uri.getScheme().equals("https")) {
       throw new LibraryException(
-          "refusing the redirect from https to http: "
+          "refusing the insecure redirect from "
               + this
-              + " redirects to "
+              + " to "
               + target
-              + "; use a server that stays on https");
+              + "; use an https mirror");
     }
     return target.login == null && target.server().equalsIgnoreCase(server())
         ? new WebAddress(target.uri, login)

@@ -13,7 +13,11 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 
 /**
  * Why a call failed.
@@ -71,16 +75,20 @@ public record Failure(Kind kind, String message) {
       case TryLaterException _ -> new Failure(Kind.TOO_MANY, text(e));
       case MalformedMessageException _ -> new Failure(Kind.MALFORMED, text(e));
       case FileSystemException file ->
-          new Failure(
-              Kind.REFUSED,
-              file.getFile()
-                  + ": "
-                  + (file.getReason() == null
-                      ? file.getClass().getSimpleName()
-                      : file.getReason()));
+          new Failure(Kind.REFUSED, file.getFile() + ": " + reason(file));
       case IOException _ -> new Failure(Kind.REFUSED, text(e));
       case OutOfMemoryError _ -> new Failure(Kind.BUSY, "the server is out of memory: try again");
       default -> new Failure(Kind.INTERNAL, "internal server error: " + e);
+    };
+  }
+
+  private static String reason(FileSystemException e) {
+    return switch (e) {
+      case NoSuchFileException _ when e.getReason() == null -> "no such file or directory";
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> "already exists";
+      case NotDirectoryException _ -> "not a directory";
+      default -> e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
     };
   }
 

@@ -49,7 +49,7 @@ record FlatProvenance(
           new ProvenanceNode(
               flat.image, flat.version, flat.created, flat.removed, flat.asked, below);
       if (flat.parent >= made.size() || (flat.parent < 0) != made.isEmpty()) {
-        throw new MalformedMessageException("a provenance tree node has an invalid parent");
+        throw new MalformedMessageException("protocol error: invalid parent in a provenance tree");
       }
       if (flat.parent >= 0) {
         derived.get(flat.parent).add(node);
@@ -58,7 +58,7 @@ record FlatProvenance(
       derived.add(below);
     }
     if (made.isEmpty()) {
-      throw new MalformedMessageException("the provenance tree has no root");
+      throw new MalformedMessageException("protocol error: the provenance tree has no root");
     }
     return made.getFirst();
   }

@@ -62,7 +62,8 @@ public final class HeldFiles implements AutoCloseable {
 
   private Described add(BackingFiles.Backing file) throws IOException {
     if (files.size() == MAX_FILES) {
-      throw new MalformedMessageException("an image has more than " + MAX_FILES + " files");
+      throw new MalformedMessageException(
+          "cannot send a disk image of over " + MAX_FILES + " files");
     }
     int id = opened++;
     files.put(id, file);
@@ -139,7 +140,7 @@ public final class HeldFiles implements AutoCloseable {
   private BackingFiles.Backing file(@Nullable Object id) throws MalformedMessageException {
     BackingFiles.Backing file = files.get((Integer) id);
     if (file == null) {
-      throw new MalformedMessageException("invalid file number " + id);
+      throw new MalformedMessageException("protocol error: invalid file number " + id);
     }
     return file;
   }
@@ -151,7 +152,7 @@ public final class HeldFiles implements AutoCloseable {
   private static int length(@Nullable Object value) throws MalformedMessageException {
     int length = (Integer) Objects.requireNonNull(value);
     if (length < 1 || length > Wire.MAX_DATA) {
-      throw new MalformedMessageException("invalid read length: " + length);
+      throw new MalformedMessageException("protocol error: invalid read length " + length);
     }
     return length;
   }

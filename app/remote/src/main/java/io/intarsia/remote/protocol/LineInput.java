@@ -61,7 +61,7 @@ final class LineInput extends BulkInputStream {
     position += n;
     lineBytes += n;
     if (lineBytes > longestLine) {
-      throw new MalformedMessageException("a message is longer than " + longestLine + " bytes");
+      throw new MalformedMessageException("a protocol message exceeds " + longestLine + " bytes");
     }
     if (n < most) {
       position++;

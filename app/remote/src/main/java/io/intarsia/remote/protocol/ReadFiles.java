@@ -55,7 +55,7 @@ public final class ReadFiles {
     }
     if (!next.equals(kind)) {
       throw new MalformedMessageException(
-          "unexpected reply '" + next + "' to a request for " + kind);
+          "protocol error: unexpected reply '" + next + "' to a " + kind + " request");
     }
   }
 
@@ -80,7 +80,7 @@ public final class ReadFiles {
     int sent = wire.dataLength();
     if (sent > length) {
       throw new MalformedMessageException(
-          "received " + sent + " bytes, but requested only " + length);
+          "protocol error: received " + sent + " bytes, but requested only " + length);
     }
     wire.data(target, offset, sent);
     return sent;
@@ -134,7 +134,8 @@ public final class ReadFiles {
                 targetOffset + at,
                 part);
         if (sent < part) {
-          throw new MalformedMessageException("data is missing at offset " + (offset + at + sent));
+          throw new MalformedMessageException(
+              "the client sent no data for offset " + (offset + at + sent));
         }
       }
     }
@@ -155,7 +156,7 @@ public final class ReadFiles {
         known = extents(file.id(), offset);
         if (!known.covers(offset)) {
           throw new MalformedMessageException(
-              "no valid reply to the request for extents at offset " + offset);
+              "protocol error: invalid extent list at offset " + offset);
         }
         last = known;
       }

@@ -31,7 +31,7 @@ public final class ReadMachine {
   public static GivenMachine of(Wire wire) throws IOException {
     if (!SentMachine.MESSAGE.equals(wire.next())
         || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
-      throw new MalformedMessageException("expected a VM description after the arguments");
+      throw new MalformedMessageException("protocol error: missing VM description");
     }
     sent.requireBounds();
     return new ReadMachine(new ReadFiles(wire).disk(() -> {})).machine(sent);
@@ -79,7 +79,8 @@ public final class ReadMachine {
       long from = table.getLong();
       long to = table.getLong();
       if (from < end || to <= from || to > diskBytes) {
-        throw new MalformedMessageException("a disk's byte ranges are unsorted or out of bounds");
+        throw new MalformedMessageException(
+            "protocol error: unsorted or out-of-bounds disk ranges");
       }
       ranges.add(from, to);
       end = to;
@@ -97,7 +98,7 @@ public final class ReadMachine {
   /** Skips the next part of the file and returns its start offset. */
   private long skip(long length) throws MalformedMessageException {
     if (position + length > file.size()) {
-      throw new MalformedMessageException("a VM attachment is truncated");
+      throw new MalformedMessageException("protocol error: truncated VM attachment");
     }
     position += length;
     return position - length;

@@ -71,7 +71,7 @@ final class RecordShape {
     for (int i = 0; i < values.length; i++) {
       if (values[i] == null
           && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-        throw new MalformedMessageException("'" + components[i].getName() + "' is missing");
+        throw new MalformedMessageException("missing JSON field '" + components[i].getName() + "'");
       }
     }
     return make(values);

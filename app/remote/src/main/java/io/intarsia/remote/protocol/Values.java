@@ -188,7 +188,7 @@ final class Values {
   private static void require(JsonParser in, boolean condition, Type type) throws IOException {
     if (!condition) {
       throw new MalformedMessageException(
-          "expected a " + type.getTypeName() + ", but found " + in.currentToken());
+          "protocol error: expected " + type.getTypeName() + ", got " + in.currentToken());
     }
   }
 

@@ -149,7 +149,7 @@ public final class Wire {
       message = line;
       if (line.nextToken() != JsonToken.START_OBJECT
           || line.nextToken() != JsonToken.PROPERTY_NAME) {
-        throw new MalformedMessageException("a message is not a JSON object");
+        throw new MalformedMessageException("protocol error: expected a JSON object");
       }
       isCompressed = ZSTD.equals(line.currentName());
       expanded = null;
@@ -180,14 +180,15 @@ public final class Wire {
     }
     try {
       if (line.nextToken() != JsonToken.START_ARRAY) {
-        throw new MalformedMessageException("the message body is not a JSON array");
+        throw new MalformedMessageException("protocol error: expected a JSON array");
       }
       @Nullable Object[] values = new @Nullable Object[types.length];
       for (int i = 0; i < types.length; i++) {
         values[i] = Values.read(line, types[i]);
       }
       if (line.nextToken() != JsonToken.END_ARRAY) {
-        throw new MalformedMessageException("a message has more than " + types.length + " values");
+        throw new MalformedMessageException(
+            "protocol error: more than " + types.length + " values");
       }
       return values;
     } catch (JacksonException e) {
@@ -205,7 +206,7 @@ public final class Wire {
     byte[] plain = new byte[length(lengths[1])];
     in.bytes(frame, 0, frame.length);
     if (Zstd.CODEC.decompress(frame, 0, frame.length, plain, plain.length) != plain.length) {
-      throw new MalformedMessageException("invalid compressed data");
+      throw new MalformedMessageException("protocol error: invalid compressed data");
     }
     expanded = ByteBuffer.wrap(plain);
     return plain.length;
@@ -214,7 +215,7 @@ public final class Wire {
   /** Validates a length from the current line, and skips the rest of that line. */
   private int length(@Nullable Object length) throws IOException {
     if (!(length instanceof Integer number) || number < 0 || number > MAX_DATA) {
-      throw new MalformedMessageException("invalid data length " + length);
+      throw new MalformedMessageException("protocol error: invalid data length " + length);
     }
     while (in.skip(Long.MAX_VALUE) > 0) {
       // to the end of the line
@@ -249,6 +250,6 @@ public final class Wire {
     return e.getCause() instanceof IOException io
         ? io
         : new MalformedMessageException(
-            "a message is not valid JSON: " + e.getOriginalMessage(), e);
+            "a protocol message is not valid JSON: " + e.getOriginalMessage(), e);
   }
 }

@@ -39,7 +39,7 @@ public final class Channel extends BulkInputStream {
     } else if (kind == Multiplexer.CLOSE) {
       closed = true;
     } else {
-      throw new MalformedMessageException("unexpected frame");
+      throw new MalformedMessageException("protocol error: unexpected frame over SSH");
     }
     notifyAll();
   }

@@ -105,7 +105,7 @@ final class Multiplexer {
         int count = in.readInt();
         silentPings.set(0);
         if (count < 0 || count > (kind == DATA ? MAX_FRAME_BYTES : Channel.WINDOW_BYTES)) {
-          throw new MalformedMessageException("invalid frame length");
+          throw new MalformedMessageException("protocol error: invalid frame length over SSH");
         }
         byte[] data = new byte[kind == DATA ? count : 0];
         in.readFully(data);
@@ -115,7 +115,7 @@ final class Multiplexer {
         } else if (kind == OPEN && channels.size() < MAX_CHANNELS) {
           accept.accept(add(id));
         } else if (kind == OPEN) {
-          throw new MalformedMessageException("too many channels");
+          throw new MalformedMessageException("too many open channels on the SSH connection");
         }
       }
     } finally {

@@ -127,9 +127,8 @@ public final class Accounts implements AccountService {
     }
     if (!account.administrator() && ownsTheServer(account.name())) {
       throw new LibraryException(
-          "'"
-              + account.name()
-              + "' is reserved for an administrator on the server's host; choose another name, or add --administrator");
+          "the name '%s' is reserved for an administrator of the server's host; choose another name, or add --administrator"
+              .formatted(account.name()));
     }
   }
 

@@ -96,7 +96,7 @@ class ChecksumListTest {
         .hasMessageContaining("does not match the signature");
     assertThatThrownBy(() -> read("forged", "good.gpg"))
         .hasMessageContaining("does not match the signature");
-    assertThatThrownBy(() -> read("revoked", "good.gpg")).hasMessageContaining("which is not in");
+    assertThatThrownBy(() -> read("revoked", "good.gpg")).hasMessageContaining("is not in");
     assertThatThrownBy(() -> read("unsigned", "good.gpg")).hasMessageContaining("no signature");
     assertThatThrownBy(() -> read("binary", "list")).hasMessageContaining("no readable OpenPGP");
   }

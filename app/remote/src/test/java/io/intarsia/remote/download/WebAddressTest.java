@@ -10,8 +10,8 @@ class WebAddressTest {
   void redirectsStayOnHttps() throws IOException {
     WebAddress address = WebAddress.parse("https://example.org/disk.img");
     assertThatThrownBy(() -> address.redirected("HTTP://example.org/disk.img"))
-        .hasMessageContaining("from https to http");
+        .hasMessageContaining("refusing the insecure redirect");
     assertThatThrownBy(() -> address.redirected("file:///disk.img"))
-        .hasMessageContaining("other than an http or https URL");
+        .hasMessageContaining("an invalid or non-HTTP URL");
   }
 }

@@ -123,6 +123,6 @@ class WireTest {
   void longMessagesAreRefusedWhileTheyCome() {
     String text = "{\"call\":[\"" + "a".repeat(LONGEST) + "\"]}\n";
     assertThatThrownBy(() -> received(text).values(String.class))
-        .hasMessageContaining("longer than " + LONGEST + " bytes");
+        .hasMessageContaining("exceeds " + LONGEST + " bytes");
   }
 }

@@ -182,7 +182,7 @@ record Definitions(Library library) {
               elements.put(name(Json.asObject(tag), "name"), tag);
             }
           } else if (elements.putIfAbsent(name(wanted, "name"), wanted) != null) {
-            throw GlanceException.conflict("the definition already exists");
+            throw GlanceException.conflict("a definition with this name already exists");
           }
         });
     call.answer(201, wanted);

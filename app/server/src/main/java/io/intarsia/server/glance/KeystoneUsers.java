@@ -126,7 +126,7 @@ public final class KeystoneUsers implements Users {
         throw unknown();
       }
       if (status != 200) {
-        throw new IOException("it returned HTTP status " + status);
+        throw new IOException("HTTP status " + status);
       }
       try (InputStream answer = connection.getInputStream()) {
         return read(

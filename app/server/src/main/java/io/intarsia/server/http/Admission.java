@@ -59,7 +59,7 @@ public final class Admission {
     }
     int before = requests.getOrDefault(user.name(), 0);
     if (before >= MAX_PER_USER) {
-      throw busy("you already have " + before + " requests in progress");
+      throw busy("you have reached the limit of " + before + " concurrent requests");
     }
     requests.put(user.name(), before + 1);
     return () -> leave(user);

@@ -72,7 +72,7 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
       int status = connection.getResponseCode();
       if (status != HttpURLConnection.HTTP_OK) {
         throw new LibraryException(
-            "the OpenID Connect provider rejected " + url.getPath() + " with status " + status);
+            "the OpenID Connect provider returned HTTP status " + status + " for " + url.getPath());
       }
       try (InputStream in = connection.getInputStream()) {
         byte[] body = in.readNBytes(MAX_BYTES + 1);

@@ -60,7 +60,9 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(
-          "specify both a user (smtp://USER@HOST) and a password, or neither; after changing the mail server's URL, enter the password again");
+          user == null
+              ? "an SMTP password requires a user name, as in smtp://USER@HOST"
+              : "the SMTP user needs a password; enter it again whenever the mail server's URL changes");
     }
     for (String each : to) {
       address(each);
@@ -127,10 +129,8 @@ public record Mail(List<String> to, String from, String server, @Nullable String
         Set<String> reached = new TreeSet<>(message.reached());
         Stream.of(sent).forEach(each -> reached.add(each.toString()));
         throw new PartlySentException(
-            "the mail server accepted the message only for "
-                + String.join(", ", reached)
-                + ": "
-                + reason(e),
+            "the mail server rejected some recipients (%s); the message was sent only to %s"
+                .formatted(reason(e), String.join(", ", reached)),
             reached);
       }
       throw new LibraryException("the mail server did not accept the message: " + reason(e), e);
@@ -171,8 +171,8 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     Throwable last = e;
     for (Throwable each = e; each != null; each = each.getCause()) {
       if (each instanceof SSLException) {
-        return "TLS failed; if the server uses a private CA, set SSL_CERT_FILE to the CA certificate: "
-            + each.getMessage();
+        return "TLS failed (%s); if the server uses a private CA, set SSL_CERT_FILE to the CA certificate"
+            .formatted(each.getMessage());
       }
       last = each;
     }

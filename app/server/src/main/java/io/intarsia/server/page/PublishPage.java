@@ -71,7 +71,7 @@ final class PublishPage {
     ImageHead head = ImageHead.of(visit, ImageHead.PUBLISH, number);
     String days = visit.form("days"); // of a secret link; 0 for no expiry
     if (!head.mayPublish()) {
-      throw new NotAllowedException("only the image's owner or an administrator may do that");
+      throw new NotAllowedException("only the owner or an administrator can publish this image");
     } else if (!days.matches("public|\\d{1,4}")) {
       throw new MalformedMessageException("select who can download the image");
     }

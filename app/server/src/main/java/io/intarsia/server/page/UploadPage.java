@@ -79,7 +79,7 @@ final class UploadPage {
     String image = form.field("image");
     ImageReference.checkName(image);
     if (form.field("key").isEmpty() || form.length() == 0) {
-      throw new MalformedMessageException("select a disk image that is not empty");
+      throw new MalformedMessageException("no disk image was selected, or the file is empty");
     }
     String base = form.field("derived-from");
     String message = form.field("message");

@@ -79,11 +79,11 @@ final class Call {
             case MACHINE -> ReadMachine.of(wire);
           };
       if (arguments[i] == null && !parameter.mayBeNull()) {
-        throw new MalformedMessageException("argument " + (i + 1) + " is missing");
+        throw new MalformedMessageException("protocol error: missing argument " + (i + 1));
       }
     }
     if (!operation.isConversation() && !operation.sendsBytes() && wire.next() != null) {
-      throw new MalformedMessageException("unexpected data after the arguments");
+      throw new MalformedMessageException("protocol error: unexpected data after the arguments");
     }
     return arguments;
   }
@@ -134,7 +134,8 @@ final class Call {
     try (HeldFiles held = HeldFiles.offer(wire, disk)) {
       for (String kind = wire.next(); kind != null; kind = wire.next()) {
         if (!held.answer(kind)) {
-          throw new MalformedMessageException("unknown disk request '" + kind + "'");
+          throw new MalformedMessageException(
+              "protocol error: unknown disk request '" + kind + "'");
         }
       }
     }

@@ -59,7 +59,8 @@ public final class Uploads {
     deleteExpired();
     long count = records.all().stream().filter(each -> each.owner().equals(user.name())).count();
     if (count >= MAX_PER_USER) {
-      throw busy("you have reached the limit of " + count + " uploads: check in or delete some");
+      throw busy(
+          "you have reached the limit of " + count + " pending uploads (check in or delete one)");
     }
     DirectoryOwner.createDirectories(directory);
     long promised = 0;

@@ -93,7 +93,7 @@ record IssuerAccounts(Library library, AccountBook book) {
       free = longer + "-" + i;
     }
     if (!Account.isName(free)) {
-      throw new LibraryException("invalid account name '" + preferred + "'");
+      throw new LibraryException("cannot derive a valid account name from '" + preferred + "'");
     }
     return free;
   }
