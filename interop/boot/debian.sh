@@ -51,7 +51,7 @@ expect 7 "" $command run plain-bios --no-network --rm -- 'exit 7' </dev/null &
 expect 0 "uid=0" $command run plain-bios --no-network --rm -- id </dev/null
 wait $! || fail "two runs did not work side by side"
 expect 0 /dev/pts/ script -qec "$command run plain-uefi --no-network --rm" /dev/null <<<'tty; exit'
-expect 255 "ends the run" $command run cloud-bios --no-network --rm -- 'reboot -f' </dev/null
+expect 255 "the session ended" $command run cloud-bios --no-network --rm -- 'reboot -f' </dev/null
 
 printf '#cloud-config\nruncmd: ["echo configured >/root/proof"]\n' >user-data
 expect 0 configured $command run cloud-uefi --no-network --user-data user-data -- \

@@ -371,7 +371,7 @@ class EditTest {
     String sha256 = Tool.run("sha256sum", other.resolve("list")).text().substring(0, 64);
     cli.good("clone", "put", "put-live");
     cli.good("put", "put-live:/etc/os-release", sha256);
-    cli.refused("no file in any version", "put", "put-live:/etc/x", "0".repeat(64));
+    cli.refused("no stored file was found", "put", "put-live:/etc/x", "0".repeat(64));
     cli.good("commit", "put-live");
     cli.good("discard", "put-live");
     assertThat(cli.good("cat", "put:/etc/os-release")).isEqualTo(list);

@@ -64,7 +64,7 @@ class LoginTest {
     cli.good("checkin", directory.resolve("disk.raw"), "keys");
     assertThat(
             cli.run("edit", "keys", "--ssh-key", "anna:" + key, "--ssh-key", "root:" + key).err())
-        .containsOnlyOnce("its line was kept");
+        .containsOnlyOnce("the line was not changed");
     assertThat(text("cat", "keys:/root/.ssh/authorized_keys"))
         .isEqualTo("# mine\ncommand=\"exit 142\" " + KEY);
     assertThat(text("cat", "keys:" + host + "/.ssh/authorized_keys")).isEqualTo(KEY + "\n");

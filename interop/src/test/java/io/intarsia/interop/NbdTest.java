@@ -200,7 +200,7 @@ class NbdTest {
       cli.good("checkin", uri, "secure");
       assertThat(cli.json("digest", "secure").get("sha256").asString())
           .isEqualTo(cli.json("digest", "disk").get("sha256").asString());
-      cli.refused("it requires TLS", "checkin", "nbd://" + secure.address() + "/disk", "plain");
+      cli.refused("TLS is required", "checkin", "nbd://" + secure.address() + "/disk", "plain");
       Tool stranger = Tool.upTo(1, "nbdinfo", uri + "/other");
       assertThat(stranger.status()).as(stranger.text()).isEqualTo(1);
       Tool plain = Tool.upTo(1, "nbdinfo", "nbd://" + secure.address() + "/disk");

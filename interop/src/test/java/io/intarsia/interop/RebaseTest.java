@@ -271,7 +271,7 @@ class RebaseTest {
     checkIn("choosing-base", "need");
     checkIn("needing", "needing", "--derived-from", "need");
     checkIn("chosen", "need");
-    cli.refused("the image would lose needy:", "rebase", "needing", "--onto", "need");
+    cli.refused("the rebase would remove needy,", "rebase", "needing", "--onto", "need");
     rebase(0, "needing", "--onto", "need", "--online", "--keep-default");
     assertThat(text("needing@2:/usr/bin/needy")).isEqualTo("needy 2.0");
     rebase(0, "needing@1", "--onto", "need", "--allow-removals", "--keep-default");
@@ -329,7 +329,7 @@ class RebaseTest {
   void whatCannotBeRebasedIsRefused() {
     checkIn("system", "alone");
     checkIn("system", "ahead", "--derived-from", "base@2");
-    cli.refused("derived from base@2, which is newer", "rebase", "ahead", "--onto", "base@1");
+    cli.refused("derived from base@2 and cannot be rebased", "rebase", "ahead", "--onto", "base@1");
     cli.refused("is not derived from a version of base", "rebase", "alone", "--onto", "base");
     cli.misused("mutually exclusive", "rebase", "alone", "--onto", "base", "--ours", "--theirs");
   }

@@ -107,7 +107,7 @@ class RestoreCommandTest {
   private void assertRefused(String why, String... words) throws IOException {
     Run run = Run.at(home, words);
     assertThat(run.status()).isNotZero();
-    assertThat(run.err()).contains(why).doesNotContain("left behind");
+    assertThat(run.err()).contains(why).doesNotContain("cannot clean up");
     assertThat(Run.json(home, "live")).isEmpty();
     try (Stream<Path> files = Files.list(home)) {
       assertThat(files).containsExactly(home.resolve(".intarsia"));

@@ -94,11 +94,11 @@ public final class DirectoryFile {
           path
               + " depends on the external file '"
               + e.name()
-              + "': run 'intarsia checkin "
+              + "', which requires --allow-backing; run 'intarsia checkin "
               + path
               + " "
               + request.name()
-              + "' to find out what to pass to --allow-backing",
+              + "' to see the value to pass",
           e);
     }
   }

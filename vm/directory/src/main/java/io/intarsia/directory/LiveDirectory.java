@@ -53,7 +53,7 @@ public final class LiveDirectory implements Closeable {
       throws IOException {
     if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "an encrypted store cannot have a live directory, because its files would be unencrypted");
+          "an encrypted store cannot have a live directory: files written there are not encrypted");
     }
     Path root = library.directory().resolve("directory");
     DirectoryOwner.createDirectories(root);
@@ -69,9 +69,9 @@ public final class LiveDirectory implements Closeable {
           "another 'intarsia mount --live' is already running for this store"
               + (holder == null
                   ? ""
-                  : "; the directory is no longer mounted here, but "
+                  : ". Its directory was unmounted, but "
                       + holder
-                      + " is still using it: stop that process"),
+                      + " is still using it; stop that process"),
           e);
     }
     try {

@@ -60,9 +60,9 @@ final class Commit {
         : result.withNote(
             "another host took over '"
                 + name
-                + "', so the data written on this host was kept as the live image '"
+                + "'; this version contains the data written on this host, which was kept as the live image '"
                 + live.name()
-                + "'; this version was committed from that live image");
+                + "'");
   }
 
   /** The backing version by name, since other versions may share its disk; null if removed. */

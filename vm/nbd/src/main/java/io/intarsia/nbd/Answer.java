@@ -145,7 +145,7 @@ final class Answer {
     }
     if (request.has(Protocol.CMD_FLAG_FAST_ZERO)) {
       throw new RequestException(
-          Protocol.ENOTSUP, "fast zeroing is not possible without punching a hole");
+          Protocol.ENOTSUP, "fast zeroing is not supported with NBD_CMD_FLAG_NO_HOLE");
     }
     Arrays.fill(buffer, (byte) 0);
     long end = request.offset() + request.length();

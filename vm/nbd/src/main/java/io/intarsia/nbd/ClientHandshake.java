@@ -99,7 +99,7 @@ final class ClientHandshake {
       throw new LibraryException("the NBD server has no dirty bitmap '" + bitmap + "' for " + what);
     }
     if (size < 0 || Integer.bitCount(smallest) != 1 || smallest > Math.min(largest, MAX_SMALLEST)) {
-      throw new LibraryException("the NBD server announced invalid sizes");
+      throw new LibraryException("the NBD server reported an invalid export size or block size");
     }
     return new Agreed(size, smallest, largest, structured, contexts.get(ALLOCATION), dirty);
   }
@@ -135,7 +135,7 @@ final class ClientHandshake {
       size = in.readLong();
     } catch (EOFException e) {
       throw new LibraryException(
-          "the NBD server refused " + what + ": it closed the connection; check the export name",
+          "the NBD server refused " + what + " and closed the connection; check the export name",
           e);
     }
     in.skipNBytes(Short.BYTES + ((flags & Protocol.FLAG_NO_ZEROES) == 0 ? RESERVED_BYTES : 0));
@@ -224,7 +224,7 @@ final class ClientHandshake {
     if (reply.type < 0) {
       String reason =
           reply.type == Protocol.REP_ERR_TLS_REQD
-              ? "it requires TLS; use nbds://"
+              ? "TLS is required; use nbds://"
               : reply.text.isEmpty() ? "error " + (reply.type & 0xFFFF) : reply.text;
       throw new LibraryException("the NBD server refused " + what + ": " + reason);
     }

@@ -46,7 +46,7 @@ final class KeyFiles extends X509ExtendedKeyManager {
         keys = TlsIdentity.keys(certificates, key);
       }
     } catch (IOException e) {
-      notes.accept("cannot reload the certificate; the old one is still used: " + e.getMessage());
+      notes.accept("cannot reload the certificate, so the old one stays in use: " + e.getMessage());
     }
     return keys;
   }

@@ -40,7 +40,7 @@ public record ListenAddress(SocketAddress address) {
         if (!address.isUnresolved()) {
           return new ListenAddress(address);
         }
-        throw new IllegalArgumentException("'" + text + "': unknown host '" + host + "'");
+        throw new IllegalArgumentException("unknown host '" + host + "' in '" + text + "'");
       }
     } catch (NumberFormatException e) {
       // reported below

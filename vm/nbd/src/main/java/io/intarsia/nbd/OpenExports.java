@@ -59,7 +59,7 @@ final class OpenExports {
     if (names.size() != 1) {
       throw new IOException(
           names.isEmpty()
-              ? "there is nothing to export"
+              ? "this server has no exports"
               : "this server has several exports: specify one of them, such as '"
                   + names.getFirst()
                   + "'");

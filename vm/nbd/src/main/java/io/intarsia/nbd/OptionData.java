@@ -38,7 +38,7 @@ final class OptionData {
 
   private String string(int length) throws OptionException {
     if (length < 0 || length > Protocol.MAX_STRING || length > bytes.remaining()) {
-      throw invalid("a name exceeds the option length or 4096 bytes");
+      throw invalid("a name is truncated or longer than 4096 bytes");
     }
     byte[] text = new byte[length];
     bytes.get(text);

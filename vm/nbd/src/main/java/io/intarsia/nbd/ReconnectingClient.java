@@ -53,7 +53,7 @@ final class ReconnectingClient implements Closeable {
               + " failed: "
               + reason(e)
               + (e.getCause() instanceof CertificateException
-                  ? "; for a private CA, set SSL_CERT_FILE or add ?tls-certificates=DIR"
+                  ? "; for a private CA, set SSL_CERT_FILE or add ?tls-certificates=DIR to the URI"
                   : ""),
           e);
     } catch (IOException e) {
@@ -142,7 +142,7 @@ final class ReconnectingClient implements Closeable {
   }
 
   private static String reason(IOException e) {
-    return e.getMessage() == null ? "it closed the connection" : e.getMessage();
+    return e.getMessage() == null ? "connection closed by the server" : e.getMessage();
   }
 
   private static void pause(long millis) throws InterruptedIOException {

@@ -108,7 +108,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
     long clean = map.dirty().nextOutside(offset);
     if (clean < offset + length) {
       throw new IOException(
-          "byte " + clean + " of " + description() + " is not in the dirty bitmap");
+          "cannot read " + description() + " at byte " + clean + ": not marked as dirty");
     }
     wanted.unpack(fetched::read, offset, target, targetOffset, length);
   }

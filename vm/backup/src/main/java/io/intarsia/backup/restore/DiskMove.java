@@ -30,7 +30,7 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
           || !uses(file, "dumpxml", uuid)
           || !uses(file, "dumpxml", uuid, "--inactive")) {
         throw new LibraryException(
-            "the VM was restored, but %s was not moved (%s); finish the move as described in docs/guides/restore.md, and only then stop the NBD server with: %s"
+            "the VM was restored, but disk %s could not be moved (%s). Finish the move as described in docs/guides/restore.md. Only then, stop the NBD server with: %s"
                 .formatted(
                     each.getKey(),
                     errors.isEmpty() ? "the copy was aborted" : errors,

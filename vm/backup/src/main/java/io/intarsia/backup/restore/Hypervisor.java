@@ -34,7 +34,7 @@ final class Hypervisor {
       throw new LibraryException(
           "cannot restore to "
               + virsh.uri()
-              + ", because the disks are created on this machine; run restore on the VM's host");
+              + ": remote libvirt connections are not supported; run the restore on the VM's host");
     }
     this.virsh = virsh;
     this.directories = new Directories(virsh.uri(), environment);

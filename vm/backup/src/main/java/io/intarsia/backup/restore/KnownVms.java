@@ -98,7 +98,7 @@ record KnownVms(
     }
     if (isLikely && found.isEmpty() && unreadable != null) {
       warnings.accept(
-          "%s@%d cannot be read, and may be a newer backup of this VM; run 'intarsia verify'"
+          "%s@%d may be a newer backup of this VM, but cannot be read; run 'intarsia verify'"
               .formatted(image.name(), unreadable.version()));
     }
     return found;

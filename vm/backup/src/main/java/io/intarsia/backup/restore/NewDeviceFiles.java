@@ -53,7 +53,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
         && !virsh.run("secret-list").contains(tpm.secret())) {
       findings
           .obstacles()
-          .add("the TPM needs the libvirt secret " + tpm.secret() + " (use 'virsh secret-define')");
+          .add("the TPM secret " + tpm.secret() + " is not defined (use 'virsh secret-define')");
     }
   }
 
@@ -81,9 +81,9 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       }
     } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
       warnings.accept(
-          "the restored VM uses the existing TPM state of an earlier VM with the same UUID: "
+          "the TPM state was not restored, because an earlier VM with the same UUID left its state in "
               + tpm.state()
-              + "; to use the state from the backup instead, replace that file with the attachment "
+              + ". To restore the state, overwrite that file with the backup's attachment "
               + tpm.attachment()
               + " while the VM is off");
     }

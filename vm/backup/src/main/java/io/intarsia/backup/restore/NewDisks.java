@@ -31,7 +31,7 @@ record NewDisks(
     Directories directories = hypervisor.directories();
     if (directories.areOfSystem() && Hypervisor.ownUser() != 0) {
       throw new LibraryException(
-          "only root can serve live images to VMs of qemu:///system; use sudo, or --copy DIR");
+          "only root can serve live images to VMs of qemu:///system; use sudo or --copy DIR");
     }
     Set<String> taken = live.list().stream().map(LiveImage::name).collect(Collectors.toSet());
     return Places.of(vm, machine, false, directories.sockets(), directories.variables())

@@ -68,7 +68,7 @@ public record Replace(
         record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
       } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
         throw new LibraryException(
-            "an earlier 'restore --replace' of a different set of disks did not finish; run the command again without --disk");
+            "an unfinished 'restore --replace' selected different disks; run the command again without --disk to finish it");
       } else if (backup.equals(record.get("argument"))
           || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
         target = library.show(ImageReference.parse(record.get("version")));
@@ -99,7 +99,7 @@ public record Replace(
       patches.getLast().needsResize(); // fails before anything is changed
       if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
         throw new LibraryException(
-            "other hosts may use " + path + "; if the VM is off on every host, use --yes");
+            path + " may be in use on another host; if the VM is off on every host, use --yes");
       }
     }
     define(vm, record.set("disks", String.join(" ", images.keySet())));
@@ -112,7 +112,8 @@ public record Replace(
           undo.add(
               "",
               () ->
-                  progress.note("no disk was written; use --no-safety-backup to skip the backup"));
+                  progress.note(
+                      "no disk was changed; use --no-safety-backup to skip the safety backup"));
           record.set(
               "safety",
               SafetyBackup.take(library, virsh, vm, record.get("id"), disks(record), progress));
@@ -123,7 +124,7 @@ public record Replace(
     }
     List<Disk> written = new ArrayList<>();
     try (Undo undo = new Undo(progress::note)) {
-      undo.add("", () -> progress.note("the VM cannot start until you run this command again"));
+      undo.add("", () -> progress.note("the VM cannot start until you repeat this restore"));
       for (String disk : images.keySet()) {
         ImagePatch patch = patches.get(written.size());
         awaitUnused(patch.image().path(), BUSY_SECONDS);

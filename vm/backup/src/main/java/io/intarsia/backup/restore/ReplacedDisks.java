@@ -60,7 +60,9 @@ record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
     List<HostImage> defined = HostImage.defined(virsh, disk);
     if (defined.isEmpty()
         || disk.tree().anyMatch(each -> each.name().matches("encryption|slices|dataStore"))) {
-      throw refusal(target, "it is not a plain file or block device on this host; use --copy DIR");
+      throw refusal(
+          target,
+          "it is not a plain file or block device on this host; restore with --copy DIR instead");
     }
     HostImage top = defined.getFirst();
     if (!Files.isWritable(top.path())) {

@@ -132,9 +132,9 @@ public record Restore(
   private void reportObstacles(Findings findings, boolean start) throws LibraryException {
     if (start && !findings.obstacles().isEmpty()) {
       throw new LibraryException(
-          "the VM cannot start here, so nothing was restored: "
+          "nothing was restored, because the VM could not start on this host: "
               + String.join("; ", findings.obstacles())
-              + "; use --no-start to restore it anyway");
+              + ". Use --no-start to restore the VM anyway");
     }
     findings.obstacles().forEach(each -> progress.note("the VM cannot start yet: " + each));
   }
@@ -147,7 +147,7 @@ public record Restore(
       throw new LibraryException(
           "a VM named '"
               + identity.name()
-              + "' was defined during the restore; run the command again to restore a second copy");
+              + "' was defined by another process during the restore; run the command again to restore the backup as a separate VM");
     }
     undo.add("the VM " + identity.uuid(), () -> undefine(identity.uuid()));
     new Definer(virsh, definition.text(), findings).define();

@@ -39,7 +39,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
   public Restored.Server start(Task task, Undo undo) throws IOException {
     String socket = task.name() + ".socket";
     String service = task.name() + ".service";
-    undo.add("systemd's copy of " + service, () -> systemctl("daemon-reload"));
+    undo.add("the loaded systemd unit " + service, () -> systemctl("daemon-reload"));
     Path variables = directory.resolve(task.name() + ".env");
     if (!task.program().variables().isEmpty()) {
       Files.writeString(undo.createFile(variables), variables(task));

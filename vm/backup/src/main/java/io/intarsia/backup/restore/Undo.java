@@ -66,7 +66,7 @@ final class Undo implements AutoCloseable {
       try {
         each.removal.run();
       } catch (IOException | RuntimeException e) {
-        warnings.accept(each.what + " was left behind: " + e.getMessage());
+        warnings.accept("cannot clean up " + each.what + ": " + e.getMessage());
       }
     }
     if (interrupted) {

@@ -111,7 +111,7 @@ final class BackupJob implements AutoCloseable {
         }
         return open(exportedBitmap(disk), exportedBitmap(disk));
       } catch (LibvirtException e) {
-        tracking.readInFull(disk, "cannot export its dirty bitmap: " + e.getMessage());
+        tracking.readInFull(disk, "cannot export the dirty bitmap: " + e.getMessage());
       }
     }
     boolean hasBitmap = tracking.plan(disk) instanceof DiskPlan.Checkpoint;

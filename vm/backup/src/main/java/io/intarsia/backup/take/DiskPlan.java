@@ -59,7 +59,7 @@ sealed interface DiskPlan {
       return new Full(reference + " does not contain this disk");
     }
     if (!stored.source().equals(now.source())) {
-      return new Full("its image file was replaced or moved after " + reference);
+      return new Full("the image file was replaced or moved after " + reference);
     }
     if (!now.fingerprint().isEmpty() && now.fingerprint().equals(stored.fingerprint())) {
       return new Unchanged();
@@ -71,7 +71,7 @@ sealed interface DiskPlan {
       // A checkpoint outlives QEMU, and does not notice 'qemu-img rebase -u' or a changed template.
       return stored.backing().isEmpty() || stored.backing().equals(now.backing())
           ? sinceCheckpoint(previous.checkpoint(), reference, now)
-          : new Full("its backing files have changed since " + reference);
+          : new Full("the backing files have changed since " + reference);
     }
     if (!stored.dirtyBitmap().isEmpty()) {
       return now.bitmaps().contains(stored.dirtyBitmap())
@@ -88,7 +88,7 @@ sealed interface DiskPlan {
     return new Full(
         now.fingerprint().isEmpty()
             ? "the VM is off, and changes to the disk cannot be detected"
-            : "its files have changed since " + reference);
+            : "the disk's image files have changed since " + reference);
   }
 
   private static DiskPlan sinceCheckpoint(String name, String reference, Current now) {
@@ -100,6 +100,6 @@ sealed interface DiskPlan {
     }
     return now.bitmaps().contains(name)
         ? new Bitmap(name)
-        : new Full("its dirty bitmap was lost, possibly in a crash of the VM or the host");
+        : new Full("the dirty bitmap was lost, possibly in a crash of the VM or the host");
   }
 }

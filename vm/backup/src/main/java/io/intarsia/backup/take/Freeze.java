@@ -22,6 +22,7 @@ final class Freeze implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 60;
 
   private static final String TIMED_OUT = "timeout";
+  private static final String EXITED = "failed the freeze process exited";
 
   /** How a freeze went. The names are stored with the backup. */
   enum Outcome {
@@ -48,7 +49,7 @@ final class Freeze implements AutoCloseable {
         .daemon()
         .start(() -> {
           lines.lines().forEach(line -> replies.add(line.strip()));
-          replies.addAll(List.of("failed the freeze process exited", "stuck it was killed"));
+          replies.addAll(List.of(EXITED, EXITED));
         });
   }
 
@@ -133,10 +134,12 @@ final class Freeze implements AutoCloseable {
     if (reply.equals("thawed")) {
       return;
     }
-    if (!reply.startsWith("lapsed")) {
+    if (reply.equals(EXITED)) {
+      warnings.accept("the guest may still be frozen; thaw it with 'virsh domfsthaw'");
+    } else if (!reply.startsWith("lapsed")) {
       warnings.accept(
-          "the guest may still be frozen; a background process keeps trying to thaw it: "
-              + reason(reply));
+          "the guest may still be frozen (%s); a background process keeps trying to thaw it"
+              .formatted(reason(reply)));
     } else if (outcome == Outcome.HELD) {
       warnings.accept("the file systems were thawed too early: " + reason(reply));
     }

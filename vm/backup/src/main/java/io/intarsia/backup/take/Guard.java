@@ -92,7 +92,7 @@ final class Guard implements AutoCloseable {
     }
     if (!reply.equals("ended")) {
       throw new LibvirtException(
-          "libvirt's backup job is still running; run 'virsh domjobabort', or let the next backup end the job");
+          "cannot end the backup job; run 'virsh domjobabort', or let the next backup end it");
     }
   }
 

@@ -39,7 +39,7 @@ record JobCheckIn(
     } catch (IOException e) {
       if (e.getCause() instanceof SocketException) {
         // The store's server was restarted. The job still serves the same point in time.
-        progress.note("the connection was lost; starting the transfer again");
+        progress.note("lost the connection to the server; restarting the transfer");
         return store(image, machine, consistency);
       }
       if (last == null || tracking.incremental().isEmpty() || e instanceof InterruptedIOException) {
@@ -88,7 +88,7 @@ record JobCheckIn(
         || !wasResized(disk, bytes, last)) {
       return bytes;
     }
-    tracking.readInFull(disk, "it was resized after " + last.reference());
+    tracking.readInFull(disk, "the disk was resized after " + last.reference());
     return job.open(disk);
   }
 

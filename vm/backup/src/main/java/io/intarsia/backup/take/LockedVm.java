@@ -79,7 +79,7 @@ record LockedVm(
         }
       }
       if (newest == null) {
-        throw new LibraryException("the VM has stopped, or its runtime directory is not in " + all);
+        throw new LibraryException("no runtime directory in " + all + "; the VM may have stopped");
       }
       return newest;
     }
@@ -130,7 +130,7 @@ record LockedVm(
     try {
       if (!batch.add("domjobinfo", "--rawstats", uuid()).get().matches("(?s)[^:]*: *0\\b.*")) {
         throw new LibraryException(
-            "the VM is running another job, such as a migration or another tool's backup; run 'virsh"
+            "another libvirt job is active on the VM, such as a migration or another tool's backup; run 'virsh"
                 + " domjobinfo' for details");
       }
     } catch (LibvirtException e) {

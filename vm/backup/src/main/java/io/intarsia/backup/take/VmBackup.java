@@ -54,9 +54,9 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     String host = shared && last != null ? last.host(library, vm) : "";
     if (!host.isEmpty() && !host.equals(request.host())) {
       progress.note(
-          "skipped: the VM is off on this host, but may be running from shared disks on "
+          "skipped: the VM is off here, but its disks may be shared and in use on host "
               + host
-              + ", which made its last backup. To move its backups to this host, run one backup while the VM is running here");
+              + ", where the last backup ran. If the VM has moved here, back it up once while it is running");
       return null;
     }
     return storeStopped(state, disks, last);
@@ -87,7 +87,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     for (String excluded : request.excluded()) {
       if (!targets.contains(excluded)) {
         progress.note(
-            "the VM has no disk " + excluded + "; its disks are " + String.join(", ", targets));
+            "cannot exclude " + excluded + ": the VM's disks are " + String.join(", ", targets));
       }
     }
     return selected;
@@ -107,7 +107,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       policy = policy.readOnly();
     }
     if (!policy.mayWrite() && request.tracking() == Tracking.NONE && !policy.existing().isEmpty()) {
-      progress.note("the checkpoint was kept: it can only be deleted while the VM is running");
+      progress.note("cannot delete the libvirt checkpoint while the VM is off");
     }
     List<VmDisk> writable = policy.mayWrite() ? qcow2 : List.of();
     try (LockedVm locked = LockedVm.stopped(virsh, request.vm(), state, disks, writable)) {
@@ -181,7 +181,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         tracking.commit();
       }
       if (vm.hasStopped()) {
-        progress.note("the VM stopped while its backup was ending; check the VM's libvirt log");
+        progress.note("the VM stopped at the end of the backup; check its libvirt log");
       }
       tracking.removeOld();
       return result;

@@ -111,7 +111,7 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
     }
     return xml.first("readonly") == null
         ? null
-        : "it is read-only in this VM, so other programs may write to it";
+        : "the disk is attached read-only, and writes by other programs cannot be tracked";
   }
 
   /** Persistent bitmaps need qcow2 version 3, and miss direct writes to an external data file. */

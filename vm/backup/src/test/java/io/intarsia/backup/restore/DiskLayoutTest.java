@@ -27,9 +27,9 @@ class DiskLayoutTest {
   @Test
   void aDiskWithAnotherTargetIsRefused() {
     assertThatThrownBy(() -> check(disk("vda", "/moved", "DATA"), "vda"))
-        .hasMessageStartingWith("vda was attached as vdb");
+        .hasMessageStartingWith("disk vda was vdb when");
     assertThatThrownBy(() -> check(disk("sda", "/os", ""), "vda", "vdb"))
-        .hasMessageStartingWith("sda was attached as vda");
+        .hasMessageStartingWith("disk sda was vda when");
   }
 
   @Test

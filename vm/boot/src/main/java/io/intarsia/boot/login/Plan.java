@@ -32,11 +32,11 @@ record Plan(Launch launch, @Nullable String obstacle) {
     }
     String obstacle = null;
     if (!readable) {
-      obstacle = "it has no root file system that Intarsia can read";
+      obstacle = "the image has no root file system that Intarsia can read";
     } else if (!files.hasSshServer()) {
-      obstacle = "it has no OpenSSH server";
+      obstacle = "the image has no OpenSSH server";
     } else if (!cloudInit && !credentials) {
-      obstacle = "it has neither cloud-init nor systemd 252 or later";
+      obstacle = "the image has neither cloud-init nor systemd 252 or later";
     }
     // A seed makes cloud-init set up a new instance, so a backup gets one only as a last resort.
     boolean isBackup = machine.backup() != null;

@@ -127,7 +127,7 @@ public final class Run {
     }
     int status = ssh.attach(request.command());
     if (!ssh.qemu().execute("query-status", "").text("status").equals("running")) {
-      notes.accept("the guest has powered off or rebooted, which ends the run");
+      notes.accept("the session ended because the guest powered off or rebooted");
     }
     return status;
   }
@@ -138,7 +138,7 @@ public final class Run {
       lines.add(cannotLogIn(obstacle));
     }
     lines.add("this is the serial console; press Ctrl-] to stop the VM");
-    lines.add("to log in here, you need a password; 'intarsia edit --password' sets one");
+    lines.add("console login requires a password; set one with 'intarsia edit --password'");
     lines.forEach(notes);
     SerialTerminal.attach(qemu, "intarsia: " + String.join("\nintarsia: ", lines));
     return 0;

@@ -35,7 +35,7 @@ record Session(Qemu qemu) {
           attempt = ssh.startQuietly(Access.LOGIN, connectSeconds);
         }
         if (failure != null || !running) {
-          return "it did not boot (" + Objects.requireNonNullElse(failure, "it stopped") + ")";
+          return "the boot failed (" + Objects.requireNonNullElse(failure, "VM stopped") + ")";
         }
         long soon = System.nanoTime() + GRACE.toNanos();
         if ((refusal != null || qemu.console().log().success() != null) && soon - deadline < 0) {
@@ -49,8 +49,8 @@ record Session(Qemu qemu) {
       return refusal;
     }
     return qemu.console().log().success() == null
-        ? "it did not come up within " + timeout.toSeconds() + " s (see --timeout)"
-        : "it is up, but its SSH server does not answer; the server may be disabled, or the guest may not use DHCP";
+        ? "the guest did not boot within " + timeout.toSeconds() + " s (see --timeout)"
+        : "the guest booted, but does not answer on SSH; check that it starts sshd and uses DHCP";
   }
 
   /** Returns whether the guest has powered off in time. Without ssh, presses the power button. */

@@ -49,9 +49,9 @@ record Ssh(Qemu qemu, Scratch scratch, int port) {
     String errors = new String(Files.readAllBytes(scratch.resolve(ERRORS)), StandardCharsets.UTF_8);
     if (errors.contains("Host key verification failed")
         || errors.contains("no matching host key")) {
-      return "its SSH server did not load the temporary configuration";
+      return "the guest's sshd did not load the configuration that Intarsia provided";
     }
-    return errors.contains("Permission denied") ? "its SSH server does not let root log in" : null;
+    return errors.contains("Permission denied") ? "the guest's sshd denied the root login" : null;
   }
 
   /** Runs a command, or else a shell, on this process's standard streams. Returns its status. */

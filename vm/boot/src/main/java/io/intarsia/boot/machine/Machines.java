@@ -42,7 +42,7 @@ public final class Machines {
         new ImageReference(version.summary().image(), version.summary().version());
     if (version.disks().isEmpty() || version.disks().size() > MAX_DISKS) {
       throw new UnsupportedGuestException(
-          "%s has %d disks; 1 to %d are supported"
+          "%s has %d disks; only images with 1 to %d disks can be booted"
               .formatted(exact, version.disks().size(), MAX_DISKS));
     }
     StoredMachine backup = StoredMachine.of(library, version);

@@ -31,7 +31,7 @@ record Ovmf(Path code, Path template, boolean secure, boolean enrolled) {
         .orElseThrow(() ->
             new LibraryException(
                 machine.image()
-                    + " needs UEFI firmware; install the package ovmf (Debian, Ubuntu) or"
+                    + " needs UEFI firmware, but none was found; install the package ovmf (Debian, Ubuntu) or"
                     + " edk2-ovmf"));
   }
 

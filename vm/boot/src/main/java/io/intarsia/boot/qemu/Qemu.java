@@ -107,7 +107,7 @@ public final class Qemu implements AutoCloseable {
       Matcher port = FORWARD_FAILED.matcher(text);
       if (port.find()) {
         throw new LibraryException(
-            "cannot listen on port " + port.group(1) + ": it is in use, or reserved for root", e);
+            "cannot listen on port " + port.group(1) + ": the port is in use or requires root", e);
       }
       List<String> lines = text.lines().toList();
       throw new LibraryException(

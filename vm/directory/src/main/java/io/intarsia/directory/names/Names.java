@@ -90,7 +90,7 @@ public final class Names implements Closeable {
         });
       } else if (version != VERSION || names.sql.number("PRAGMA application_id") != APPLICATION) {
         throw new IOException(
-            file + " is not a live directory's database, or needs a newer Intarsia release");
+            file + " is not a live directory database, or was written by a newer Intarsia release");
       }
       names.sql.execute("DROP INDEX IF EXISTS node_written; " + INDEX);
       names.lastId =

@@ -136,7 +136,7 @@ public final class Mount implements AutoCloseable {
   /** Unmounts an absolute, link-free path; fails if it is busy. */
   public static void unmount(Path directory) throws IOException {
     if (!MountTable.has(directory)) {
-      throw new LibraryException("nothing is mounted by 'intarsia mount' at " + directory);
+      throw new LibraryException(directory + " is not an Intarsia mount point");
     }
     unmount(directory, false);
   }

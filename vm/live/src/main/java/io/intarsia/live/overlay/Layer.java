@@ -85,7 +85,7 @@ final class Layer implements Closeable {
       byte[] header = readHeader(directory);
       if (LittleEndian.u16(header, 10) != cipherOf(key)) {
         throw new IOException(
-            directory + (key.length == 0 ? " is encrypted" : " is not encrypted"));
+            directory + " is unexpectedly " + (key.length == 0 ? "encrypted" : "unencrypted"));
       }
       long size = LittleEndian.i64(header, SIZE);
       BlockFiles files = BlockFiles.open(directory, Math.ceilDiv(size, BLOCK) * BLOCK);
@@ -123,10 +123,10 @@ final class Layer implements Closeable {
             && Arrays.equals(header, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
             && LittleEndian.i64(header, CHECKED_BYTES) == TwinCrc.of(header, 0, CHECKED_BYTES);
     if (!sound) {
-      throw new IOException(bitmap(directory) + " is damaged: wrong magic number or checksum");
+      throw new IOException(bitmap(directory) + " is damaged: invalid header");
     }
     if (LittleEndian.u16(header, 8) > VERSION) {
-      throw new IOException(directory + " was written by a newer Intarsia");
+      throw new IOException(directory + " was written by a newer Intarsia release");
     }
     return header;
   }

@@ -49,7 +49,7 @@ final class LayerDirectory {
 
   Layer open(int number) throws IOException {
     if (!Files.isDirectory(path(number))) {
-      throw new NoSuchFileException(path(number).toString(), null, "a layer is missing");
+      throw new NoSuchFileException(path(number).toString(), null, "missing overlay layer");
     }
     return Layer.open(path(number), number, key);
   }
@@ -82,7 +82,7 @@ final class LayerDirectory {
       for (int number = first; number < end; number++) {
         layers.add(open(number));
         if (layers.getLast().size() != layers.getFirst().size()) {
-          throw new IOException(path(number) + " belongs to a disk of a different size");
+          throw new IOException(path(number) + " differs in size from the other overlay layers");
         }
       }
       return layers;

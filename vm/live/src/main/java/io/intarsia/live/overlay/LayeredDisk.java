@@ -245,7 +245,7 @@ public final class LayeredDisk implements WritableDisk {
     SyncFailedException failure = lost;
     if (failure != null) {
       throw new IOException(
-          "the disk must be reopened because data was lost: " + failure.getMessage(), failure);
+          "writes were lost, so the live image must be reopened: " + failure.getMessage(), failure);
     }
   }
 

@@ -101,7 +101,7 @@ public final class EditImage {
         int status = mounted.run(request.command(), request.inside(), request.keepsOutput());
         if (status != 0) {
           throw new LibraryException(
-              "the command exited with status " + status + ": the image was not changed");
+              "the command exited with status " + status + "; the image was not changed");
         }
       }
       for (Login login : request.logins()) {

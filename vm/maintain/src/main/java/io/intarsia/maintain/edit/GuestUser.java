@@ -25,7 +25,7 @@ record GuestUser(int uid, int gid, String home) {
           return new GuestUser(
               Integer.parseUnsignedInt(fields[2]), Integer.parseUnsignedInt(fields[3]), fields[5]);
         } catch (NumberFormatException e) {
-          throw new LibraryException("the entry of '" + name + "' in " + PASSWD + " is invalid", e);
+          throw new LibraryException("invalid entry for '" + name + "' in " + PASSWD, e);
         }
       }
     }

@@ -42,7 +42,7 @@ public final class Password implements Login {
     }
     if (password.isEmpty() || password.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new LibraryException(
-          "the password of '" + user + "' must have between 1 and " + MAX_BYTES + " bytes");
+          "the password of '" + user + "' must be 1 to " + MAX_BYTES + " bytes long");
     }
     String hash = OPENSSL.run(password + "\n", "passwd", "-6", "-stdin").strip();
     if (!hash.matches("\\$6\\$[./\\w$]+")) {
@@ -70,7 +70,7 @@ public final class Password implements Login {
       if (fields[0].equals(user)) {
         if (fields.length <= values.length) {
           throw new LibraryException(
-              "the entry of '" + user + "' in /etc/" + file.getFileName() + " is invalid");
+              "invalid entry for '" + user + "' in the image's /etc/" + file.getFileName());
         }
         System.arraycopy(values, 0, fields, 1, values.length);
         lines.set(i, String.join(":", fields));

@@ -36,11 +36,11 @@ public record PutFile(Library library, LiveImages images) {
       boolean isComplete =
           UnhashedFiles.after(new SearchQuery(null, sha256, null, true), library::search).isEmpty();
       throw new LibraryException(
-          "no file in any version has the SHA-256 "
+          "no stored file was found with the SHA-256 "
               + sha256
               + (isComplete
                   ? ""
-                  : ", but some large files have not been hashed yet; to hash them, run 'intarsia search --sha256' with"
+                  : ". Some large files have not been hashed yet; to hash them, run 'intarsia search --sha256' with"
                       + " --size, then try again"));
     }
     PathReference source =

@@ -84,7 +84,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
       all.removeIf(differs.and(old -> KEY.matcher(old.strip()).lookingAt())); // has no options
       if (all.stream().anyMatch(differs)) {
         warnings.accept(
-            "a key for '%s' is already in authorized_keys, so its line was kept, including options such as from= or command=. To replace the line, add a command to the edit that deletes it first"
+            "authorized_keys of '%s' already lists this key with options, such as from= or command=, so the line was not changed. To replace it, delete the line with a command in the same edit"
                 .formatted(user));
       } else if (!all.contains(line)) {
         all.add(line);
@@ -112,9 +112,9 @@ public record SshKeys(String user, List<String> lines) implements Login {
       throw new LibraryException(
           "sshd would ignore the keys of '"
               + user
-              + "', because other users can write to "
+              + "', because another user owns or can write to "
               + account.home()
-              + ": add a chown or chmod command to the edit to fix this directory");
+              + "; fix this with a chown or chmod command in the same edit");
     }
     return home;
   }

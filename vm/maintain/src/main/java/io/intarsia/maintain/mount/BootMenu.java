@@ -99,7 +99,7 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
   private static BootMenu entry(Path root, String place, String text) {
     Matcher kernel = KERNEL.matcher(text);
     if (!kernel.find()) {
-      return new BootMenu(true, "its boot menu has no entry with a kernel", "");
+      return new BootMenu(true, "the boot menu has no entry with a kernel", "");
     }
     String rest = text.substring(kernel.end());
     Matcher own = OPTIONS.matcher(text);
@@ -115,9 +115,9 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
     }
     String problem =
         missing != null
-            ? "its boot menu refers to " + missing + ", which does not exist"
+            ? "the boot menu refers to " + missing + ", which does not exist"
             : options.contains("root=/dev/loop")
-                ? "its boot menu sets root= to a host loop device (unset GRUB_DISABLE_LINUX_UUID)"
+                ? "the boot menu sets root= to a host loop device (unset GRUB_DISABLE_LINUX_UUID)"
                 : null;
     return new BootMenu(true, problem, options);
   }
@@ -139,7 +139,7 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
       throw new LibraryException(
           "the image would no longer boot: "
               + now.problem
-              + "; the image was not changed. If this is intended, also remove the boot menu (grub.cfg)");
+              + ". The image was not changed. If it does not need to boot, also remove grub.cfg");
     }
   }
 }

@@ -60,7 +60,7 @@ public final class DiskGrowth {
     this.tool = tool(last);
     tool.require();
     if (needsMount() && !HostUser.isRoot()) {
-      throw new LibraryException("only root can grow XFS or Btrfs, which must be mounted");
+      throw new LibraryException("only root can grow an XFS or Btrfs file system; use sudo");
     }
   }
 
@@ -82,7 +82,7 @@ public final class DiskGrowth {
                   + partition.name()
                   + ", contains "
                   + type
-                  + ", but only ext2/3/4, XFS, Btrfs and NTFS can be grown: make a larger clone"
+                  + ", but only ext2/3/4, XFS, Btrfs and NTFS can be grown. Make a larger clone"
                   + " with 'intarsia clone --size', and use the new space from inside the guest"
                   + (type.startsWith("LVM") ? " with growpart, pvresize and lvextend -r" : ""));
     };

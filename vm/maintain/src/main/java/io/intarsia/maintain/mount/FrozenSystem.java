@@ -52,7 +52,7 @@ public final class FrozenSystem implements Closeable {
   private static void freeze(Mounted mounted) throws IOException {
     if (!HostUser.isRoot()) {
       throw new LibraryException(
-          "only root can freeze " + mounted.directory() + ": unmount it, then commit");
+          "only root can commit while " + mounted.directory() + " is mounted; unmount it first");
     }
     String directory = mounted.directory().toString();
     List<String> words = List.of("env", "LC_ALL=C", "fsfreeze", "--freeze", directory);

@@ -37,7 +37,7 @@ public record HostTool(String name, String debianPackage, int maxStatus) {
     try {
       outcome = HostProgram.await(new ProcessBuilder(words).start(), input, TIMEOUT);
     } catch (TimeoutException e) {
-      throw new LibraryException(name + " did not finish", e);
+      throw new LibraryException(name + " timed out", e);
     }
     if (outcome.status() > maxStatus) {
       List<String> lines =

@@ -211,8 +211,7 @@ public final class MountedImage implements AutoCloseable {
       throw new LibraryException(
           "this host cannot run the image's "
               + processor
-              + " programs: install the package 'qemu-user-static', which registers emulators"
-              + " with binfmt_misc using the F (fix-binary) flag");
+              + " programs; install the package 'qemu-user-static' (binfmt_misc must use the F flag)");
     }
   }
 

@@ -91,11 +91,11 @@ final class MountedSystem {
     boolean isBtrfs = system.fileSystem().type().equals(BTRFS);
     if (directory != null && !isBtrfs) {
       throw new LibraryException(
-          "the system in "
+          "the root file system on "
               + system.name()
-              + " has its root in the subdirectory "
+              + " starts in the subdirectory "
               + directory
-              + ", which is not supported");
+              + "; this layout is supported only on Btrfs");
     }
     mount(system, root, isBtrfs && directory != null ? directory : null);
     if (SecurityLabels.areUsed(root)) {
@@ -105,10 +105,9 @@ final class MountedSystem {
       mountWhatItNames();
     } else if (!system.fileSystem().type().equals("ntfs")) {
       notes.add(
-          "without root, only "
+          "without root privileges, only "
               + system.name()
-              + " is mounted, and new files are owned by your user ID; use 'chown 0:0' to give them"
-              + " to the image's root user");
+              + " is mounted, and new files are owned by your user ID; use 'chown 0:0' on files that root should own");
     }
   }
 

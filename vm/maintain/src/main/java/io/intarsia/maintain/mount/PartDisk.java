@@ -36,7 +36,7 @@ final class PartDisk implements WritableDisk {
         length,
         step,
         (_, _, _) -> {
-          throw new IOException("this range of the disk belongs to a volume group or RAID array");
+          throw new IOException("cannot write to a disk range that belongs to LVM or RAID");
         });
   }
 

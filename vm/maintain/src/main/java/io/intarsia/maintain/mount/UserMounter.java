@@ -30,10 +30,7 @@ record UserMounter() implements PartMounter {
       case "ntfs" -> {
         if (!needsOthers()) {
           throw new LibraryException(
-              "ntfs-3g runs as root and cannot access your files: "
-                  + SETTINGS
-                  + " must contain "
-                  + OTHERS);
+              "to mount NTFS without root, add the line '" + OTHERS + "' to " + SETTINGS);
         }
         run("ntfs-3g", "ntfs-3g", file.toString(), directory.toString());
       }

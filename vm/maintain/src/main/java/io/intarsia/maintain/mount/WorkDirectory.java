@@ -82,7 +82,7 @@ final class WorkDirectory implements AutoCloseable {
     } catch (FileAlreadyExistsException e) {
       if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
           .equals(Files.getOwner(Path.of("/proc/self")))) {
-        throw new LibraryException(directory + " belongs to another user", e);
+        throw new LibraryException("cannot use " + directory + ": it is owned by another user", e);
       }
     }
   }

@@ -78,7 +78,7 @@ public final class DerivedImages {
             new Outcome(
                 each.image() + "@" + each.version(),
                 null,
-                "it is derived from " + waitsFor(each, outdated) + ", which is still outdated"));
+                "its ancestor " + waitsFor(each, outdated) + " must be rebased first"));
       }
     }
   }

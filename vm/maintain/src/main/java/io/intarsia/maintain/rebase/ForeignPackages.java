@@ -31,10 +31,9 @@ final class ForeignPackages {
       DirectoryEntry their = theirs.stored(path);
       if (!isSame(before, our) && !isSame(before, their) && !isSame(our, their)) {
         throw new LibraryException(
-            "packages changed in both the image and its base image, but only dpkg packages can"
-                + " be merged: see '"
+            "both the image and its base image changed the package database '"
                 + path
-                + "'");
+                + "'; only dpkg databases can be merged");
       }
     }
   }

@@ -111,10 +111,9 @@ final class GuestPackages implements AutoCloseable {
       }
     }
     return new LibraryException(
-        "the image would lose "
+        "the rebase would remove "
             + String.join(", ", gone)
-            + ": the base image has no compatible version of these packages. Use --online to fetch"
-            + " packages from the image's own sources, or --allow-removals to remove them");
+            + ", because the base image has no compatible version of these packages. Use --online to fetch them from the image's apt sources, or --allow-removals to remove them");
   }
 
   private static String script() throws IOException {

@@ -26,8 +26,7 @@ final class PackageNotes {
     List<String> notes = new ArrayList<>();
     if (!skipped.isEmpty()) {
       notes.add(
-          "apt kept back these packages from the base image, because of the image's pins, holds or"
-              + " dependencies: "
+          "the image's pins, holds or dependencies prevented apt from applying these packages of the base image: "
               + String.join(", ", skipped));
     }
     if (!incomplete.isEmpty()) {

@@ -151,7 +151,7 @@ public record Rebase(Library library, LiveImages images) {
               image
                   + " is derived from "
                   + ancestor
-                  + ", which is newer than the version to rebase onto");
+                  + " and cannot be rebased onto an older version");
         }
         return new ImageReference(ancestor.image(), ancestor.version());
       }
@@ -160,9 +160,9 @@ public record Rebase(Library library, LiveImages images) {
     throw new LibraryException(
         wasRemoved
             ? image
-                + " is derived from a version of "
+                + " is derived from a removed version of "
                 + base.name()
-                + " that has been removed; try 'intarsia undelete'"
+                + "; try to recover that version with 'intarsia undelete'"
             : image
                 + " is not derived from a version of "
                 + base.name()

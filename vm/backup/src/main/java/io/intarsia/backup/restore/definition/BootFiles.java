@@ -66,7 +66,7 @@ final class BootFiles {
             + " "
             + file
             + (HostAccess.isMissing(file)
-                ? ", which is missing on this host; install it, or use --definition FILE"
+                ? ", which is missing on this host; install the file, or change its path with --definition FILE"
                 : ", which is not world-readable; use --trust to allow access to it"));
   }
 }

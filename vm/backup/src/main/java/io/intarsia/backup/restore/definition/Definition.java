@@ -62,7 +62,7 @@ public record Definition(
       } else if (!part.name().equals("metadata")
           && part.tree().anyMatch(Definition::hasNamespace)) {
         throw new LibraryException(
-            "invalid definition: unexpected XML namespace in <" + part.name() + ">");
+            "invalid VM definition: unexpected XML namespace in <" + part.name() + ">");
       }
     }
   }

@@ -130,7 +130,7 @@ final class Devices {
     boolean hasPorts = Stream.of("port", "tlsPort").anyMatch(name -> !graphics.get(name).isEmpty());
     if (hasPorts && access.isBesideOriginal()) {
       if (!graphics.get("autoport").equals("yes")) {
-        access.note("libvirt chooses the console port; run 'virsh domdisplay' to see it");
+        access.note("the console port is now automatic; run 'virsh domdisplay' to see it");
       }
       graphics.unset("port", "tlsPort").set("autoport", "yes");
     }

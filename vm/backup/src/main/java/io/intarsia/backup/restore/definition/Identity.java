@@ -28,7 +28,8 @@ public record Identity(String name, String uuid, boolean besideOriginal) {
     if (!domain.name().equals("domain")
         || domain.text("name").isBlank()
         || !given.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
-      throw new LibraryException("the definition is not a <domain> with a name and a valid UUID");
+      throw new LibraryException(
+          "invalid VM definition: expected a <domain> with a name and a valid UUID");
     }
     String wanted =
         chosen == null && !domain.text("name").equals(name) ? domain.text("name") : chosen;

@@ -84,7 +84,7 @@ final class NetworkCards {
             case "target" ->
                 !SHAREABLE.contains(card.get("type"))
                     || part.get("dev").matches("(vnet|macvtap|macvlan)\\d*|")
-                    || access.allowsExclusive("the name of the tap device " + part.get("dev"));
+                    || access.allowsExclusive("tap device name " + part.get("dev"));
             default -> true;
           };
       if (!stays) {

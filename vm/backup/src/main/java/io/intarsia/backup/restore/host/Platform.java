@@ -117,7 +117,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
     for (String other : List.of("host-model", "host-passthrough", "maximum")) {
       if (modes.contains(other)) {
         String stored = isCustom ? cpu.text("model") : mode;
-        findings.changes().add("this host cannot provide the CPU " + stored + ": using " + other);
+        findings.changes().add("CPU " + stored + " is not available here: using " + other);
         cpu.unset("match", "check", "migratable").set("mode", other);
         Stream.of("model", "vendor", "feature", "cache", "maxphysaddr")
             .forEach(name -> cpu.all(name).forEach(Xml::remove));

@@ -38,7 +38,7 @@ final class Uefi {
       requestAny(os, isUefi);
       findings
           .changes()
-          .add("firmware " + loader + " is missing or differs: using this host's default");
+          .add("firmware " + loader + " is missing or incompatible: using this host's default");
     }
     if (!isUefi) {
       return true;
@@ -53,7 +53,7 @@ final class Uefi {
     }
     findings
         .changes()
-        .add("this host's UEFI firmware differs: boot entries and Secure Boot keys are reset");
+        .add("boot entries and Secure Boot keys are reset: this host has different UEFI firmware");
     return false;
   }
 
