@@ -149,7 +149,8 @@ class NbdClientTest {
       assertThat(found).containsExactlyElementsOf(dirty);
       assertThat(remote.readBytes())
           .isEqualTo(CLUSTER * dirty.stream().filter(at -> pattern(at) != 0).count());
-      assertThatThrownBy(() -> remote.read(0, 1)).hasMessageContaining("not marked as dirty");
+      assertThatThrownBy(() -> remote.read(0, 1))
+          .hasMessageContaining("only ranges marked as dirty");
     }
   }
 

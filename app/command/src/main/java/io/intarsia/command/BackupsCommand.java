@@ -31,8 +31,9 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Print the backups that are due for 'intarsia test-boot', as NAME@V. P is the percentage of VMs to select,"
-              + " longest untested first. VMs that failed their last test are always included.");
+          "Print the backups that are due for 'intarsia test-boot', as NAME@V. Selects P percent of all VMs, starting"
+              + " with those that have gone longest without a test. VMs that failed their last test are always"
+              + " included.");
 
   BackupsCommand(Intarsia program) {
     super(

@@ -19,8 +19,8 @@ final class CacheCommand extends LibraryCommand {
   private final Argument<String> directory =
       optionalParameter(
           "DIR",
-          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit DIR to fill the cache of the"
-              + " node on this host. You do not need to stop the node.");
+          "The cache directory, for later use with 'deploy --cache'. On a cluster node, omit DIR to fill that node's"
+              + " cache. You do not need to stop the node.");
   private final Argument<Long> size =
       option(
           "--size",

@@ -91,8 +91,8 @@ public class CheckInCommand extends LibraryCommand {
   protected final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Also store any backing files that are not yet in the store. The image names are taken from the backing"
-              + " files' names.");
+          "Also store any backing files that are not yet in the store. Each backing file becomes an image named after"
+              + " that file.");
 
   private final Argument<Boolean> force =
       flag(

@@ -66,8 +66,9 @@ final class CheckOutCommand extends LibraryCommand {
       option(
           "--backing-file",
           "PATH",
-          "With --backing: the backing file name to record in the overlay, relative to FILE. Default: the --backing"
-              + " value with .raw appended. If PATH ends in .qcow2, the backing format is qcow2; otherwise it is raw.");
+          "With --backing: the backing file name to record in the overlay, relative to FILE. Default: the base"
+              + " version's name plus .raw, such as debian@1.raw. If PATH ends in .qcow2, the backing format is"
+              + " qcow2; otherwise it is raw.");
 
   private final Argument<Boolean> layers =
       flag(
@@ -204,7 +205,7 @@ final class CheckOutCommand extends LibraryCommand {
         && !Objects.equals(
             chosen.number(), ChosenDisk.of(library, backing.get(), disk.orNull()).number())) {
       throw new LibraryException(
-          "cannot use --backing: disk %s has a different disk number in %s than in %s"
+          "cannot use --backing: disk %s is at a different position in %s than in %s"
               .formatted(disk.get(), backing.get(), image.get()));
     }
     CheckOutRequest request =

@@ -14,7 +14,9 @@ public class CloneCommand extends LibraryCommand {
       parameter("NAME[@V]", "The version to clone. Omit it if you use --empty.");
   protected final Argument<String> live =
       optionalParameter(
-          "LIVE", "The name of the new live image, or the path of a new file in a live directory.");
+          "LIVE",
+          "The name of the new live image. You can also give the path of a new file in a directory mounted"
+              + " with 'intarsia mount --live'.");
   private final Argument<Boolean> empty =
       flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
   protected final Argument<Long> size =

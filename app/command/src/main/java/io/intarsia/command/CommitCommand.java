@@ -14,7 +14,9 @@ import java.io.IOException;
 public class CommitCommand extends LibraryCommand {
   protected final Argument<String> live =
       parameter(
-          "LIVE", "The live image to commit, or the path of a disk file in a live directory.");
+          "LIVE",
+          "The live image to commit. You can also commit a disk file in a directory mounted with 'intarsia"
+              + " mount --live'.");
   protected final Argument<String> name =
       optionalParameter(
           "NAME",

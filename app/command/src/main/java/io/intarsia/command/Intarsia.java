@@ -98,9 +98,9 @@ public final class Intarsia extends Command {
   private Intarsia(Streams streams, Locator locator, @Nullable ServerContext given) {
     super(
         "intarsia",
-        "Intarsia is a deduplicating library for virtual machine images. An image is a named series of versions,"
-            + " kept in a store (a repository). Intarsia stores shared data only once, lets you browse the files"
-            + " in every version, and reproduces each disk bit for bit.");
+        "Intarsia is a deduplicating library for virtual machine images. An image is a named series of versions, kept"
+            + " in a store (a repository). Intarsia keeps only one copy of shared data, lets you browse the files in"
+            + " every version, and reproduces each disk bit for bit.");
     flag(
         OptionSpec.builder("-h", "--help")
             .usageHelp(true)

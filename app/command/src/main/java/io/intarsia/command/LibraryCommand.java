@@ -45,7 +45,7 @@ public abstract class LibraryCommand extends Subcommand {
         "NAME[@V]",
         Converters::image,
         "The image and version. Without @V, the default version is used. You can also give a version's ID, or its"
-            + " SHA-256 from 'intarsia digest'. The first 8 characters are enough.");
+            + " SHA-256 from 'intarsia digest'. The first 8 characters of either are enough.");
   }
 
   protected final Argument<PathReference> pathParameter() {
@@ -92,7 +92,7 @@ public abstract class LibraryCommand extends Subcommand {
     Argument<Integer> last =
         keep(
             "--keep-last",
-            "Keep the newest N versions. Once you use a --keep option, all versions outside the retention policy are"
+            "Keep the newest N versions. The --keep options define a retention policy: all other versions are"
                 + " removed, except the default version.");
     Argument<Integer> daily =
         keep(

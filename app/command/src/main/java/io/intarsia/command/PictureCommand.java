@@ -62,12 +62,13 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Reconstruct a photo on an untrusted server that cannot view it.",
-        "There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file"
-            + " of scrambled samples. 'solve' runs on the server, without the key, and computes a scrambled answer"
-            + " from the samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",
-        "If you only need to keep a picture secret, encrypt a JPEG instead: it is smaller and"
-            + " gives better quality.");
+        "Outsource photo reconstruction without revealing the photo.",
+        "An untrusted server computes a photo from a small set of samples, but cannot view the result. There are four"
+            + " steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file of scrambled"
+            + " samples. 'solve' runs on the server, without the key, and computes a scrambled answer from the"
+            + " samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",
+        "If you only need to keep a picture secret, encrypt a JPEG instead: you get a smaller file and better"
+            + " quality.");
     examples(
         "intarsia picture keygen my.key",
         "intarsia picture sense photo.jpg --key my.key --samples 25",

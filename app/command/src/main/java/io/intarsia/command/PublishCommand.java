@@ -46,8 +46,8 @@ final class PublishCommand extends LibraryCommand {
         program,
         "publish",
         "Let anyone download an image from the server, without a login.",
-        "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published."
-            + " Without @V, the default version is published, and so is every version that becomes the default later.");
+        "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
+            + " @V, the current default version and all future default versions are published.");
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 

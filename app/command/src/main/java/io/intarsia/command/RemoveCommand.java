@@ -36,13 +36,12 @@ final class RemoveCommand extends LibraryCommand {
           "--keep-within",
           "DAYS",
           Converters.number(1, "a number of days, at least 1"),
-          "With --by-arrival: keep all versions from the last DAYS days, counted back from the newest version's"
-              + " arrival.");
+          "With --by-arrival: keep every version that arrived within DAYS days of the newest version.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data, ignoring the recovery period (undelete.days). To purge versions that you"
-              + " removed earlier, specify NAME@V or --all.");
+          "Let the next gc free the data, ignoring the recovery period (undelete.days). This also works on versions"
+              + " that you removed earlier.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 

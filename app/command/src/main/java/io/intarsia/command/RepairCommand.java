@@ -22,16 +22,16 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "With encrypted stores, the repair may have to read every image in STORE, unless STORE is a copy of"
-                      + " the damaged store.")
+                  "Encryption can make the repair slower, because every image in STORE may have to be read. An exact"
+                      + " copy of the damaged store avoids this.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of the other stores from FILE, if they are encrypted. Without this option, Intarsia runs"
-              + " $INTARSIA_FROM_KEY_COMMAND if it is set. If not, it reuses the key from --key-file or"
-              + " $INTARSIA_KEY_COMMAND, or prompts you.");
+          "Read the encryption key for the --from stores from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By"
+              + " default, the key from --key-file or $INTARSIA_KEY_COMMAND is reused. If no key is configured, you"
+              + " are prompted.");
 
   RepairCommand(Intarsia program) {
     super(
@@ -44,7 +44,7 @@ final class RepairCommand extends LibraryCommand {
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog,"
             + " the settings and gc's work list. The store's header and keys are recovered from their spare copies."
             + " Lost version records are recovered from the catalog.",
-        "If such metadata cannot be recovered, restore the affected file from a backup of this store.",
+        "If a metadata file cannot be recovered, restore it from a backup of this store.",
         "Any remaining damage is listed, and the exit status is then 3.");
     examples(
         "intarsia repair --from /backup/store",

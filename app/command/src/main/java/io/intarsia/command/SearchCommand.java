@@ -90,7 +90,7 @@ public final class SearchCommand extends LibraryCommand {
         program,
         "search",
         "Find files or packages across all images.",
-        "Searches all versions for files by name, checksum, text or attributes. A file must match all of the given"
+        "Finds files in all versions by name, checksum, text or attributes. A file must match all of the given"
             + " conditions. Each result shows the size, the modification time and the newest version that contains"
             + " the file.",
         "--text uses a full-text index. Run 'intarsia reindex --text' to create or update that index.");

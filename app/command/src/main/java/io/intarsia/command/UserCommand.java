@@ -41,8 +41,8 @@ final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge the OpenID Connect account USER into the account NAME. USER is removed, and that"
-              + " person is logged in as NAME from then on.");
+          "With 'change': merge the OpenID Connect account USER into the account NAME. The account USER is removed,"
+              + " and NAME takes over its OpenID Connect login.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
@@ -184,7 +184,8 @@ final class UserCommand extends LibraryCommand {
       throw new LibraryException(
           "'"
               + other.name()
-              + "' cannot be merged: --same-as must name a different account that uses OpenID Connect");
+              + "' cannot be merged: --same-as requires an OpenID Connect account other than the one that you are"
+              + " changing");
     }
     return account.withSubject(other.subject());
   }

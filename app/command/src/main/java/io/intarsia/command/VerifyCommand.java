@@ -15,7 +15,7 @@ import java.io.IOException;
 final class VerifyCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
       optionalVersion(
-          "Check only the data that this version needs. Without @V, the default version is used.");
+          "Check only the data that this version needs. NAME alone means the default version.");
   private final Argument<Boolean> quick =
       flag("--quick", "Check only the store's structure and metadata, without reading the data.");
   private final Argument<Double> sample =

@@ -17,10 +17,9 @@ public final class WhereCommand extends Subcommand {
         program,
         "where",
         "Print the location of the store that commands use.",
-        "Intarsia uses the first of the following that is set or exists: --store, $INTARSIA_STORE,"
-            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, and /etc/intarsia/config.toml. If there is"
-            + " none, it uses a new ~/.intarsia. A configuration file contains one line, such as: store ="
-            + " \"/srv/images\"");
+        "Intarsia looks for the store in this order: --store, $INTARSIA_STORE, ~/.config/intarsia/config.toml,"
+            + " ~/.intarsia (if it exists), /etc/intarsia/config.toml. If it finds no store, new images go to"
+            + " ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
   }
 

@@ -82,8 +82,8 @@ public record ClusterSettings(
     if (database == null) {
       throw new ClusterException(
           entries.file
-              + ": database.url must be a URL such as postgresql://HOST/DATABASE; in a password,"
-              + " write @, / and % as %40, %2F and %25");
+              + ": database.url must be a URL such as postgresql://HOST/DATABASE; in a password, write @ as %40, / as"
+              + " %2F and % as %25");
     }
     return new ClusterSettings(
         endpoint == null ? null : entries.uri("s3.endpoint", endpoint),

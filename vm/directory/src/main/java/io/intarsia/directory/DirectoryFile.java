@@ -94,11 +94,11 @@ public final class DirectoryFile {
           path
               + " depends on the external file '"
               + e.name()
-              + "', which requires --allow-backing; run 'intarsia checkin "
+              + "', so it cannot be committed; use 'intarsia checkin "
               + path
               + " "
               + request.name()
-              + "' to see the value to pass",
+              + "' with --allow-backing instead",
           e);
     }
   }

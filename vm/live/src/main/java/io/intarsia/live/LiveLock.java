@@ -73,9 +73,9 @@ final class LiveLock implements AutoCloseable {
                 directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       } catch (NoSuchFileException e) {
         throw new LibraryException(
-            "the data written to the live image '"
+            "the live image '"
                 + name
-                + "' is lost: "
+                + "' has lost its uncommitted changes: "
                 + directory
                 + " does not exist; run 'intarsia discard "
                 + name

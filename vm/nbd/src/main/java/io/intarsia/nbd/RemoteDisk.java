@@ -108,7 +108,11 @@ public final class RemoteDisk implements ByteSource, NearDisk {
     long clean = map.dirty().nextOutside(offset);
     if (clean < offset + length) {
       throw new IOException(
-          "cannot read " + description() + " at byte " + clean + ": not marked as dirty");
+          "cannot read "
+              + description()
+              + " at byte "
+              + clean
+              + ": only ranges marked as dirty can be read");
     }
     wanted.unpack(fetched::read, offset, target, targetOffset, length);
   }

@@ -68,8 +68,8 @@ final class BackupCommand extends LibraryCommand {
           "--set",
           "VM:KEY=VALUE",
           "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
-              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas."
-              + " checkpoint=memory keeps the dirty bitmaps in memory, which is the default. Repeatable.");
+              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas. The"
+              + " default, checkpoint=memory, keeps the dirty bitmaps in memory. You can repeat --set.");
   private final Argument<String> pre =
       option(
           "--pre-command",

@@ -74,8 +74,8 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, do not repeat the edit on images that already have it. Intarsia recognizes"
-              + " them by their newest version's message. --ssh-key and --password still apply to every image.");
+          "Resume a failed edit of several images. The edit is skipped if an image's newest version already has the"
+              + " same message. --ssh-key and --password still apply to every image.");
 
   EditCommand(Intarsia program) {
     super(
@@ -89,8 +89,7 @@ final class EditCommand extends LibraryCommand {
             + " --message.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
             + " keys and passwords are set afterwards.",
-        "Only root can mount all of an image's file systems at once. Other users get a single file system, through"
-            + " fuse2fs or ntfs-3g.");
+        "If you are not root, only a single file system is mounted, using fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",

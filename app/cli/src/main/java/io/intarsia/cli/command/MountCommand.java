@@ -57,8 +57,7 @@ final class MountCommand extends LibraryCommand {
           "--rw",
           "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
               + " mount an existing live image, give live/NAME in place of the version.",
-          "Only root can mount all of an image's file systems at once. Other users get a single file system, through"
-              + " fuse2fs or ntfs-3g.");
+          "If you are not root, only a single file system is mounted, using fuse2fs or ntfs-3g.");
 
   private final Argument<Boolean> live =
       flag(
@@ -87,8 +86,8 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only when"
-              + " root mounts a root-owned store with --live.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only with"
+              + " --live, and root must both own and mount the store.");
 
   private final Argument<Boolean> background =
       flag(

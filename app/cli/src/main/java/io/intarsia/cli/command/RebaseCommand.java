@@ -23,8 +23,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 final class RebaseCommand extends LibraryCommand {
-  private final Argument<ImageReference> image =
-      optionalVersion("The image to rebase. It must be derived from an older version of BASE.");
+  private final Argument<ImageReference> image = optionalVersion("The derived image to update.");
   private final Argument<ImageReference> onto =
       option(
           "--onto", "BASE[@V]", Converters::image, "The version of the base image to rebase onto.");
@@ -49,8 +48,8 @@ final class RebaseCommand extends LibraryCommand {
   private final Argument<Boolean> online =
       flag(
           "--online",
-          "Let apt download from the image's own package sources when the base has no suitable"
-              + " package.");
+          "Let apt download packages that the base image cannot provide. The derived image's package sources are"
+              + " used.");
   private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
   private final Argument<String> message = messageOption();

@@ -48,8 +48,7 @@ final class RefreshCommand extends LibraryCommand {
         "refresh",
         "Download an image again if its source has changed.",
         "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
-            + " if the file has changed. With --all, if one image fails, the others are still refreshed and the exit"
-            + " status is 1.");
+            + " if the file has changed. If an image fails, --all continues with the others and exits with status 1.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 
@@ -77,7 +76,7 @@ final class RefreshCommand extends LibraryCommand {
       throw new LibraryException(
           "no version of '"
               + name.get()
-              + "' was downloaded; use 'intarsia checkin URL "
+              + "' came from a URL; use 'intarsia checkin URL "
               + name.get()
               + "' first");
     }

@@ -40,8 +40,8 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<String> backup =
       parameter(
           "NAME[@V]",
-          "The name or UUID of the VM, or the name of the image that holds its backups. Add @V to choose a backup"
-              + " other than the default version.");
+          "The name or UUID of the VM, or the name of the image that holds its backups. Each backup is a version of"
+              + " that image; add @V to choose one.");
   private final Argument<Path> copy =
       directoryOption(
           "--copy",
@@ -65,7 +65,8 @@ final class RestoreCommand extends LibraryCommand {
       option(
           "--name",
           "VM",
-          "The name of the restored VM. Default: the original name. If that VM still exists, '-restored' is appended.");
+          "The name of the restored VM. Default: the original name. If the original VM still exists, '-restored' is"
+              + " appended.");
   private final Argument<List<String>> network =
       options(
           "--network",
@@ -213,7 +214,8 @@ final class RestoreCommand extends LibraryCommand {
       needed.add(KEY_COMMAND);
     } else if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "the store is encrypted, and the VM's NBD server must be able to read the key unattended; pass a regular file to --key-file, set $INTARSIA_KEY_COMMAND, or use --copy DIR");
+          "the VM's NBD server cannot prompt for the store's key; use either --key-file with a regular file, or"
+              + " $INTARSIA_KEY_COMMAND. To restore without an NBD server, use --copy DIR");
     }
     variables.keySet().retainAll(needed);
     return new RestoreRequest.Program(words, variables);

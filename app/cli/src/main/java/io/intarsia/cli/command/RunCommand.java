@@ -58,12 +58,12 @@ final class RunCommand extends VmCommand {
         "run",
         "Boot a clone of a version and open a shell in it.",
         "Starts QEMU and logs in as root over SSH; no password is needed. For this, the image needs an SSH server,"
-            + " plus either cloud-init or systemd (252 or later). Other images give you the serial console instead."
-            + " Neither root nor libvirt is needed on the host.",
+            + " plus either cloud-init or systemd (252 or later). If the image does not meet these requirements, you"
+            + " get the serial console instead. Neither root nor libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
-            + " image, which you can commit or discard. If a clone is kept but its shutdown timed out, the exit"
-            + " status is 1.");
+            + " image, which you can commit or discard. If the shutdown times out, the clone may be incomplete, so"
+            + " 'run' exits with status 1 (except with --rm).");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(

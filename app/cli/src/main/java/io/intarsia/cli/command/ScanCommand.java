@@ -40,8 +40,8 @@ final class ScanCommand extends LibraryCommand {
   private final Argument<Path> advisories =
       directoryOption(
           "--advisories",
-          "Check installed packages against the advisories in DIR. You must first download them from osv.dev or the"
-              + " Debian security tracker.");
+          "Check installed packages against the advisories in DIR. You must first download the advisories from"
+              + " osv.dev or the Debian security tracker.");
 
   private final Argument<String> scanner =
       option(
@@ -55,8 +55,8 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--with-version",
                   "V",
-                  "A label for the scanner's current rules, such as the date of its signatures. Files"
-                      + " already scanned under the same label are skipped.")
+                  "The version of the scanner's rules, such as the date of its signatures. Files already scanned with"
+                      + " these rules are skipped.")
               .defaultValue(""));
 
   private final Argument<Integer> exitCode =
@@ -64,8 +64,8 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--exit-code",
                   "N",
-                  "Exit with status N if anything is found, even if the scan is incomplete. The default,"
-                      + " ${DEFAULT-VALUE}, turns this off.")
+                  "Exit with status N if anything is found, even if the scan is incomplete. Default: ${DEFAULT-VALUE}"
+                      + " (findings do not affect the exit status).")
               .converters(Converters.number(0, "an exit status, such as 4"))
               .defaultValue("0"));
 
@@ -76,8 +76,7 @@ final class ScanCommand extends LibraryCommand {
         "Scan image versions for vulnerable packages or malware.",
         "Use --advisories to check the installed packages for known vulnerabilities. Use"
             + " --with to check the files with an external scanner, such as ClamAV.",
-        "The exit status is 0 if the scan is complete, and 5 if it is incomplete. Findings do not affect the exit"
-            + " status unless you use --exit-code.");
+        "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. See also --exit-code.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");

@@ -47,7 +47,7 @@ final class ServeCommand extends LibraryCommand {
           ServeCommand::address,
           "Listen on this address for browsers and remote clients. Default: "
               + LOOPBACK
-              + ", or none if --socket is given.");
+              + ", unless you give --socket.");
   private final Argument<Path> certificate =
       fileOption(
           "--tls-cert",

@@ -30,8 +30,8 @@ final class TestBootCommand extends VmCommand {
         "test-boot",
         "Check that a version boots.",
         "Boots a temporary clone in QEMU, without network access. The test passes when a login prompt appears,"
-            + " systemd reaches its default target, or the guest agent reports a running system. A VM backup boots"
-            + " with all its disks and its firmware. Neither root nor libvirt is needed.",
+            + " systemd reaches its default target, or the guest agent reports a running system. For a VM backup, the"
+            + " test uses the VM's firmware and all of its disks. Neither root nor libvirt is needed.",
         "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }

@@ -50,17 +50,16 @@ final class TransferCommand extends LibraryCommand {
       flag(
           "--all",
           "Copy all versions of all images. Locks, labels, descriptions, owners, permissions and the choice of"
-              + " default version are copied too. The destination keeps its own images and versions, and any settings"
-              + " that were changed there.");
+              + " default version are copied too. Anything that was added or changed at the destination is kept.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
   private final Argument<Path> otherKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of the other store from FILE, if that store is encrypted. Without this option, Intarsia runs"
-              + " $INTARSIA_FROM_KEY_COMMAND if it is set. If not, it reuses the key from --key-file or"
-              + " $INTARSIA_KEY_COMMAND, or prompts you.");
+          "Read the encryption key for STORE from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default,"
+              + " the key from --key-file or $INTARSIA_KEY_COMMAND is reused. If no key is configured, you are"
+              + " prompted.");
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -72,7 +71,7 @@ final class TransferCommand extends LibraryCommand {
     this.isPush = isPush;
     String backupsHelp =
         "For each VM, find the latest backup that the destination already has, and copy all newer backups. Omit"
-            + " NAME[@V]. After the copy, any --keep options remove old backups from the destination. 'intarsia"
+            + " NAME[@V]. If you give --keep options, old backups are then removed from the destination. 'intarsia"
             + " backups' shows the result.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;

@@ -75,7 +75,7 @@ record UrlCheckIn(Intarsia program, Library library) {
     try {
       VersionDetails stored = library.show(new ImageReference(result.image(), result.version()));
       if (Origin.of(stored.notes()) == null) {
-        throw new LibraryException("the server is too old to record the download URL");
+        throw new LibraryException("the server is too old to record the image's source URL");
       }
       new TrustedSources(program).add(stored.summary(), origin, source);
       return result;

@@ -95,7 +95,7 @@ public final class FileRanges {
     throw new TypeConversionException(
         "invalid mode '"
             + text
-            + "': expected octal bits, such as 0644 (exactly), /6000 (any of them) or --mode=-022"
-            + " (all of them)");
+            + "': expected octal bits, such as 0644 (exact mode), /6000 (any of these bits) or --mode=-022 (all of"
+            + " these bits)");
   }
 }

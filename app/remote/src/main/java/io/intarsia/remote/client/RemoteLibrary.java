@@ -162,7 +162,8 @@ public final class RemoteLibrary implements InvocationHandler {
     return new ReconnectingDisk(() -> {
       if (isOpened[0] && !proxy().show(exact).summary().id().equals(version.summary().id())) {
         throw new LibraryException(
-            exact + " is no longer available: its name now belongs to a different image");
+            exact
+                + " is no longer available: the image was replaced by another with the same name");
       }
       isOpened[0] = true;
       return (ByteSource) Objects.requireNonNull(once(operation, again));

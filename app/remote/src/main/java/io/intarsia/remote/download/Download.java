@@ -198,7 +198,7 @@ final class Download {
                   + file
                   + ": "
                   + e.getMessage()
-                  + "; set XDG_CACHE_HOME to download to another directory",
+                  + "; to download elsewhere, set XDG_CACHE_HOME",
               e);
         }
         progress.advance(count);

@@ -98,7 +98,7 @@ final class Keyring {
       throws PGPException {
     int type = signature.getSignatureType();
     if (WEAK_HASHES.contains(signature.getHashAlgorithm())) {
-      throw new PGPException("the signature uses an insecure hash algorithm, such as SHA-1");
+      throw new PGPException("the signature uses an insecure hash algorithm");
     }
     signature.init(new BcPGPContentVerifierBuilderProvider(), key);
     signature.update(data);

@@ -127,7 +127,7 @@ public final class Accounts implements AccountService {
     }
     if (!account.administrator() && ownsTheServer(account.name())) {
       throw new LibraryException(
-          "the name '%s' is reserved for an administrator of the server's host; choose another name, or add --administrator"
+          "the name '%s' is reserved for an administrator account; choose another name, or add --administrator"
               .formatted(account.name()));
     }
   }
@@ -190,7 +190,7 @@ public final class Accounts implements AccountService {
     if (!user.administrator()) {
       if (current == null) {
         throw new LibraryException(
-            "the current password is required unless you are an administrator");
+            "the current password is required; only administrators can omit it");
       }
       WRONG_PASSWORDS.require(name);
       if (!PasswordHash.matches(before.password(), current)) {

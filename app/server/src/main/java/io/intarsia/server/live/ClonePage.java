@@ -54,7 +54,8 @@ final class ClonePage {
     }
     String from = visit.form("from");
     if (from.isEmpty() && visit.form("size").isEmpty()) {
-      throw new MalformedMessageException("specify a version, or a size for an empty disk");
+      throw new MalformedMessageException(
+          "specify a version; to create an empty disk, specify a size instead");
     }
     words.addAll(from.isEmpty() ? List.of("--empty", "--", name) : List.of("--", from, name));
     return words;

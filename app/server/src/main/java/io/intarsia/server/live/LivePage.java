@@ -90,7 +90,7 @@ final class LivePage {
     }
     if (!now.record().isHere()) {
       throw new LibraryException(
-          "host %s holds the data written to '%s': run 'intarsia commit %s' there"
+          "host %s has the uncommitted changes of '%s': run 'intarsia commit %s' there"
               .formatted(now.image().host(), name, name));
     }
   }

@@ -56,7 +56,7 @@ final class LinesPage {
       FoundFile after = new FoundFiles(trees, sides.b()).find(path);
       if (before == null || after == null || !before.isFile() || !after.isFile()) {
         throw new LibraryException(
-            "'" + NameBytes.decode(path) + "' is not a regular file in both versions");
+            "'" + NameBytes.decode(path) + "' must be a regular file in both versions");
       }
     }
   }

@@ -35,8 +35,7 @@ final class ManualPage {
     if (documents == null
         || !name.matches("([\\w-]{1,99}/){0,5}[\\w-]{1,99}\\.md")
         || !Files.isRegularFile(documents.resolve(name))) {
-      throw new NotFoundException(
-          "this page is not part of the manual; see the source distribution");
+      throw new NotFoundException("this page is available only in Intarsia's source tree");
     }
     String markdown = Files.readString(documents.resolve(name));
     Node page = PARSER.parse(markdown.replaceAll("(?m)^!\\[.*\\)$", "")); // pictures are not served

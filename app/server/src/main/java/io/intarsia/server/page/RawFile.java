@@ -77,7 +77,7 @@ final class RawFile {
     ExtractResult result = visit.library().extractTar(List.of(directory), out, Progress.none());
     if (!result.damaged().isEmpty()) {
       // leave the archive unterminated, so that it cannot be mistaken for a complete one
-      throw new LibraryException("some files in this directory are damaged in the store");
+      throw new LibraryException("some files in this directory are damaged");
     }
     out.close();
   }

@@ -300,7 +300,7 @@ final class ResumableCall {
 
   private void requireLast(int thisAttempt) throws EOFException {
     if (attempt != thisAttempt) {
-      throw new EOFException("request canceled because the client sent it again");
+      throw new EOFException("the request was superseded by the client's retry");
     }
   }
 
@@ -350,7 +350,7 @@ final class ResumableCall {
       requireLast(thisAttempt);
       ByteArrayOutputStream own = answer;
       if (own == null) {
-        throw new EOFException("request canceled because the client sent it again");
+        throw new EOFException("the request was superseded by the client's retry");
       }
       if (answered != null) {
         return own;

@@ -77,7 +77,7 @@ final class CredentialUsers implements Users {
     }
     AccessToken token = book.tokens.get().find(Secrets.hash(secret));
     if (token != null && token.rights() != TokenRights.FEED) {
-      throw new NotAllowedException("only a feed token can be passed in a URL");
+      throw new NotAllowedException("only tokens created with --feed can be passed in a URL");
     }
     return byToken(request, secret);
   }

@@ -24,7 +24,7 @@ public final class SameOrigin {
     if (!method.equals("GET") && !method.equals("HEAD") && !isOwn(request)) {
       String origin = request.getHeaders().get(HttpHeader.ORIGIN);
       throw new NotAllowedException(
-          "this request did not come from a page of this server"
+          "this request did not come from this server's web UI"
               + (origin == null
                   ? ""
                   : ": its origin is "

@@ -123,7 +123,7 @@ final class Opening {
             throw new CatalogTooOldException(
                 "the catalog "
                     + file
-                    + " is empty or was written by an older version of Intarsia; to upgrade it, run any"
+                    + " is empty or was written by an older version of Intarsia; to upgrade the catalog, run any"
                     + " command that writes to the store, such as a check-in");
       }
       database.execute("PRAGMA query_only = TRUE");

@@ -70,8 +70,8 @@ record Schema(String folder, List<String> migrations, int required) {
               + number
               + ", but this program supports only versions up to "
               + migrations.size()
-              + "; upgrade Intarsia. If this is already the newest release, the catalog is"
-              + " damaged: run 'intarsia rebuild catalog'",
+              + "; upgrade Intarsia. If Intarsia is already up to date, the catalog is damaged: run 'intarsia rebuild"
+              + " catalog'",
           null);
     }
     return number < required ? State.BEHIND : State.READY;

@@ -83,8 +83,8 @@ enum ForeignSignatures {
     if (PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "the file is one extent of a split disk; check in the small .vmdk descriptor file instead, and"
-              + " pass its directory to --allow-backing; "
+          "the file is one extent of a split disk; check in the small .vmdk descriptor file instead, and allow the"
+              + " directory with --allow-backing; "
               + RAW);
     }
   }

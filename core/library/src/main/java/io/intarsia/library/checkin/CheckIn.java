@@ -51,7 +51,8 @@ public record CheckIn(
     workspace.rights().requireName(request.name());
     boolean dropsData = request.freeSpace() == FreeSpace.DROP || !request.drop().isEmpty();
     if (request.keepFile() && dropsData) {
-      throw new LibraryException("--keep-file cannot be used with --free-space drop or --drop");
+      throw new LibraryException(
+          "--keep-file cannot be used with '--drop' or with '--free-space drop'");
     }
     try (SourceFile source = source();
         StoredBacking backing = storedBacking();

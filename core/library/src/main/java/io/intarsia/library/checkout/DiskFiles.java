@@ -77,7 +77,7 @@ final class DiskFiles {
           name
               + " has "
               + disks
-              + " disks; choose one with --disk, or specify an output file to write all of them");
+              + " disks; choose one with --disk, or specify an output file name to write each disk to its own file");
     }
     List<Path> files = new ArrayList<>();
     for (int i = 0; i < disks; i++) {

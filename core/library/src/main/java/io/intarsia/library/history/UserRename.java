@@ -31,7 +31,8 @@ public record UserRename(String from, String to) {
               + from
               + "' still owns live images: "
               + String.join(", ", live)
-              + "; commit and discard them first, or add --take-over to give them to the new user");
+              + "; discard them first (after committing any changes that you need), or add --take-over to keep them"
+              + " under this name");
     }
     for (Image image : catalog.images()) {
       if (image.owner().equals(from)) {

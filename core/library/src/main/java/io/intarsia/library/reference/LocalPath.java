@@ -6,8 +6,8 @@ import java.nio.file.Path;
 /** Keeps a remote address from being taken for a local directory. */
 public final class LocalPath {
   private static final String STORES =
-      "a store must be a local or mounted directory, a cluster file, a directory on another host"
-          + " (ssh://[USER@]HOST[:PORT]/PATH), or a server (https://HOST, http://HOST or unix:PATH)";
+      "the type is not supported; use a directory, a cluster file, ssh://[USER@]HOST[:PORT]/PATH, https://HOST,"
+          + " http://HOST or unix:PATH";
 
   private LocalPath() {}
 
@@ -36,7 +36,7 @@ public final class LocalPath {
     throw new LibraryException(
         "'"
             + path
-            + "' looks like a remote address of an unsupported type: "
+            + "' looks like a remote address, but "
             + supported
             + "; for a local directory of that name, use './"
             + path

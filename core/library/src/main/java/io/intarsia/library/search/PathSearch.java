@@ -48,7 +48,7 @@ public final class PathSearch {
   /** Searches, once. */
   public RankedPaths run() throws IOException {
     if (query.conditions().owner() != null) {
-      throw new LibraryException("a ranked path search cannot filter by owner");
+      throw new LibraryException("cannot filter by owner when ranking search results");
     }
     List<VersionFinder.Found> meant =
         SearchedVersions.of(workspace, query.image(), query.allVersions());

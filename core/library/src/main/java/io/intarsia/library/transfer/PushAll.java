@@ -140,7 +140,7 @@ public record PushAll(
                   : "different images with the same names")
               + ": "
               + String.join(", ", others)
-              + "; rename the image in one store, or push individual versions with --as NAME");
+              + "; rename the images in either store, or push individual versions with --as NAME");
     }
   }
 }

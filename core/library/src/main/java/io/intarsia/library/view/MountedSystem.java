@@ -150,8 +150,7 @@ public final class MountedSystem {
       }
       if (target == null || target.entry().type() != source.entry().type()) {
         throw new LibraryException(
-            "the mount point does not exist; the files are in partition "
-                + source.fileSystem().partition());
+            "the mount point does not exist; look in partition " + source.fileSystem().partition());
       }
       mounts.mount(point, source);
     } catch (LibraryException e) {
@@ -200,7 +199,7 @@ public final class MountedSystem {
       if (isMounted) {
         return null;
       }
-      throw new LibraryException("the entry is marked noauto; the files are in partition " + names);
+      throw new LibraryException("the fstab entry is marked noauto; look in partition " + names);
     }
     if (places.size() > 1 && !lenient) {
       throw new LibraryException(
@@ -226,7 +225,7 @@ public final class MountedSystem {
     }
     if (line.options().stream().anyMatch(option -> option.startsWith("subvolid="))) {
       throw new LibraryException(
-          "the subvolid option is not supported; the files are in partition " + partition);
+          "the subvolid mount option is not supported; look in partition " + partition);
     }
     byte[] chosen = fs.defaultRoot();
     return chosen == null ? "/" : new String(chosen, StandardCharsets.UTF_8);

@@ -117,7 +117,7 @@ public final class OpenDisk extends ForwardingSource {
     throw new LibraryException(
         "the original image file of "
             + name
-            + " was not kept; check the file in again with 'intarsia checkin --keep-file'");
+            + " was not kept; store the file again with 'intarsia checkin --keep-file'");
   }
 
   @FunctionalInterface

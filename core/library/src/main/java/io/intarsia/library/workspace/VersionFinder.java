@@ -214,7 +214,7 @@ public final class VersionFinder {
     List<Found> all = VersionIds.find(workspace, catalog, digits);
     if (all.isEmpty()) {
       throw new NoSuchVersionException(
-          "no image name, version ID or SHA-256 matches '"
+          "no image name, version ID or SHA-256 was found for '"
               + digits
               + "'; to find a version by SHA-256, first run 'intarsia digest NAME'");
     }

@@ -95,7 +95,7 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
     for (KeySlot slot : file.slots()) {
       if (slot.isFor(secret) && SlotKey.of(secret, slot).unwrap(slot, file.storeId()) != null) {
         throw new KeyException(
-            "the new key is already key " + slot.id() + " of this store: specify a different one");
+            "the store already has this key (ID " + slot.id() + "): specify a different one");
       }
     }
   }

@@ -114,7 +114,7 @@ class KeyChangesTest {
         new Secret[] {random(1), passphrase(recoveryKey), passphrase("correct horse\n")}) {
       assertThatThrownBy(() -> changes.add(known))
           .isInstanceOf(KeyException.class)
-          .hasMessageContaining("the new key is already key ");
+          .hasMessageContaining("the store already has this key (ID ");
     }
     assertThat(changes.list()).hasSize(3);
   }

@@ -23,7 +23,7 @@ final class DiskLayout {
           && !oldTargets.contains(target)
           && (written.contains(target) || written.contains(oldTargets.getFirst()))) {
         throw new LibraryException(
-            "disk %1$s was %2$s when the backup was taken; reattach it as %2$s, or restore to a new VM with --copy instead of --replace"
+            "disk %1$s was attached as %2$s when the backup was taken; reattach it as %2$s, or restore to a new VM with --copy instead of --replace"
                 .formatted(target, oldTargets.getFirst()));
       }
     }

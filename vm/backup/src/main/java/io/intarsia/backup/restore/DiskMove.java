@@ -30,7 +30,7 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
           || !uses(file, "dumpxml", uuid)
           || !uses(file, "dumpxml", uuid, "--inactive")) {
         throw new LibraryException(
-            "the VM was restored, but disk %s could not be moved (%s). Finish the move as described in docs/guides/restore.md. Only then, stop the NBD server with: %s"
+            "the VM was restored, but --move-to failed for disk %s (%s). The VM still needs its NBD server. Finish the move as described in docs/guides/restore.md, and then stop the server with: %s"
                 .formatted(
                     each.getKey(),
                     errors.isEmpty() ? "the copy was aborted" : errors,

@@ -68,7 +68,8 @@ public record Replace(
         record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
       } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
         throw new LibraryException(
-            "an unfinished 'restore --replace' selected different disks; run the command again without --disk to finish it");
+            "an earlier 'restore --replace' did not finish restoring other disks; run the command again without"
+                + " --disk");
       } else if (backup.equals(record.get("argument"))
           || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
         target = library.show(ImageReference.parse(record.get("version")));
@@ -99,7 +100,8 @@ public record Replace(
       patches.getLast().needsResize(); // fails before anything is changed
       if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
         throw new LibraryException(
-            path + " may be in use on another host; if the VM is off on every host, use --yes");
+            path
+                + " may be in use on another host; if the VM is not running on any host, use --yes");
       }
     }
     define(vm, record.set("disks", String.join(" ", images.keySet())));

@@ -50,7 +50,7 @@ public final class SafetyBackup {
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(
-          "the safety backup failed: " + (result == null ? "it was skipped" : result.error()));
+          "the safety backup failed: " + (result == null ? "the VM was skipped" : result.error()));
     }
     return image + "@" + result.version().version();
   }

@@ -112,9 +112,9 @@ public record SshKeys(String user, List<String> lines) implements Login {
       throw new LibraryException(
           "sshd would ignore the keys of '"
               + user
-              + "', because another user owns or can write to "
+              + "', because of the owner or permissions of "
               + account.home()
-              + "; fix this with a chown or chmod command in the same edit");
+              + "; add a chown or chmod command to this edit");
     }
     return home;
   }

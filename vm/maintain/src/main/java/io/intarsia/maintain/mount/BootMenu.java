@@ -137,9 +137,9 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
   void requireAlso(BootMenu now) throws LibraryException {
     if (isThere && problem == null && now.problem != null) {
       throw new LibraryException(
-          "the image would no longer boot: "
+          "the change would make the image unbootable: "
               + now.problem
-              + ". The image was not changed. If it does not need to boot, also remove grub.cfg");
+              + ". The image was not changed. If it does not need to boot, have your command remove grub.cfg too");
     }
   }
 }

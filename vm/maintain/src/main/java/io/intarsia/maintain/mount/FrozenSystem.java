@@ -52,7 +52,9 @@ public final class FrozenSystem implements Closeable {
   private static void freeze(Mounted mounted) throws IOException {
     if (!HostUser.isRoot()) {
       throw new LibraryException(
-          "only root can commit while " + mounted.directory() + " is mounted; unmount it first");
+          "cannot commit while "
+              + mounted.directory()
+              + " is mounted; unmount it first, or run the command as root");
     }
     String directory = mounted.directory().toString();
     List<String> words = List.of("env", "LC_ALL=C", "fsfreeze", "--freeze", directory);

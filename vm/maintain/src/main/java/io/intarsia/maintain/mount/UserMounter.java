@@ -36,7 +36,9 @@ record UserMounter() implements PartMounter {
       }
       default ->
           throw new LibraryException(
-              "only root can mount " + type + " read-write; other users can mount ext and NTFS");
+              "only root can mount "
+                  + type
+                  + " read-write; without root, only ext and NTFS are supported");
     }
     if (MountedDirectory.find(directory) == null) {
       throw new LibraryException(directory + " is not empty or cannot be used as a mount point");

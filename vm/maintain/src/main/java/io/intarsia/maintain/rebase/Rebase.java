@@ -151,7 +151,7 @@ public record Rebase(Library library, LiveImages images) {
               image
                   + " is derived from "
                   + ancestor
-                  + " and cannot be rebased onto an older version");
+                  + " and cannot be rebased onto an older version of that base image");
         }
         return new ImageReference(ancestor.image(), ancestor.version());
       }

@@ -64,9 +64,8 @@ public final class VmdkImage extends ContainerImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "the file is one extent of a split VMDK disk; check in the small .vmdk descriptor file"
-              + " instead, and pass its directory to --allow-backing; to store only this extent,"
-              + " use --format vmdk");
+          "the file is one extent of a split VMDK disk; check in the small .vmdk descriptor file instead, and allow"
+              + " the directory with --allow-backing; to store only this extent, use --format vmdk");
     }
   }
 
