@@ -7,32 +7,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rewords the notes and problems of manifests. Their stored text must not change, because it is
- * part of the version's ID, and repair rebuilds lost manifests byte for byte.
- */
+/** Rewords the notes and problems of manifests, whose stored text is part of the version's ID. */
 public final class NoteText {
+  /** Follows a clause. Rows match whole clauses, which spares other messages and file names. */
+  private static final String END = "(?=\\.?(?:$|; )|\\. | \\(and \\d|(?<=:) )";
+
   private NoteText() {}
 
-  /** The text to show for a stored problem, or null if there is none. */
-  public static @Nullable String of(@Nullable String problem) {
-    return problem == null ? null : reword(problem);
+  /** The text to show for a stored note or problem, or null if there is none. */
+  public static @Nullable String of(@Nullable String note) {
+    return note == null ? null : apply("shown-notes.txt", note, "");
   }
 
-  /** The text that earlier releases stored instead of this one. */
-  public static String earlier(String note) {
-    return apply("earlier-notes.txt", note);
+  /** The text that earlier releases stored instead, given the file system's type. */
+  public static String earlier(String note, String type) {
+    return apply("earlier-notes.txt", note, type);
   }
 
-  static String reword(String note) {
-    return apply("shown-notes.txt", note);
-  }
-
-  private static String apply(String table, String note) {
+  private static String apply(String table, String note, String type) {
     try (InputStream in = Objects.requireNonNull(NoteText.class.getResourceAsStream(table))) {
-      for (String row : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-        int bar = row.startsWith("#") ? -1 : row.indexOf('|');
-        note = bar < 0 ? note : note.replaceAll(row.substring(0, bar), row.substring(bar + 1));
+      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+        String[] row = line.replace("#", "(-?\\d+)").split(" \\| ", -1);
+        if (row.length == 2 || (row.length == 3 && row[2].equals(type))) {
+          note = note.replaceAll("(?s)(?<=^|[:;] )" + row[0] + END, row[1]);
+        }
       }
       return note;
     } catch (IOException e) {

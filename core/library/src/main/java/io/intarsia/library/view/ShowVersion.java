@@ -87,7 +87,7 @@ public record ShowVersion(Workspace workspace) {
         disk.manifest().size(),
         disk.manifest().scheme(),
         sha256 == null ? null : HexFormat.of().formatHex(sha256),
-        disk.manifest().problems(),
+        disk.manifest().problems().stream().map(NoteText::of).toList(),
         partitions,
         disk.manifest().sectorBytes(),
         target);
@@ -124,7 +124,7 @@ public record ShowVersion(Workspace workspace) {
           fs.blockSize(),
           fs.files(),
           fs.directories(),
-          fs.notes().stream().map(NoteText::reword).toList());
+          fs.notes().stream().map(NoteText::of).toList());
     }
     return signature == null
         ? null

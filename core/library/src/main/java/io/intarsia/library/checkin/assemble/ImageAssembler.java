@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,7 @@ public final class ImageAssembler {
       trees.add(finishPlace(place));
     }
     Fingerprint attached = attachments.finish();
-    Fingerprint root = manifests(nodes, attached, file, UnaryOperator.identity());
+    Fingerprint root = manifests(nodes, attached, file, (note, _) -> note);
     Fingerprint old = before == null ? root : manifests(nodes, attached, file, NoteText::earlier);
     return Objects.equals(old, before) ? old : root;
   }
@@ -97,7 +98,7 @@ public final class ImageAssembler {
       List<List<@Nullable Fingerprint>> nodes,
       @Nullable Fingerprint attached,
       @Nullable Fingerprint file,
-      UnaryOperator<String> wording)
+      BinaryOperator<String> wording)
       throws IOException {
     List<List<PartitionEntry>> partitions = new ArrayList<>();
     plan.disks().forEach(_ -> partitions.add(new ArrayList<>()));
@@ -106,9 +107,10 @@ public final class ImageAssembler {
     PlaceEntries entries = new PlaceEntries(plan.disks());
     for (int i = 0; i < places.size(); i++) {
       PlacePlan found = places.get(i);
-      String problem = found.problem() == null ? null : wording.apply(found.problem());
+      UnaryOperator<String> here = note -> wording.apply(note, String.valueOf(found.signature()));
+      String problem = found.problem() == null ? null : here.apply(found.problem());
       PlacePlan place = new PlacePlan(found.place(), found.signature(), found.files(), problem);
-      Fingerprint tree = trees.get(i).put(wording);
+      Fingerprint tree = trees.get(i).put(here);
       switch (place.place()) {
         case Place.OfPartition at ->
             partitions
@@ -122,7 +124,7 @@ public final class ImageAssembler {
     for (int i = 0; i < plan.disks().size(); i++) {
       ImagePlan.Disk disk = plan.disks().get(i);
       String scheme = disk.table().scheme();
-      List<String> problems = disk.table().problems().stream().map(wording).toList();
+      var problems = disk.table().problems().stream().map(each -> wording.apply(each, "")).toList();
       DiskManifest manifest =
           new DiskManifest(
               disk.size(), scheme, problems, partitions.get(i), nodes.get(i), disk.sectorBytes());
