@@ -1,11 +1,9 @@
 package io.intarsia.benchmarks;
 
+import io.intarsia.bytes.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** A directory for the time of a benchmark, and images that the reference tools make in it. */
 final class Temporary {
@@ -31,12 +29,6 @@ final class Temporary {
   }
 
   void delete() throws IOException {
-    List<Path> files;
-    try (Stream<Path> walk = Files.walk(path)) {
-      files = walk.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path file : files) {
-      Files.delete(file);
-    }
+    FileTrees.delete(path);
   }
 }

@@ -1022,7 +1022,8 @@ class OperationRightsTest {
                 null,
                 List.of()),
             connection -> caller,
-            message -> {});
+            message -> {},
+            null);
     readingLines();
     diskLines();
     transferLines();

@@ -31,7 +31,11 @@ final class PageVisitor implements AutoCloseable {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     server =
         LibraryServer.start(
-            library, new ServerSettings(null, any, null, null, List.of()), _ -> user, _ -> {});
+            library,
+            new ServerSettings(null, any, null, null, List.of()),
+            _ -> user,
+            _ -> {},
+            null);
   }
 
   private HttpRequest.Builder request(String address) {

@@ -85,7 +85,8 @@ class SearchPageTest {
                 null,
                 List.of()),
             _ -> new Principal("anna.test", Set.of(), false),
-            _ -> {});
+            _ -> {},
+            null);
   }
 
   @AfterAll

@@ -103,18 +103,8 @@ public final class LibraryServer implements AutoCloseable {
    *
    * @param library with administrator permissions; must outlive the server
    * @param log receives messages for the administrator
-   * @throws LibraryException if the address is in use or cannot be bound
-   */
-  public static LibraryServer start(
-      Library library, ServerSettings settings, Users users, Consumer<String> log)
-      throws IOException {
-    return start(library, settings, users, log, null);
-  }
-
-  /**
-   * Starts listening, with a request log.
-   *
    * @param lines receives a line for each request; may be null
+   * @throws LibraryException if the address is in use or cannot be bound
    */
   public static LibraryServer start(
       Library library,

@@ -69,7 +69,8 @@ class LibraryServerTest {
             local,
             ServerSettings.ofSocket(socket),
             new LocalUsers(Set.of(System.getProperty("user.name", ""))),
-            LOG::add);
+            LOG::add,
+            null);
   }
 
   @AfterAll
@@ -287,7 +288,8 @@ class LibraryServerTest {
         local,
         ServerSettings.ofSocket(socket),
         new LocalUsers(Set.of(System.getProperty("user.name", ""))),
-        LOG::add);
+        LOG::add,
+        null);
   }
 
   private static String chunk(String text) {
@@ -339,17 +341,17 @@ class LibraryServerTest {
   @Test
   void aSecondServerIsRefusedAndADeadOneReplaced() throws IOException {
     LocalUsers users = new LocalUsers(Set.of());
-    assertThatThrownBy(
-            () -> LibraryServer.start(local, ServerSettings.ofSocket(socket), users, LOG::add))
+    assertThatThrownBy(() ->
+            LibraryServer.start(local, ServerSettings.ofSocket(socket), users, LOG::add, null))
         .hasMessageContaining("a server is already listening on");
     Path dead = directory.resolve("dead");
     ServerSocketChannel.open(StandardProtocolFamily.UNIX)
         .bind(UnixDomainSocketAddress.of(dead))
         .close();
-    LibraryServer.start(local, ServerSettings.ofSocket(dead), users, LOG::add).close();
+    LibraryServer.start(local, ServerSettings.ofSocket(dead), users, LOG::add, null).close();
     Files.writeString(dead, "precious");
     assertThatThrownBy(
-            () -> LibraryServer.start(local, ServerSettings.ofSocket(dead), users, LOG::add))
+            () -> LibraryServer.start(local, ServerSettings.ofSocket(dead), users, LOG::add, null))
         .hasMessageContaining("is not a socket");
     assertThat(dead).hasContent("precious");
   }

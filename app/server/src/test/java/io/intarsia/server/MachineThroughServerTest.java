@@ -75,7 +75,8 @@ class MachineThroughServerTest {
             local,
             new ServerSettings(directory.resolve("socket"), any, null, null, List.of()),
             new LocalUsers(Set.of(System.getProperty("user.name", ""))),
-            _ -> {});
+            _ -> {},
+            null);
   }
 
   @AfterEach

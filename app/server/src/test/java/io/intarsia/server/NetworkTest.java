@@ -83,7 +83,8 @@ class NetworkTest {
             null,
             List.of()),
         _ -> null,
-        LOG::add);
+        LOG::add,
+        null);
   }
 
   @AfterAll

@@ -1,11 +1,11 @@
 package io.intarsia.text;
 
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Set;
@@ -99,16 +99,11 @@ final class BlobDirectory extends BaseDirectory {
     return Set.of();
   }
 
-  private static final class Output extends OutputStream {
+  private static final class Output extends BulkOutputStream {
     private final BlobWriter writer;
 
     Output(BlobWriter writer) {
       this.writer = writer;
-    }
-
-    @Override
-    public void write(int b) throws IOException {
-      write(new byte[] {(byte) b}, 0, 1);
     }
 
     @Override

@@ -1,23 +1,20 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Stores the overlays of live images, each in a directory named by its id. */
 final class LiveDirectory {
@@ -53,7 +50,7 @@ final class LiveDirectory {
   /** Durably creates the directory of a live image before its record is written. */
   void create(long id, long virtualBytes, byte[] key) throws IOException {
     DirectoryOwner.createDirectories(root);
-    delete(id); // left behind by a process that died before it wrote the record
+    FileTrees.delete(of(id)); // left behind by a process that died before it wrote the record
     Path directory = of(id);
     Files.createDirectory(
         directory,
@@ -95,39 +92,7 @@ final class LiveDirectory {
       return;
     }
     for (long id : records.discarded(ids)) {
-      delete(id);
+      FileTrees.delete(of(id));
     }
-  }
-
-  /** Deletes the overlay; tolerates a concurrent deletion. */
-  private void delete(long id) throws IOException {
-    if (!Files.exists(of(id))) {
-      return;
-    }
-    Files.walkFileTree(
-        of(id),
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            if (e instanceof NoSuchFileException) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw e;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException e)
-              throws IOException {
-            Files.deleteIfExists(folder);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 }

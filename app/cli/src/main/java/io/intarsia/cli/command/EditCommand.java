@@ -1,9 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
@@ -29,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-final class EditCommand extends LibraryCommand {
+final class EditCommand extends DiskServingCommand {
   private static final String END_OF_NAMES = "--";
 
   private final Argument<List<String>> words =
@@ -187,14 +185,6 @@ final class EditCommand extends LibraryCommand {
     String name = userAndFile.substring(userAndFile.indexOf(':') + 1);
     String home = program.streams().environment().get("HOME");
     return Path.of(home != null && name.startsWith("~/") ? home + name.substring(1) : name);
-  }
-
-  /** This process will serve a disk that the kernel mounts. */
-  @Override
-  protected Library open() throws IOException {
-    DiskServer.prepare();
-    Signals.needTime();
-    return super.open();
   }
 
   @Override

@@ -1,9 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
@@ -12,7 +10,7 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.edit.PutFile;
 import java.io.IOException;
 
-final class PutCommand extends LibraryCommand {
+final class PutCommand extends DiskServingCommand {
   private final Argument<PathReference> target =
       parameter(
           "LIVE:[PART:]/path",
@@ -40,14 +38,6 @@ final class PutCommand extends LibraryCommand {
     refuseIf(
         target.get().image().hasVersion(),
         "versions are read-only; specify a live image, as created by 'intarsia clone'");
-  }
-
-  /** This process will serve a disk that the kernel mounts. */
-  @Override
-  protected Library open() throws IOException {
-    DiskServer.prepare();
-    Signals.needTime();
-    return super.open();
   }
 
   @Override

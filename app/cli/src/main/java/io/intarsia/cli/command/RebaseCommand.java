@@ -1,9 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
@@ -22,7 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-final class RebaseCommand extends LibraryCommand {
+final class RebaseCommand extends DiskServingCommand {
   private final Argument<ImageReference> image = optionalVersion("The derived image to update.");
   private final Argument<ImageReference> onto =
       option(
@@ -93,14 +91,6 @@ final class RebaseCommand extends LibraryCommand {
         !isOne && !isMany,
         "specify an image and its base, as in 'rebase web --onto debian', or use"
             + " --derived-from alone");
-  }
-
-  /** This process will serve a disk that the kernel mounts. */
-  @Override
-  protected Library open() throws IOException {
-    DiskServer.prepare();
-    Signals.needTime();
-    return super.open();
   }
 
   @Override

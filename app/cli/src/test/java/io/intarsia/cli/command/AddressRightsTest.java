@@ -145,7 +145,8 @@ class AddressRightsTest {
                 null,
                 List.of()),
             _ -> null,
-            _ -> {});
+            _ -> {},
+            null);
     try (AccountService accounts = Accounts.of(library)) {
       for (String user :
           List.of("stranger.test", "reader.test", "writer.test", "owner.test", "administrator")) {

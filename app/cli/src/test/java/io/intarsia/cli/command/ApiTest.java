@@ -144,7 +144,8 @@ class ApiTest {
                 null,
                 List.of()),
             _ -> new Principal("anna"),
-            LOG::add);
+            LOG::add,
+            null);
   }
 
   @AfterAll

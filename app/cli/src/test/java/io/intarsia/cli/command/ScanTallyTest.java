@@ -36,7 +36,11 @@ class ScanTallyTest {
       library.checkIn(CheckInRequest.of(disk, "image99"), Progress.none());
       try (LibraryServer _ =
               LibraryServer.start(
-                  library, ServerSettings.ofSocket(socket), _ -> Principal.ofProcess(), _ -> {});
+                  library,
+                  ServerSettings.ofSocket(socket),
+                  _ -> Principal.ofProcess(),
+                  _ -> {},
+                  null);
           Library remote = RemoteLibrary.open(socket)) {
         tally.report(remote, "", Assertions::fail);
       }

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
@@ -80,16 +81,11 @@ final class DuplexExchange implements Exchange {
   }
 
   /** Chunked transfer coding (RFC 9112, section 7.1). */
-  private static final class ChunkedOutput extends OutputStream {
+  private static final class ChunkedOutput extends BulkOutputStream {
     private final OutputStream out;
 
     ChunkedOutput(OutputStream out) {
       this.out = out;
-    }
-
-    @Override
-    public void write(int b) throws IOException {
-      write(new byte[] {(byte) b}, 0, 1);
     }
 
     @Override

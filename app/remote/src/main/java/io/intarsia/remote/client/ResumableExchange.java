@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkInputStream;
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.Turn;
@@ -221,12 +222,7 @@ final class ResumableExchange implements Exchange {
     }
   }
 
-  private final class ToServer extends OutputStream {
-    @Override
-    public void write(int b) throws IOException {
-      write(new byte[] {(byte) b}, 0, 1);
-    }
-
+  private final class ToServer extends BulkOutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (isOver) {

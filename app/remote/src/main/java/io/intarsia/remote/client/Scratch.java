@@ -1,8 +1,8 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,16 +63,7 @@ public final class Scratch implements Closeable {
 
   /** Deletes the contents after the task has finished. */
   public void clear() throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        List<Path> inner = files.sorted(Comparator.reverseOrder()).toList();
-        for (Path each : inner) {
-          Files.deleteIfExists(each);
-        }
-      } catch (UncheckedIOException e) {
-        throw e.getCause();
-      }
-    }
+    FileTrees.delete(directory);
     Files.deleteIfExists(lockFile);
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.remote.ssh;
 
 import io.intarsia.bytes.BulkInputStream;
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -94,12 +95,7 @@ public final class Channel extends BulkInputStream {
 
   /** The unbuffered stream to the peer. */
   public OutputStream out() {
-    return new OutputStream() {
-      @Override
-      public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
-      }
-
+    return new BulkOutputStream() {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         int done = 0;

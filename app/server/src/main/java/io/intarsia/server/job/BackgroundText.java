@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.bytes.Workers;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -67,17 +68,7 @@ public final class BackgroundText implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Workers.join(thread);
   }
 
   /** Throttles the work that reports progress to it. */

@@ -1,5 +1,6 @@
 package io.intarsia.server.remote;
 
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.protocol.MetDamage;
 import io.intarsia.remote.protocol.Operation;
@@ -40,12 +41,7 @@ final class CallOutput {
   }
 
   OutputStream output() {
-    return new OutputStream() {
-      @Override
-      public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
-      }
-
+    return new BulkOutputStream() {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         if (length > 0) {

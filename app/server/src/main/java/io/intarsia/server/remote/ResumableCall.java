@@ -1,6 +1,7 @@
 package io.intarsia.server.remote;
 
 import io.intarsia.bytes.BulkInputStream;
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Turn;
 import io.intarsia.remote.protocol.Turn.Next;
@@ -94,12 +95,7 @@ final class ResumableCall {
 
   /** The worker's output to the client. */
   OutputStream output() {
-    return new OutputStream() {
-      @Override
-      public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
-      }
-
+    return new BulkOutputStream() {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         send(bytes, offset, length);

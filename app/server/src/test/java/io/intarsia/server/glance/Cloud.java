@@ -47,7 +47,8 @@ final class Cloud implements AutoCloseable {
             new KeystoneUsers(
                 URI.create("http://127.0.0.1:" + identity.getAddress().getPort()),
                 new OutwardConnections(Map.of())),
-            _ -> {});
+            _ -> {},
+            null);
   }
 
   private static void identify(HttpExchange exchange) throws IOException {

@@ -172,7 +172,8 @@ class HostileImageTest {
                 null,
                 List.of()),
             _ -> new Principal("root"),
-            _ -> {});
+            _ -> {},
+            null);
   }
 
   @AfterAll

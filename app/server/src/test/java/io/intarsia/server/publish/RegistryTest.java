@@ -64,7 +64,7 @@ class RegistryTest {
   private void serve() throws Exception {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var settings = new ServerSettings(null, address, null, null, List.of());
-    server = LibraryServer.start(library, settings, _ -> null, _ -> {});
+    server = LibraryServer.start(library, settings, _ -> null, _ -> {}, null);
   }
 
   @AfterEach

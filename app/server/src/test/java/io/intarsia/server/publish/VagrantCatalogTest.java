@@ -47,7 +47,7 @@ class VagrantCatalogTest {
     library = Libraries.create(home.resolve("store"), 1 << 16);
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var settings = new ServerSettings(null, address, null, null, List.of());
-    server = LibraryServer.start(library, settings, _ -> null, _ -> {});
+    server = LibraryServer.start(library, settings, _ -> null, _ -> {}, null);
   }
 
   @AfterEach

@@ -42,7 +42,8 @@ class IssuerLoginTest {
                 issuer.settings(),
                 List.of()),
             request -> null,
-            message -> {});
+            message -> {},
+            null);
     browser = new Browser("http://127.0.0.1:" + server.port());
   }
 

@@ -66,7 +66,8 @@ class LoginsTest {
                 null,
                 List.of()),
             request -> null,
-            message -> {});
+            message -> {},
+            null);
     home = "http://127.0.0.1:" + server.port();
   }
 

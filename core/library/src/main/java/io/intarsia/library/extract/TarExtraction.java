@@ -1,5 +1,6 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
@@ -116,18 +117,13 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
   }
 
   /** Writes a file's data, preceded by its header. */
-  private final class Data extends OutputStream {
+  private final class Data extends BulkOutputStream {
     private final byte[] header;
     private boolean begun;
     private long written;
 
     Data(byte[] header) {
       this.header = header;
-    }
-
-    @Override
-    public void write(int value) throws IOException {
-      write(new byte[] {(byte) value});
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Compresses and decompresses frames with pooled zstd contexts. Thread-safe. */
@@ -53,7 +54,7 @@ public class FrameCodec implements AutoCloseable {
       int stored = context.compressByteArray(into, 0, into.length, plain, 0, length);
       return stored <= length - length / MIN_SAVING - 1 ? stored : -1;
     } finally {
-      give(context, compressors);
+      give(context, compressors, ZstdCompressCtx::close);
     }
   }
 
@@ -65,7 +66,7 @@ public class FrameCodec implements AutoCloseable {
     } catch (ZstdException e) {
       return -1;
     } finally {
-      give(context);
+      give(context, decompressors, ZstdDecompressCtx::close);
     }
   }
 
@@ -96,7 +97,7 @@ public class FrameCodec implements AutoCloseable {
       return -1; // it does not fit, so nothing is saved
     } finally {
       if (isShort) {
-        give(context, afterShortPrefix);
+        give(context, afterShortPrefix, ZstdCompressCtx::close);
       } else {
         context.close();
       }
@@ -132,19 +133,11 @@ public class FrameCodec implements AutoCloseable {
     return new ZstdCompressCtx().setLevel(level).setWindowLog(WINDOW_LOG);
   }
 
-  private synchronized void give(ZstdCompressCtx context, ArrayDeque<ZstdCompressCtx> pool) {
+  private synchronized <T> void give(T context, ArrayDeque<T> pool, Consumer<T> close) {
     if (closed || pool.size() >= MAX_IDLE) {
-      context.close();
+      close.accept(context);
     } else {
       pool.push(context);
-    }
-  }
-
-  private synchronized void give(ZstdDecompressCtx context) {
-    if (closed || decompressors.size() >= MAX_IDLE) {
-      context.close();
-    } else {
-      decompressors.push(context);
     }
   }
 

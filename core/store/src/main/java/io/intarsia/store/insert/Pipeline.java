@@ -1,6 +1,7 @@
 package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
+import io.intarsia.bytes.Workers;
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
@@ -362,12 +363,6 @@ public final class Pipeline {
   }
 
   private void throwFailure() throws IOException {
-    switch (failure.get()) {
-      case null -> {}
-      case IOException e -> throw e;
-      case RuntimeException e -> throw e;
-      case Error e -> throw e;
-      case Throwable e -> throw new IllegalStateException(e);
-    }
+    Workers.rethrow(failure.get());
   }
 }

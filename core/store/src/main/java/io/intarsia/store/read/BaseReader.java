@@ -1,5 +1,6 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
@@ -20,7 +21,7 @@ final class BaseReader {
   private final PackReader packs;
 
   /** Frames have up to 2 MiB, and touching that much new memory costs as much as reading one. */
-  private final ThreadLocal<byte[]> frames = ThreadLocal.withInitial(() -> new byte[0]);
+  private final ThreadBuffer frames = new ThreadBuffer();
 
   BaseReader(PlaceSource places, PackReader packs) {
     this.places = places;
@@ -48,7 +49,7 @@ final class BaseReader {
       }
     }
     byte[] prefix = new byte[(int) length];
-    byte[] plain = frame(longest);
+    byte[] plain = frames.atLeast(longest);
     for (Map.Entry<FrameId, List<Integer>> frame : byFrame(found).entrySet()) {
       IOException failure = read(frame.getKey(), plain);
       for (int i : frame.getValue()) {
@@ -60,15 +61,6 @@ final class BaseReader {
       }
     }
     return prefix;
-  }
-
-  private byte[] frame(int length) {
-    byte[] frame = frames.get();
-    if (frame.length < length) {
-      frame = new byte[length];
-      frames.set(frame);
-    }
-    return frame;
   }
 
   /** Groups the locations by frame, in sequential read order. */

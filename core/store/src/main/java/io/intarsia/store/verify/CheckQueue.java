@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.Workers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.Callable;
@@ -80,13 +81,7 @@ final class CheckQueue implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while verifying", e);
     }
-    switch (failure.get()) {
-      case null -> {}
-      case IOException e -> throw e;
-      case RuntimeException e -> throw e;
-      case Error e -> throw e;
-      case Throwable e -> throw new IllegalStateException(e);
-    }
+    Workers.rethrow(failure.get());
   }
 
   @Override

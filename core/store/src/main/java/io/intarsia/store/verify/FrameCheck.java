@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -27,7 +28,7 @@ final class FrameCheck {
   private final FrameSet damagedFrames;
   private final Fingerprints fingerprints;
   private final AtomicLong checkedChunks = new AtomicLong();
-  private final ThreadLocal<byte[]> plainBuffers = ThreadLocal.withInitial(() -> new byte[0]);
+  private final ThreadBuffer plainBuffers = new ThreadBuffer();
 
   FrameCheck(
       PackReader reader,
@@ -55,7 +56,7 @@ final class FrameCheck {
       findings.leavesOut();
       return;
     }
-    byte[] plain = plainBuffer(id.plainLength());
+    byte[] plain = plainBuffers.atLeast(id.plainLength());
     try {
       decode(stored, plain);
     } catch (DamagedException e) {
@@ -128,14 +129,5 @@ final class FrameCheck {
 
   private static String at(FrameId id) {
     return " (frame at byte " + id.offset() + ")";
-  }
-
-  private byte[] plainBuffer(int length) {
-    byte[] buffer = plainBuffers.get();
-    if (buffer.length < length) {
-      buffer = new byte[length];
-      plainBuffers.set(buffer);
-    }
-    return buffer;
   }
 }

@@ -10,7 +10,7 @@ record ContentBytes(ByteSource content) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
     int length = into.remaining();
-    byte[] bytes = Scratch.atLeast(length);
+    byte[] bytes = Scratch.BUFFER.atLeast(length);
     int stored = Math.clamp(content.size() - offset, 0, length);
     if (stored > 0) {
       content.read(offset, bytes, 0, stored);

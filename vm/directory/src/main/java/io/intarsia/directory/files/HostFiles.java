@@ -1,21 +1,17 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.directory.names.Names;
 import io.intarsia.fuse.node.Refusal;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** The host storage of a directory's files: one file or overlay for each number. */
 public final class HostFiles {
@@ -67,11 +63,7 @@ public final class HostFiles {
 
   /** Deletes a host file or overlay, which must be unreferenced even after a crash. */
   public void delete(long number) throws IOException {
-    try {
-      Files.walkFileTree(path(number), new Deletion());
-    } catch (NoSuchFileException e) {
-      return;
-    }
+    FileTrees.delete(path(number));
   }
 
   /** Deletes what a process left that died. */
@@ -100,21 +92,6 @@ public final class HostFiles {
   void requireRoom(long bytes) throws IOException {
     if (freeBytes() < bytes) {
       throw new Refusal(Refusal.ENOSPC);
-    }
-  }
-
-  private static final class Deletion extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.delete(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException e)
-        throws IOException {
-      Files.delete(folder);
-      return FileVisitResult.CONTINUE;
     }
   }
 }

@@ -10,7 +10,7 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
     int length = into.remaining();
-    byte[] bytes = Scratch.atLeast(length);
+    byte[] bytes = Scratch.BUFFER.atLeast(length);
     disk.read(offset, bytes, 0, length);
     into.put(bytes, 0, length);
   }
@@ -19,7 +19,7 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   public boolean write(long offset, ByteBuffer bytes) throws IOException {
     int length = bytes.remaining();
     requireRoom(offset + length);
-    byte[] copy = Scratch.atLeast(length);
+    byte[] copy = Scratch.BUFFER.atLeast(length);
     bytes.get(copy, 0, length);
     disk.write(offset, copy, 0, length);
     return true;

@@ -1,6 +1,7 @@
 package io.intarsia.live.overlay;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.bytes.SparseFile;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class LayerDirectory {
   /** Makes a durable layer without blocks. */
   void create(int number, long size) throws IOException {
     Path unfinished = path.resolve(number + UNFINISHED);
-    delete(unfinished);
+    FileTrees.delete(unfinished);
     try {
       Files.createDirectory(unfinished);
       Layer.create(unfinished, size, key);
@@ -42,7 +43,7 @@ final class LayerDirectory {
       Files.move(unfinished, path(number), StandardCopyOption.ATOMIC_MOVE);
       DirectoryBlobs.syncDirectory(path);
     } catch (IOException e) {
-      delete(unfinished);
+      FileTrees.delete(unfinished);
       throw e;
     }
   }
@@ -95,7 +96,7 @@ final class LayerDirectory {
   private List<Integer> numbers() throws IOException {
     try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(path, "*" + UNFINISHED)) {
       for (Path layer : unfinished) {
-        delete(layer);
+        FileTrees.delete(layer);
       }
     }
     return numbers(path);
@@ -141,22 +142,10 @@ final class LayerDirectory {
 
   /** Deletes a layer, in any state; it must be closed. */
   void delete(int number) throws IOException {
-    delete(path(number));
+    FileTrees.delete(path(number));
   }
 
   private Path path(int number) {
     return path.resolve(Integer.toString(number));
-  }
-
-  private static void delete(Path layer) throws IOException {
-    if (!Files.exists(layer)) {
-      return;
-    }
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(layer)) {
-      for (Path file : files) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(layer);
   }
 }

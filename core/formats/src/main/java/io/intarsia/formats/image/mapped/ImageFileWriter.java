@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongUnaryOperator;
 
 /** Positional writes, serialized because the kernel does so anyway but spins. Thread-safe. */
 public final class ImageFileWriter {
@@ -30,6 +31,21 @@ public final class ImageFileWriter {
       FullWrites.write(out, ByteBuffer.wrap(bytes, offset, length), place);
     } finally {
       oneWriter.unlock();
+    }
+  }
+
+  /** Writes disk data to its blocks; {@code places} maps a block's ordinal to its file offset. */
+  public void putBlocks(
+      DataBlocks data, LongUnaryOperator places, long disk, byte[] bytes, int offset, int length)
+      throws IOException {
+    int done = 0;
+    while (done < length) {
+      long at = disk + done;
+      long place = places.applyAsLong(data.ordinal(data.require(at)));
+      int inBlock = (int) (at % data.blockBytes());
+      int n = Math.min(length - done, data.blockBytes() - inBlock);
+      put(bytes, offset + done, n, place + inBlock);
+      done += n;
     }
   }
 }

@@ -48,16 +48,7 @@ public final class VdiWriter implements BlockWriter {
 
   @Override
   public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
-    int done = 0;
-    while (done < length) {
-      long at = diskOffset + done;
-      long block = data.require(at);
-      int inBlock = (int) (at % BLOCK_BYTES);
-      int n = Math.min(length - done, BLOCK_BYTES - inBlock);
-      long place = dataPlace + data.ordinal(block) * BLOCK_BYTES + inBlock;
-      out.put(bytes, offset + done, n, place);
-      done += n;
-    }
+    out.putBlocks(data, i -> dataPlace + i * BLOCK_BYTES, diskOffset, bytes, offset, length);
   }
 
   @Override

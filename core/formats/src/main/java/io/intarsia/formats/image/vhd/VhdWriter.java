@@ -59,15 +59,7 @@ public final class VhdWriter implements BlockWriter {
 
   @Override
   public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
-    int done = 0;
-    while (done < length) {
-      long at = diskOffset + done;
-      long block = data.require(at);
-      int inBlock = (int) (at % BLOCK_BYTES);
-      int n = Math.min(length - done, BLOCK_BYTES - inBlock);
-      out.put(bytes, offset + done, n, place(data.ordinal(block)) + bitmapBytes + inBlock);
-      done += n;
-    }
+    out.putBlocks(data, i -> place(i) + bitmapBytes, diskOffset, bytes, offset, length);
   }
 
   private long place(long ordinal) {

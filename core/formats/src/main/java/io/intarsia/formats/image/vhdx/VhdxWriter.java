@@ -85,15 +85,7 @@ public final class VhdxWriter implements BlockWriter {
 
   @Override
   public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
-    int done = 0;
-    while (done < length) {
-      long at = diskOffset + done;
-      long block = data.require(at);
-      int inBlock = (int) (at % blockBytes);
-      int n = Math.min(length - done, blockBytes - inBlock);
-      out.put(bytes, offset + done, n, dataPlace + data.ordinal(block) * blockBytes + inBlock);
-      done += n;
-    }
+    out.putBlocks(data, i -> dataPlace + i * blockBytes, diskOffset, bytes, offset, length);
   }
 
   @Override

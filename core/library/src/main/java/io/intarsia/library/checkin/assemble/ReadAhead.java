@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.bytes.Workers;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -46,22 +47,12 @@ final class ReadAhead implements AutoCloseable {
     try {
       List<TreeReader.@Nullable Step> batch = batches.take();
       if (batch.isEmpty()) {
-        throwFailure();
+        Workers.rethrow(failure);
       }
       return batch;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
-    }
-  }
-
-  private void throwFailure() throws IOException {
-    switch (failure) {
-      case null -> {}
-      case IOException e -> throw e;
-      case RuntimeException e -> throw e;
-      case Error e -> throw e;
-      case Throwable e -> throw new IllegalStateException(e);
     }
   }
 
@@ -102,16 +93,6 @@ final class ReadAhead implements AutoCloseable {
   @Override
   public void close() {
     givenUp = true;
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Workers.join(thread);
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.Workers;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
@@ -70,7 +71,7 @@ final class ReadInode {
   Inode inode() throws IOException {
     Inode known = inode;
     if (known == null) {
-      throwProblem();
+      Workers.rethrow(problem);
       throw new IllegalStateException("no inode was read");
     }
     return known;
@@ -85,15 +86,6 @@ final class ReadInode {
     for (Extent extent : extents) {
       visitor.extent(extent);
     }
-    throwProblem();
-  }
-
-  private void throwProblem() throws IOException {
-    switch (problem) {
-      case null -> {}
-      case IOException e -> throw e;
-      case RuntimeException e -> throw e;
-      default -> throw new IllegalStateException(problem);
-    }
+    Workers.rethrow(problem);
   }
 }

@@ -1,0 +1,21 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.cli.terminal.Signals;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.library.Library;
+import java.io.IOException;
+
+/** A command whose process will serve a disk that the kernel mounts. */
+abstract class DiskServingCommand extends LibraryCommand {
+  DiskServingCommand(Intarsia program, String name, String... description) {
+    super(program, name, description);
+  }
+
+  @Override
+  protected Library open() throws IOException {
+    DiskServer.prepare();
+    Signals.needTime();
+    return super.open();
+  }
+}
