@@ -31,9 +31,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Print the backups that are due for 'intarsia test-boot', as NAME@V. Selects P percent of all VMs, starting"
-              + " with those that have gone longest without a test. VMs that failed their last test are always"
-              + " included.");
+          "Choose P percent of all VMs for 'intarsia test-boot', and print their backups as NAME@V. VMs that have"
+              + " gone longest without a test are chosen first. VMs that failed their last test are always included.");
 
   BackupsCommand(Intarsia program) {
     super(

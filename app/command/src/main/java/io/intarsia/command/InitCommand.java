@@ -67,8 +67,8 @@ final class InitCommand extends LibraryCommand {
       if (place.exists() && !StoreKeys.exist(place)) {
         throw new StoreExistsException(
             place.name()
-                + " already contains an unencrypted store, and stores cannot be encrypted in place; create a new one with 'intarsia --store NEW --key-file KEY init --encrypt', and copy the images"
-                + " with 'intarsia push --all NEW --from-key-file KEY'");
+                + " already contains an unencrypted store, which cannot be encrypted in place. Create a new store"
+                + " with 'intarsia --store NEW init --encrypt', then copy the images with 'intarsia push --all NEW'");
       }
       Libraries.Encrypted created =
           Libraries.createEncrypted(place, options(), program.keys().newSecret());

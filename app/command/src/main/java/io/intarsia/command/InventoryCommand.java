@@ -33,7 +33,8 @@ final class InventoryCommand extends LibraryCommand {
         "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can query them with"
             + " tools such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
             + " rows, split into one file per version.",
-        "Later runs read only the new versions, and delete the CSV files of versions that have been removed.");
+        "When you run the command again, it processes only the new versions and deletes the CSV files of removed"
+            + " versions.");
     examples(
         "intarsia inventory tables",
         "intarsia inventory tables --default-only",

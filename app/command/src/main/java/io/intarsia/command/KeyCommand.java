@@ -52,9 +52,10 @@ final class KeyCommand extends LibraryCommand {
         "A store can have several keys, and any one of them unlocks the store. Each key is a passphrase or a key"
             + " file. Adding or removing a key does not rewrite any data.",
         "Your keys unlock an internal data key, which encrypts the data. Removing a key does not change the data key."
-            + " Anyone with the removed key and an old copy of the store can therefore still decrypt the current"
-            + " store. 'rotate' creates a new data key and uses it for future data. Add --reencrypt to use it for"
-            + " existing data too. Even then, the removed key still unlocks old copies of the store.");
+            + " Anyone with the removed key can still extract the data key from an old copy of the store, and use it"
+            + " to decrypt the current store. 'rotate' creates a new data key for future data. Add --reencrypt to"
+            + " also re-encrypt existing data with the new data key. Even then, the removed key still unlocks old"
+            + " copies of the store.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",

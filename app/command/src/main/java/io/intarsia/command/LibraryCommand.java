@@ -44,8 +44,8 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter(
         "NAME[@V]",
         Converters::image,
-        "The image and version. Without @V, the default version is used. You can also give a version's ID, or its"
-            + " SHA-256 from 'intarsia digest'. The first 8 characters of either are enough.");
+        "The image and version. Without @V, the default version is used. Instead of a name, you can give the"
+            + " version's ID or SHA-256, shortened to as few as 8 characters.");
   }
 
   protected final Argument<PathReference> pathParameter() {
@@ -92,8 +92,8 @@ public abstract class LibraryCommand extends Subcommand {
     Argument<Integer> last =
         keep(
             "--keep-last",
-            "Keep the newest N versions. The --keep options define a retention policy: all other versions are"
-                + " removed, except the default version.");
+            "Keep the newest N versions, and remove older ones. You can combine --keep options to keep more. The"
+                + " default version is always kept.");
     Argument<Integer> daily =
         keep(
             "--keep-daily",

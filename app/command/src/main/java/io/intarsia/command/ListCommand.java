@@ -38,8 +38,8 @@ final class ListCommand extends LibraryCommand {
         program,
         "list",
         "List the images in the store.",
-        "SIZE is the size of the default version's disks. EXCLUSIVE is the space used by that image alone. Space that"
-            + " several images use is divided among them, and the SHARED column shows each image's portion. Only"
+        "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. Space"
+            + " that several images use is divided among them, and the SHARED column shows each image's portion. Only"
             + " administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update the"
             + " figures.",
         "The list also shows any damaged versions found by 'verify' or 'repair'.");

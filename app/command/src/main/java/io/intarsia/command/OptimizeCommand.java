@@ -34,7 +34,8 @@ final class OptimizeCommand extends LibraryCommand {
         "As versions accumulate, the chunks of the newest one become scattered among those of older ones. This"
             + " command regroups the scattered chunks and, like 'intarsia gc', frees unreferenced data. It also reorganizes"
             + " large files that change in place, such as databases, so that later check-ins of these files are faster.",
-        "Optimizing can slow down check-outs of older versions, which may then read as much as 30% more data.",
+        "Afterwards, checking out an older version can be slower, because Intarsia may have to read up to 30% more"
+            + " data.",
         "Check-ins and reads can continue while the command runs. If the command is interrupted, run it again to resume.");
     examples(
         "intarsia optimize --dry-run", "intarsia optimize", "intarsia optimize debian nginx@7");

@@ -47,9 +47,9 @@ final class PictureCommand extends Subcommand {
               .type(Path.class)
               .paramLabel("FILE")
               .description(
-                  "The output file. 'recover' requires this option, and FILE must end in .png or .jpg. By default,"
-                      + " 'sense' writes PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the"
-                      + " picture's file name."));
+                  "The output file. For 'recover', you must specify a .png or .jpg file. By default, 'sense' writes"
+                      + " PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the picture's file"
+                      + " name."));
 
   enum Step {
     keygen,
@@ -62,11 +62,12 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Outsource photo reconstruction without revealing the photo.",
-        "An untrusted server computes a photo from a small set of samples, but cannot view the result. There are four"
-            + " steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file of scrambled"
-            + " samples. 'solve' runs on the server, without the key, and computes a scrambled answer from the"
-            + " samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",
+        "Rebuild a private picture with the help of an untrusted server.",
+        "A picture can be reduced to a small file of samples, but rebuilding it is expensive. This command lets a"
+            + " server do that work without seeing the picture. There are four steps. 'keygen' creates a key. 'sense'"
+            + " uses the key to turn a picture into a small file of scrambled samples. 'solve' runs on the server,"
+            + " without the key, and computes a scrambled answer from the samples. 'recover' verifies that answer,"
+            + " unscrambles it with the key, and writes the picture.",
         "If you only need to keep a picture secret, encrypt a JPEG instead: you get a smaller file and better"
             + " quality.");
     examples(

@@ -47,7 +47,7 @@ final class PublishCommand extends LibraryCommand {
         "publish",
         "Let anyone download an image from the server, without a login.",
         "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
-            + " @V, the current default version and all future default versions are published.");
+            + " @V, the default version is published, and later default versions are added automatically.");
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 

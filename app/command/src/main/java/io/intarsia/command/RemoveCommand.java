@@ -51,7 +51,7 @@ final class RemoveCommand extends LibraryCommand {
         "remove",
         "Remove versions of an image.",
         "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
-            + " retention policy. A version is kept if it matches any of them.",
+            + " retention policy. A version is kept if at least one --keep option selects it.",
         "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically."
             + " Until gc frees the data, 'undelete' can recover a version. Version numbers are never reused.");
     examples(

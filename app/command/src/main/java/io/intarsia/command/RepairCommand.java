@@ -22,25 +22,23 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "Encryption can make the repair slower, because every image in STORE may have to be read. An exact"
-                      + " copy of the damaged store avoids this.")
+                  "With an encrypted store, the repair can take much longer.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the encryption key for the --from stores from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By"
-              + " default, the key from --key-file or $INTARSIA_KEY_COMMAND is reused. If no key is configured, you"
-              + " are prompted.");
+          "If the --from stores are encrypted, read their key from FILE. Alternatively, set"
+              + " $INTARSIA_FROM_KEY_COMMAND. By default, Intarsia assumes that all stores have the same key. If no"
+              + " key is configured, you are prompted.");
 
   RepairCommand(Intarsia program) {
     super(
         program,
         "repair",
         "Find and repair damage in the store.",
-        "Reads the whole store. Damaged packs are first repaired from their parity data. Chunks that are still"
-            + " missing are recovered from intact data in this store, and then from the stores and image files"
-            + " given with --from.",
+        "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
+            + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog,"
             + " the settings and gc's work list. The store's header and keys are recovered from their spare copies."
             + " Lost version records are recovered from the catalog.",

@@ -41,8 +41,8 @@ final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge the OpenID Connect account USER into the account NAME. The account USER is removed,"
-              + " and NAME takes over its OpenID Connect login.");
+          "With 'change': merge a duplicate account into NAME. USER is the duplicate, which an OpenID Connect login"
+              + " created. After the merge, only NAME remains.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
@@ -184,8 +184,7 @@ final class UserCommand extends LibraryCommand {
       throw new LibraryException(
           "'"
               + other.name()
-              + "' cannot be merged: --same-as requires an OpenID Connect account other than the one that you are"
-              + " changing");
+              + "' cannot be merged: it must be a separate account that uses OpenID Connect");
     }
     return account.withSubject(other.subject());
   }

@@ -17,9 +17,10 @@ public final class WhereCommand extends Subcommand {
         program,
         "where",
         "Print the location of the store that commands use.",
-        "Intarsia looks for the store in this order: --store, $INTARSIA_STORE, ~/.config/intarsia/config.toml,"
-            + " ~/.intarsia (if it exists), /etc/intarsia/config.toml. If it finds no store, new images go to"
-            + " ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
+        "The --store option takes precedence, followed by $INTARSIA_STORE and then ~/.config/intarsia/config.toml. If"
+            + " none of these is set, the store is ~/.intarsia. If that directory does not exist yet, the host's"
+            + " store from /etc/intarsia/config.toml is preferred. A configuration file contains one line, such as:"
+            + " store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
   }
 

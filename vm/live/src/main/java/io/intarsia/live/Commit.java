@@ -90,7 +90,7 @@ final class Commit {
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(
           base.name()
-              + " has several disks, but a live image has only one; commit to a different image");
+              + " has several disks, but a live image has only one; give 'intarsia commit' a different image name");
     }
     return base.image();
   }

@@ -101,7 +101,9 @@ public final class LiveImages implements LiveService {
       }
       if (!LayeredDisk.extend(directory.layers(now), now.firstLayer(), size, key)) {
         throw new LibraryException(
-            "a commit of '" + name + "' was interrupted: repeat the commit before resizing");
+            "a commit of '"
+                + name
+                + "' was interrupted; run the commit again, then resize the live image");
       }
     }
   }

@@ -68,8 +68,9 @@ final class BackupCommand extends LibraryCommand {
           "--set",
           "VM:KEY=VALUE",
           "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
-              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas. The"
-              + " default, checkpoint=memory, keeps the dirty bitmaps in memory. You can repeat --set.");
+              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. With checkpoint=memory, the dirty"
+              + " bitmaps stay in QEMU's memory, as they do by default. Separate settings with commas. You can repeat"
+              + " --set.");
   private final Argument<String> pre =
       option(
           "--pre-command",

@@ -20,8 +20,8 @@ import java.nio.file.Path;
 final class BootGate {
   static final String OPTION = "--test-boot";
   static final String HELP =
-      "Make the new version the default only if it passes 'intarsia test-boot'. Otherwise the"
-          + " version is kept for inspection, and the exit status is 1.";
+      "Make the new version the default only if it passes 'intarsia test-boot'. If the test fails, the new version"
+          + " stays in the store for inspection, and the exit status is 1.";
 
   private final Intarsia program;
   private final Library library;

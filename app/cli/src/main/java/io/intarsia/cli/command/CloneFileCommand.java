@@ -16,8 +16,7 @@ final class CloneFileCommand extends CloneCommand {
   CloneFileCommand(Intarsia program) {
     super(program);
     examples(
-        "intarsia clone debian /srv/images/vm1.raw  # Create a disk file in a live directory mounted on"
-            + " /srv/images");
+        "intarsia clone debian /srv/images/vm1.raw  # Create a disk file, after 'intarsia mount --live /srv/images'");
   }
 
   @Override

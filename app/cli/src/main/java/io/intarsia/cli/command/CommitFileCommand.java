@@ -20,8 +20,7 @@ final class CommitFileCommand extends CommitCommand {
   CommitFileCommand(Intarsia program) {
     super(program);
     examples(
-        "intarsia commit /srv/images/vm1.raw web  # Commit a disk file from a live directory mounted on"
-            + " /srv/images");
+        "intarsia commit /srv/images/vm1.raw web  # Commit a disk file, after 'intarsia mount --live /srv/images'");
   }
 
   private boolean isFile() {

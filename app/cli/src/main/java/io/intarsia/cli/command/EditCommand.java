@@ -72,8 +72,8 @@ final class EditCommand extends DiskServingCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "Resume a failed edit of several images. The edit is skipped if an image's newest version already has the"
-              + " same message. --ssh-key and --password still apply to every image.");
+          "Resume a failed edit of several images, skipping the images that are done. An image counts as done if its"
+              + " newest version has this edit's message. --ssh-key and --password are applied in any case.");
 
   EditCommand(Intarsia program) {
     super(

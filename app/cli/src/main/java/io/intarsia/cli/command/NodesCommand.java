@@ -28,7 +28,8 @@ final class NodesCommand extends Subcommand {
           "--filter-errors",
           "PERCENT",
           Converters.percentage(MAX_PERCENT),
-          "Set the false-positive rate of the Bloom filters for a full cache. A new cluster uses 1 percent.");
+          "Set the false-positive rate that the Bloom filters should have when the cache is full. A new cluster uses"
+              + " 1 percent.");
 
   NodesCommand(Intarsia program) {
     super(

@@ -40,14 +40,15 @@ final class RebaseCommand extends DiskServingCommand {
           "--resolve",
           "COMMAND",
           "Resolve conflicts by running COMMAND. Like 'git merge-file', COMMAND receives three copies of the file:"
-              + " from the image, from the old base and from the new base. COMMAND must write the result to the first copy.");
+              + " the derived image's, the old base's and the new base's. COMMAND must write the result to the first"
+              + " copy.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =
       flag(
           "--online",
-          "Let apt download packages that the base image cannot provide. The derived image's package sources are"
-              + " used.");
+          "Let apt download any packages that cannot be copied from the base image. The derived image's package"
+              + " sources are used.");
   private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
   private final Argument<String> message = messageOption();

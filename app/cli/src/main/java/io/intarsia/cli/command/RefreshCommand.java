@@ -48,7 +48,8 @@ final class RefreshCommand extends LibraryCommand {
         "refresh",
         "Download an image again if its source has changed.",
         "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
-            + " if the file has changed. If an image fails, --all continues with the others and exits with status 1.");
+            + " if the file has changed. With --all, a failed download does not stop the other downloads, but the"
+            + " exit status is 1.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 

@@ -32,8 +32,8 @@ final class RunCommand extends VmCommand {
       options(
           described(
                   "--port",
-                  "HOST:GUEST",
-                  "Forward TCP port HOST on 127.0.0.1 to port GUEST in the VM. Repeatable.")
+                  "HOST_PORT:GUEST_PORT",
+                  "Forward TCP connections from 127.0.0.1:HOST_PORT to GUEST_PORT in the VM. Repeatable.")
               .auxiliaryTypes(Forward.class)
               .converters(RunCommand::forward));
   private final Argument<Boolean> network =
@@ -62,8 +62,8 @@ final class RunCommand extends VmCommand {
             + " get the serial console instead. Neither root nor libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
-            + " image, which you can commit or discard. If the shutdown times out, the clone may be incomplete, so"
-            + " 'run' exits with status 1 (except with --rm).");
+            + " image, which you can commit or discard. A shutdown timeout can leave a kept clone incomplete, so it"
+            + " causes exit status 1.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(

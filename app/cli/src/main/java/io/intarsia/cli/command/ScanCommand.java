@@ -64,8 +64,8 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--exit-code",
                   "N",
-                  "Exit with status N if anything is found, even if the scan is incomplete. Default: ${DEFAULT-VALUE}"
-                      + " (findings do not affect the exit status).")
+                  "Exit with status N if anything is found, even if the scan is incomplete. Without this option,"
+                      + " findings do not affect the exit status.")
               .converters(Converters.number(0, "an exit status, such as 4"))
               .defaultValue("0"));
 

@@ -63,8 +63,8 @@ final class ServeCommand extends LibraryCommand {
       options(
           "--administrator",
           "USER|@GROUP",
-          "Make this local user or group an administrator. Root, the store's owner and the user who runs the"
-              + " server are always administrators. Repeatable.");
+          "Make this local user or group an administrator. The following are always administrators: root, the store's"
+              + " owner, and the user who runs the server. Repeatable.");
 
   private final Argument<URI> keystone =
       option(

@@ -49,17 +49,17 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Copy all versions of all images. Locks, labels, descriptions, owners, permissions and the choice of"
-              + " default version are copied too. Anything that was added or changed at the destination is kept.");
+          "Copy all versions of all images. This includes each image's labels, description, owner, permissions, lock"
+              + " and default version. If someone has changed these settings at the destination, their changes are"
+              + " kept. Nothing is removed from the destination.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
   private final Argument<Path> otherKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the encryption key for STORE from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default,"
-              + " the key from --key-file or $INTARSIA_KEY_COMMAND is reused. If no key is configured, you are"
-              + " prompted.");
+          "If STORE is encrypted, read its key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default,"
+              + " Intarsia assumes that both stores have the same key. If no key is configured, you are prompted.");
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -70,9 +70,9 @@ final class TransferCommand extends LibraryCommand {
     super(program, name, description);
     this.isPush = isPush;
     String backupsHelp =
-        "For each VM, find the latest backup that the destination already has, and copy all newer backups. Omit"
-            + " NAME[@V]. If you give --keep options, old backups are then removed from the destination. 'intarsia"
-            + " backups' shows the result.";
+        "For each VM, find the latest backup that the destination already has, and copy all newer backups. Do not"
+            + " give NAME[@V] with this option. Add --keep options to remove old backups from the destination"
+            + " afterwards. To check on the copies, run 'intarsia backups'.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");

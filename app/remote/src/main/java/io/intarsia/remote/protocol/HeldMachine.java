@@ -85,7 +85,7 @@ public final class HeldMachine {
       if (into.count() > changedLeft - machine.disks().size()) {
         throw new LibraryException(
             disk.description()
-                + " has too many changed ranges to send to a server: check in the whole disk");
+                + " has too many changed ranges to send to a server; send the whole disk instead");
       }
       pos = changes.nextChanged(same);
     }

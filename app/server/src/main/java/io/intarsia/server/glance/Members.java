@@ -49,7 +49,7 @@ final class Members {
               Map<String, Member> members = new LinkedHashMap<>(before.members());
               if (members.size() >= MAX_MEMBERS) {
                 throw new GlanceException(
-                    413, "an image can have at most " + MAX_MEMBERS + " members");
+                    413, "an image can be shared with at most " + MAX_MEMBERS + " projects");
               }
               String time = GlanceImage.now();
               if (members.putIfAbsent(project, new Member("pending", time, time)) != null) {

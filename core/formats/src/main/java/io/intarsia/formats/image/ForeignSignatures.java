@@ -83,8 +83,8 @@ enum ForeignSignatures {
     if (PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "the file is one extent of a split disk; check in the small .vmdk descriptor file instead, and allow the"
-              + " directory with --allow-backing; "
+          "the file is one extent of a split disk. To store the whole disk, specify the small .vmdk descriptor file"
+              + " and add --allow-backing DIR, where DIR contains the extents; "
               + RAW);
     }
   }

@@ -125,7 +125,7 @@ public record BootTrace(List<Run> runs) {
     for (long left = body.varint(MAX_BLOCKS); left > 0; left--) {
       long first = end + body.signed();
       if (first < 0 || first > MAX_DISK_BLOCKS) {
-        throw new InvalidObjectException("a boot trace range is outside the disk");
+        throw new InvalidObjectException("a range in a boot trace is outside the disk");
       }
       int count = (int) body.varint(blocksLeft);
       runs.add(new Run(first, count));

@@ -91,7 +91,7 @@ final class MachineImage implements DiskImage {
     opened.add(stored);
     if (stored.size() != given.size()) {
       throw new LibraryException(
-          "%s is %s bytes, but %s is %s bytes; the sizes must match, so check in the whole disk"
+          "%s is %s bytes, but %s is %s bytes; the sizes differ, so the whole disk must be stored again"
               .formatted(given.description(), given.size(), stored.description(), stored.size()));
     }
     if (given instanceof NearDisk near && areScattered(changes.ranges(), given.size())) {

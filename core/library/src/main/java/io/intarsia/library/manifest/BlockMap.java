@@ -249,7 +249,7 @@ public final class BlockMap {
         visitor.zeros(pos, length);
       } else {
         if (content.kind() == ContentId.Kind.EMPTY) {
-          throw new InvalidObjectException("a block map segment refers to empty content");
+          throw new InvalidObjectException("a segment of a block map is empty");
         }
         long from = body.varint(content.kind() == ContentId.Kind.CHUNK ? MAX_CHUNK : MAX_FROM);
         length = body.varint(end - pos);
@@ -258,7 +258,8 @@ public final class BlockMap {
       pos += length;
     }
     if (pos != end) {
-      throw new InvalidObjectException("invalid block map segment length " + (pos - start));
+      throw new InvalidObjectException(
+          "a segment of a block map has an invalid length: " + (pos - start));
     }
   }
 }

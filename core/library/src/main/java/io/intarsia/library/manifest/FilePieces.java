@@ -62,7 +62,8 @@ public record FilePieces(List<FilePiece> pieces) {
       FilePiece.Packing packing = packing(body.u8());
       long plain = packing.isNone() ? length : body.varint(MAX_BLOCK_BYTES);
       if (length == 0 || disk < 0 || disk > BlockMap.MAX_DISK_BYTES) {
-        throw new InvalidObjectException("an image file extent lies outside the disk");
+        throw new InvalidObjectException(
+            "an extent of the stored image file lies outside the disk");
       }
       pieces.add(new FilePiece(place, length, disk, packing, plain));
       place += length;
@@ -78,7 +79,8 @@ public record FilePieces(List<FilePiece> pieces) {
       return FilePiece.Packing.NONE;
     }
     if (windowBits < 9 || memoryLevel < 1 || memoryLevel > 9) {
-      throw new InvalidObjectException("unknown image file compression type " + code);
+      throw new InvalidObjectException(
+          "the stored image file has an unknown compression type: " + code);
     }
     return new FilePiece.Packing(windowBits, memoryLevel);
   }

@@ -46,7 +46,7 @@ final class References {
     int count = body.count(Integer.MAX_VALUE, 1);
     if (count != BlockMap.nodeCount(size)) {
       throw new InvalidObjectException(
-          "invalid block map node count for " + what + " size " + size);
+          "a block map has the wrong number of nodes for " + what + " size " + size);
     }
     List<@Nullable Fingerprint> nodes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

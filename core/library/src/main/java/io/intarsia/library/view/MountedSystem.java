@@ -150,7 +150,8 @@ public final class MountedSystem {
       }
       if (target == null || target.entry().type() != source.entry().type()) {
         throw new LibraryException(
-            "the mount point does not exist; look in partition " + source.fileSystem().partition());
+            "the mount point does not exist; you can find the files in partition "
+                + source.fileSystem().partition());
       }
       mounts.mount(point, source);
     } catch (LibraryException e) {
@@ -199,7 +200,8 @@ public final class MountedSystem {
       if (isMounted) {
         return null;
       }
-      throw new LibraryException("the fstab entry is marked noauto; look in partition " + names);
+      throw new LibraryException(
+          "the entry is marked noauto; you can find the files in partition " + names);
     }
     if (places.size() > 1 && !lenient) {
       throw new LibraryException(
@@ -212,7 +214,8 @@ public final class MountedSystem {
     MountedPath top = MountedPath.top(new Named(places.getFirst().name(), fs));
     MountedPath source = fs.type().equals("btrfs") ? find(top, subvolume(line, fs, names)) : top;
     if (source == null) {
-      throw new LibraryException("the subvolume was not found in " + names);
+      throw new LibraryException(
+          "the requested btrfs subvolume does not exist in partition " + names);
     }
     return source;
   }
@@ -225,7 +228,8 @@ public final class MountedSystem {
     }
     if (line.options().stream().anyMatch(option -> option.startsWith("subvolid="))) {
       throw new LibraryException(
-          "the subvolid mount option is not supported; look in partition " + partition);
+          "the subvolid mount option is not supported; you can find the files in partition "
+              + partition);
     }
     byte[] chosen = fs.defaultRoot();
     return chosen == null ? "/" : new String(chosen, StandardCharsets.UTF_8);

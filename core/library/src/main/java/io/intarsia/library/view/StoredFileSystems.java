@@ -199,7 +199,7 @@ public final class StoredFileSystems {
       return found;
     }
     throw new NotFoundException(
-        "there is no supported file system '"
+        "no supported file system was found on '"
             + partition
             + "'; available file systems: "
             + names()

@@ -71,7 +71,8 @@ final class DependentMoves {
     boolean staysWhole = true;
     for (Fingerprint base : bases) {
       if (!target.hasBase(base)) {
-        throw new DamagedException(PackLayout.key(pack.id()), "a frame's delta base is missing");
+        throw new DamagedException(
+            PackLayout.key(pack.id()), "a frame depends on data that is missing");
       }
       // A base that is still in a retired pack may be damaged, so the frame has to be decoded.
       staysWhole &= !marks.isReleased(base) && target.hasLiveBase(base);

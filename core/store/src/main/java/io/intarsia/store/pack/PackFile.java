@@ -143,7 +143,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     if (end != tocOffset
         || PackWriter.checksumOfFrames(frames)
             != LittleEndian.i64(footer, PackLayout.FOOTER_FRAMES_CHECKSUM)) {
-      throw new DamagedException(key, "the frames do not match the footer");
+      throw new DamagedException(key, "the contents do not match the footer");
     }
   }
 }

@@ -101,7 +101,7 @@ class StoredObjectTest {
       StoredObject object = StoredObject.decode(bytes);
       assertThat(object.encode()).isEqualTo(bytes);
     } catch (InvalidObjectException e) {
-      assertThat(e).hasMessageStartingWith("invalid object");
+      assertThat(e).hasMessageStartingWith("corrupt metadata");
     }
   }
 }

@@ -77,7 +77,8 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       try {
         Files.write(undo.createFile(tpm.state()), state, StandardOpenOption.SYNC);
       } catch (AccessDeniedException e) {
-        throw new LibraryException("only root can restore a TPM in qemu:///system; use sudo", e);
+        throw new LibraryException(
+            "only root can restore the TPM state of a VM on qemu:///system; use sudo", e);
       }
     } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
       warnings.accept(

@@ -89,8 +89,7 @@ public final class Names implements Closeable {
           return isNew;
         });
       } else if (version != VERSION || names.sql.number("PRAGMA application_id") != APPLICATION) {
-        throw new IOException(
-            file + " is not a live directory database, or was written by a newer Intarsia release");
+        throw new IOException(file + " is damaged, or was written by a newer Intarsia release");
       }
       names.sql.execute("DROP INDEX IF EXISTS node_written; " + INDEX);
       names.lastId =

@@ -37,7 +37,7 @@ public final class ReplacedFile {
     try {
       name = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(path)).toString();
     } catch (CharacterCodingException e) {
-      throw new LibraryException("only files with UTF-8 names can be replaced", e);
+      throw new LibraryException("cannot replace the file: its name is not valid UTF-8", e);
     }
     int slash = name.lastIndexOf('/');
     Path directory = InsidePath.directory(root, name.substring(0, slash));

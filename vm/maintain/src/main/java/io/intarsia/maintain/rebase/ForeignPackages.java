@@ -31,9 +31,9 @@ final class ForeignPackages {
       DirectoryEntry their = theirs.stored(path);
       if (!isSame(before, our) && !isSame(before, their) && !isSame(our, their)) {
         throw new LibraryException(
-            "both the image and its base image changed the package database '"
+            "the package database '"
                 + path
-                + "'; only dpkg databases can be merged");
+                + "' was changed in both the image and its base image; only dpkg databases can be merged");
       }
     }
   }

@@ -71,7 +71,7 @@ final class ApplianceDisks implements AutoCloseable {
             where,
             "the disk '"
                 + disk.file()
-                + "' is missing from the archive; use --skip-manifest to check in the remaining disks");
+                + "' is missing from the archive; use --skip-manifest to store the remaining disks");
       }
     }
     if (disks.isEmpty()) {

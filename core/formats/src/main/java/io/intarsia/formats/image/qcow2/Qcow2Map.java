@@ -110,7 +110,8 @@ final class Qcow2Map implements DiskMap {
     if ((l2Entry & Qcow2Layout.FLAG_ZERO) != 0) {
       if (header.version() < 3) {
         throw new MalformedException(
-            file.description(), "a zero cluster is invalid before qcow2 version 3");
+            file.description(),
+            "the image has a zero cluster, which qcow2 version 2 does not allow");
       }
       return Kind.ZERO;
     }

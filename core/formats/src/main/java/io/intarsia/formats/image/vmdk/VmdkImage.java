@@ -64,8 +64,9 @@ public final class VmdkImage extends ContainerImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "the file is one extent of a split VMDK disk; check in the small .vmdk descriptor file instead, and allow"
-              + " the directory with --allow-backing; to store only this extent, use --format vmdk");
+          "the file is one extent of a split VMDK disk. To store the whole disk, specify the small .vmdk descriptor"
+              + " file and add --allow-backing DIR, where DIR contains the extents. To store only this extent, use"
+              + " --format vmdk");
     }
   }
 
