@@ -31,8 +31,9 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Choose P percent of all VMs for 'intarsia test-boot', and print their backups as NAME@V. VMs that have"
-              + " gone longest without a test are chosen first. VMs that failed their last test are always included.");
+          "List the backups that 'intarsia test-boot' should test next, one NAME@V per VM. The list covers P percent"
+              + " of the VMs, starting with those that have gone longest without a test. VMs that failed their last"
+              + " test are always included.");
 
   BackupsCommand(Intarsia program) {
     super(

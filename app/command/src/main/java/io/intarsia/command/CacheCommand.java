@@ -38,9 +38,9 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Fill a local cache with data that many images have in common.",
-        "Files that occur in the largest number of images are fetched first. Only each image's default version is considered."
-            + " The report shows how much of each image is cached. Running the command again, for example after an"
-            + " interruption, fetches only what is missing.");
+        "Files that occur in the largest number of images are fetched first. Only the default version of each image"
+            + " is considered. The report shows how much of each image is cached. Running the command again, for"
+            + " example after an interruption, fetches only what is missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
         "intarsia --store cluster.toml cache fill --size 10GiB");

@@ -25,8 +25,8 @@ final class InitCommand extends LibraryCommand {
       flag(
           "--encrypt",
           "Encrypt the store. The key comes from --key-file or $INTARSIA_KEY_COMMAND; otherwise you are prompted for"
-              + " a passphrase. The command also prints a recovery key for the store. Save it, because it is shown"
-              + " only once.");
+              + " a passphrase. 'intarsia init' also prints a recovery key for the store. Save it, because it is"
+              + " shown only once.");
 
   private static final int CLUSTER_FRAME_SIZE = 1 << 20;
 

@@ -36,8 +36,8 @@ final class LogCommand extends LibraryCommand {
         program,
         "log",
         "Show who changed what in the store.",
-        "Changes are listed oldest first. A '-' in place of the user or time means that an older release of Intarsia"
-            + " did not record that detail.");
+        "Changes are listed oldest first. Older releases of Intarsia did not always record the user or the time. A"
+            + " missing value is shown as '-'.");
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");
   }
 

@@ -19,8 +19,7 @@ final class PictureCommand extends Subcommand {
       parameter(
           "FILE",
           Path.class,
-          "For 'keygen', the key file to create. For 'sense', the picture (PNG or JPEG). For"
-              + " 'solve' and 'recover', the samples file.");
+          "For 'keygen', the key file to create. For 'sense', the photo. For 'solve' and 'recover', the samples file.");
   private final Argument<Path> answer =
       optionalParameter(
           "ANSWER",
@@ -37,7 +36,8 @@ final class PictureCommand extends Subcommand {
           described(
                   "--samples",
                   "PERCENT",
-                  "For 'sense': the percentage of samples to keep: 10, 25, 50 or 100. Required.")
+                  "For 'sense': how many samples to take, as a percentage of the full set (10, 25, 50 or 100)."
+                      + " Required.")
               .converters(PictureCommand::share)
               .completionCandidates(SHARES));
   private final Argument<Path> output =
@@ -48,8 +48,7 @@ final class PictureCommand extends Subcommand {
               .paramLabel("FILE")
               .description(
                   "The output file. For 'recover', you must specify a .png or .jpg file. By default, 'sense' writes"
-                      + " PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the picture's file"
-                      + " name."));
+                      + " PHOTO.samples and 'solve' writes PHOTO.answer, where PHOTO is the photo's file name."));
 
   enum Step {
     keygen,
@@ -62,14 +61,14 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Rebuild a private picture with the help of an untrusted server.",
-        "A picture can be reduced to a small file of samples, but rebuilding it is expensive. This command lets a"
-            + " server do that work without seeing the picture. There are four steps. 'keygen' creates a key. 'sense'"
-            + " uses the key to turn a picture into a small file of scrambled samples. 'solve' runs on the server,"
-            + " without the key, and computes a scrambled answer from the samples. 'recover' verifies that answer,"
-            + " unscrambles it with the key, and writes the picture.",
-        "If you only need to keep a picture secret, encrypt a JPEG instead: you get a smaller file and better"
-            + " quality.");
+        "Reconstruct a photo using a server that never sees the photo.",
+        "This command works on photos (PNG or JPEG), not on disk images. A photo can be reduced to a small set of"
+            + " measurements, called samples. Reconstructing the photo takes a lot of computation, which an untrusted"
+            + " server can do for you. There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a"
+            + " photo into scrambled samples. 'solve' runs on the server, without the key, and computes a scrambled"
+            + " answer from the samples. 'recover' verifies that answer, unscrambles it with the key, and writes the"
+            + " photo.",
+        "If you only need to keep a photo secret, encrypt a JPEG instead: you get a smaller file and better quality.");
     examples(
         "intarsia picture keygen my.key",
         "intarsia picture sense photo.jpg --key my.key --samples 25",

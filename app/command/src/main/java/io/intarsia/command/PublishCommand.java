@@ -47,7 +47,8 @@ final class PublishCommand extends LibraryCommand {
         "publish",
         "Let anyone download an image from the server, without a login.",
         "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
-            + " @V, the default version is published, and later default versions are added automatically.");
+            + " @V, Intarsia publishes the current default version, and also each version that becomes the default in"
+            + " the future.");
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 

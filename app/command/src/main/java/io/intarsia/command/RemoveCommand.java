@@ -34,9 +34,9 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Integer> withinDays =
       option(
           "--keep-within",
-          "DAYS",
+          "N",
           Converters.number(1, "a number of days, at least 1"),
-          "With --by-arrival: keep every version that arrived within DAYS days of the newest version.");
+          "With --by-arrival: keep the last N days of versions. The period ends when the newest version arrived.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",

@@ -22,15 +22,14 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "With an encrypted store, the repair can take much longer.")
+                  "The repair can take much longer if any of the stores is encrypted.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
       fileOption(
           "--from-key-file",
           "If the --from stores are encrypted, read their key from FILE. Alternatively, set"
-              + " $INTARSIA_FROM_KEY_COMMAND. By default, Intarsia assumes that all stores have the same key. If no"
-              + " key is configured, you are prompted.");
+              + " $INTARSIA_FROM_KEY_COMMAND. By default, the damaged store's key is used.");
 
   RepairCommand(Intarsia program) {
     super(

@@ -21,7 +21,7 @@ final class UndeleteCommand extends LibraryCommand {
         program,
         "undelete",
         "Recover a removed version.",
-        "Verifies the version's data and restores it under its old number. This is possible until gc frees the data."
+        "Verifies the data, then restores the version under its old number. This is possible until gc frees the data."
             + " To guarantee a recovery period, set undelete.days with 'intarsia config'. Run 'intarsia list"
             + " --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");

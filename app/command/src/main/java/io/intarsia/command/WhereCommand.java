@@ -17,10 +17,10 @@ public final class WhereCommand extends Subcommand {
         program,
         "where",
         "Print the location of the store that commands use.",
-        "The --store option takes precedence, followed by $INTARSIA_STORE and then ~/.config/intarsia/config.toml. If"
-            + " none of these is set, the store is ~/.intarsia. If that directory does not exist yet, the host's"
-            + " store from /etc/intarsia/config.toml is preferred. A configuration file contains one line, such as:"
-            + " store = \"/srv/images\"");
+        "The location is taken from the first of these that applies: (1) the --store option, (2) $INTARSIA_STORE, (3)"
+            + " your configuration file, ~/.config/intarsia/config.toml, (4) an existing store in ~/.intarsia, (5)"
+            + " the system-wide configuration file, /etc/intarsia/config.toml. If none applies, the first check-in"
+            + " creates ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
   }
 

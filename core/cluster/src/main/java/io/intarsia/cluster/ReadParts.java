@@ -60,7 +60,7 @@ final class ReadParts implements AutoCloseable {
     try {
       while (bytes.hasRemaining()) {
         if (now.file.read(bytes, position + bytes.position() - offset) < 0) {
-          throw new EOFException("a local file is truncated");
+          throw new EOFException("a file in this host's cache is truncated");
         }
       }
     } catch (ClosedByInterruptException e) {

@@ -86,8 +86,8 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only with"
-              + " --live, and root must both own and mount the store.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only if"
+              + " root owns the store and mounts it with --live.");
 
   private final Argument<Boolean> background =
       flag(

@@ -30,7 +30,7 @@ final class RebaseCommand extends DiskServingCommand {
           "--derived-from",
           "BASE",
           Converters::name,
-          "Rebase all images that are derived from an older version of the image BASE, one at a time.");
+          "Rebase every image that is derived from an outdated version of BASE.");
   private final Argument<Boolean> ours =
       flag("--ours", "Resolve conflicts by keeping the derived image's copy.");
   private final Argument<Boolean> theirs =

@@ -54,9 +54,9 @@ final class ScanCommand extends LibraryCommand {
       option(
           described(
                   "--with-version",
-                  "V",
-                  "The version of the scanner's rules, such as the date of its signatures. Files already scanned with"
-                      + " these rules are skipped.")
+                  "TEXT",
+                  "Any text that identifies the scanner's current signatures, such as their date. Files already"
+                      + " scanned with those signatures are skipped.")
               .defaultValue(""));
 
   private final Argument<Integer> exitCode =

@@ -41,25 +41,17 @@ import java.util.function.Supplier;
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
   private final boolean isPush;
-  private final Argument<List<String>> words =
-      furtherParameters(
-          "[NAME[@V]] STORE",
-          "The version to copy, followed by the other store. With --all, omit the version."
-              + " STORE takes the same forms as --store.");
+  private final Argument<List<String>> words;
   private final Argument<Boolean> all =
       flag(
           "--all",
           "Copy all versions of all images. This includes each image's labels, description, owner, permissions, lock"
-              + " and default version. If someone has changed these settings at the destination, their changes are"
-              + " kept. Nothing is removed from the destination.");
+              + " and default version. Settings that were changed at the destination are not overwritten, and nothing"
+              + " is removed there.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
-  private final Argument<Path> otherKeyFile =
-      fileOption(
-          "--from-key-file",
-          "If STORE is encrypted, read its key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default,"
-              + " Intarsia assumes that both stores have the same key. If no key is configured, you are prompted.");
+  private final Argument<Path> otherKeyFile;
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -69,10 +61,21 @@ final class TransferCommand extends LibraryCommand {
       Intarsia program, boolean isPush, String name, String[] examples, String... description) {
     super(program, name, description);
     this.isPush = isPush;
+    String other = isPush ? "destination" : "source";
+    words =
+        furtherParameters(
+            "[NAME[@V]] STORE",
+            "The version to copy, and the %s store. With --all, omit the version. STORE takes the same forms as --store."
+                .formatted(other));
+    otherKeyFile =
+        fileOption(
+            "--from-key-file",
+            "Read the %s store's encryption key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
+                .formatted(other));
     String backupsHelp =
         "For each VM, find the latest backup that the destination already has, and copy all newer backups. Do not"
-            + " give NAME[@V] with this option. Add --keep options to remove old backups from the destination"
-            + " afterwards. To check on the copies, run 'intarsia backups'.";
+            + " give NAME[@V] with this option. The --keep options, which require --backups, then remove old backups"
+            + " from the destination. To check on the copies, run 'intarsia backups'.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");

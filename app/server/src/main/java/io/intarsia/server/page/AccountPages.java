@@ -69,7 +69,7 @@ final class AccountPages {
     try {
       return TokenRights.valueOf(visit.form("rights").toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("select the token's permissions");
+      throw new MalformedMessageException("no permissions were selected for the token");
     }
   }
 

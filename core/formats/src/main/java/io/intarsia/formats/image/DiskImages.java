@@ -179,7 +179,7 @@ public final class DiskImages {
           packed.description(),
           "archives and compressed files can be nested at most "
               + MAX_NESTED
-              + " levels deep (fewer for a backing file); "
+              + " levels deep, or less when used as a backing file; "
               + Archives.UNPACK_IT);
     }
   }

@@ -91,7 +91,7 @@ public final class TreeDirectory {
     TreeCache.Part found = tree.part(object);
     if (found instanceof TreeCache.Split split) {
       if (split.parts().size() > MAX_PARTS) {
-        throw new InvalidObjectException("a directory has too many entries to be mounted");
+        throw new InvalidObjectException("a directory has too many entries for 'intarsia mount'");
       }
       found = tree.part(split.parts().get(part));
     }

@@ -187,7 +187,7 @@ public final class StoredFileSystems {
       }
       throw new LibraryException(
           (named.isEmpty()
-                  ? "this version has no supported file system"
+                  ? "no supported file system was found in this image version"
                   : "this version has several file systems but no recognizable root file system;"
                       + " specify one of "
                       + names())

@@ -50,7 +50,8 @@ final class LayerDirectory {
 
   Layer open(int number) throws IOException {
     if (!Files.isDirectory(path(number))) {
-      throw new NoSuchFileException(path(number).toString(), null, "missing overlay layer");
+      throw new NoSuchFileException(
+          path(number).toString(), null, "this layer of a live image is missing");
     }
     return Layer.open(path(number), number, key);
   }
@@ -83,7 +84,8 @@ final class LayerDirectory {
       for (int number = first; number < end; number++) {
         layers.add(open(number));
         if (layers.getLast().size() != layers.getFirst().size()) {
-          throw new IOException(path(number) + " differs in size from the other overlay layers");
+          throw new IOException(
+              path(number) + " differs in size from the live image's other layers");
         }
       }
       return layers;

@@ -32,7 +32,7 @@ record GuestUser(int uid, int gid, String home) {
     throw new LibraryException(
         "the image has no user '"
             + name
-            + "': create it in the same edit with '--chroot -- useradd -m "
+            + "'; to create the user, add '--chroot -- useradd -m "
             + name
             + "'");
   }
