@@ -171,7 +171,8 @@ final class SealedBlobs implements BlobStore {
   @Override
   public void delete(String key) throws IOException {
     raw.delete(key);
-    if (SealedFiles.isRenewed(key) && keys.epoch() > 1) {
+    // A listing can reveal another process's re-encryption before the new key has been read.
+    if (SealedFiles.isRenewed(key) && (keys.epoch() > 1 || files.wasListedRenewed(key))) {
       for (String file : files.all(key)) {
         raw.delete(file);
       }

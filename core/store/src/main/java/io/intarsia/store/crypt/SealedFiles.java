@@ -52,6 +52,10 @@ final class SealedFiles {
     return key.startsWith("packs/") || key.startsWith("index/");
   }
 
+  boolean wasListedRenewed(String key) {
+    return renewed.containsKey(key);
+  }
+
   /** The file under the newest key. */
   String newest(String key) throws IOException {
     renewed.remove(key);

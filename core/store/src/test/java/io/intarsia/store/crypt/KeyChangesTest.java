@@ -214,6 +214,20 @@ class KeyChangesTest {
     assertThat(read(keys, "search/text-1/words")).isEqualTo("six");
   }
 
+  /** Otherwise an index merge would list, merge and fail to delete the same segments forever. */
+  @Test
+  void deletesFilesThatAnotherProcessReencrypted() throws IOException {
+    KeyRing stale = open(random(1));
+    write(stale, "index/1.idx", "one");
+    KeyChanges other = changes(open(random(1)));
+    other.rotate();
+    other.reencrypt((_, _) -> {});
+    SealedBlobs blobs = new SealedBlobs(raw, stale);
+    assertThat(blobs.list("index/")).containsExactly("index/1.idx");
+    blobs.delete("index/1.idx");
+    assertThat(raw.list("index/")).isEmpty();
+  }
+
   @Test
   void aDamagedFileOfKeysIsFoundAndItsCopyUsed() throws IOException {
     byte[] good = Blobs.readAll(raw, KeyFile.KEY, 1 << 20);
