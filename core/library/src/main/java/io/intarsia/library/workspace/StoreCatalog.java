@@ -89,8 +89,8 @@ public final class StoreCatalog {
 
   /** Opens it as it is; closed by the caller. */
   Catalog open(Catalogs.Mode mode) throws IOException {
-    // a concurrent key rotation deletes the catalogs of older keys, possibly while one is being
-    // opened
+    // A key rotation deletes the catalogs of older keys, possibly while one is being opened.
+    followRotation();
     while (true) {
       try {
         CatalogKey key = key();
@@ -101,12 +101,20 @@ public final class StoreCatalog {
         location.own(key.store());
         return opened;
       } catch (CatalogException e) {
-        if (!(keys.open() instanceof KeyRing ring) || ring.epochNow() == epoch()) {
+        if (!followRotation()) {
           throw e;
         }
-        keysChanged();
       }
     }
+  }
+
+  /** Switches to the newest data key, and returns whether that is a change. */
+  private boolean followRotation() throws IOException {
+    boolean isRotated = keys.open() instanceof KeyRing ring && ring.epochNow() != epoch();
+    if (isRotated) {
+      keysChanged();
+    }
+    return isRotated;
   }
 
   private void createFile() throws IOException {

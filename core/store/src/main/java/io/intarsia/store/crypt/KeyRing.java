@@ -185,9 +185,25 @@ public final class KeyRing implements StoreKeys {
     return opened.set().epoch();
   }
 
-  /** The epoch after a {@link #reload}, since another process may have rotated the key. */
+  /** The epoch, including rotations by other processes. */
   public int epochNow() throws IOException {
-    return reload().set().epoch();
+    return current().set().epoch();
+  }
+
+  /**
+   * Reloads the keys only after a rotation, which makes the sealed key set longer. A process whose
+   * key was merely removed therefore keeps running.
+   */
+  private Opened current() throws IOException {
+    Opened known = opened;
+    try {
+      if (KeyFile.read(raw, KeyFile.KEY).sealed().length <= known.file().sealed().length) {
+        return known;
+      }
+    } catch (DamagedException e) {
+      return known; // verify reports it, and a rotation rewrites the file
+    }
+    return reload();
   }
 
   /**
@@ -195,7 +211,7 @@ public final class KeyRing implements StoreKeys {
    * may have died before syncing it.
    */
   int epochToWrite() throws IOException {
-    Opened now = opened;
+    Opened now = current();
     if (now.file().generation() > durableGeneration) {
       raw.sync("");
       durableGeneration = now.file().generation();

@@ -214,6 +214,21 @@ class KeyChangesTest {
     assertThat(read(keys, "search/text-1/words")).isEqualTo("six");
   }
 
+  @Test
+  void openStoresNeverWriteWithARotatedKey() throws IOException {
+    KeyChanges other = changes(open(random(1)));
+    int slot = other.add(random(2));
+    KeyRing kept = open(random(1));
+    KeyRing removed = open(random(2));
+    other.remove(slot);
+    write(removed, "records/1.rec", "before the rotation");
+    other.rotate();
+    write(kept, "records/2.rec", "new");
+    assertThat(new SealedBlobs(raw, kept).epoch("records/2.rec")).isEqualTo(2);
+    assertThatThrownBy(() -> write(removed, "records/3.rec", "new"))
+        .isInstanceOf(KeyException.class);
+  }
+
   /** Otherwise an index merge would list, merge and fail to delete the same segments forever. */
   @Test
   void deletesFilesThatAnotherProcessReencrypted() throws IOException {
