@@ -193,7 +193,7 @@ class CacheTest {
       OutputStream nowhere = OutputStream.nullOutputStream();
       anna.contents().send(id, firstChunk(noise(1)), nowhere);
       assertThatThrownBy(() -> anna.contents().send(id, firstChunk(noise(2)), nowhere))
-          .hasMessageContaining("not part of the specified versions");
+          .hasMessageContaining("outside the versions being transferred");
     }
   }
 

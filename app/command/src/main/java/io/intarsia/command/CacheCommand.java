@@ -26,8 +26,8 @@ final class CacheCommand extends LibraryCommand {
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "The maximum amount of data to prefetch, such as 10GiB. A size of 0 frees the space used by prefetched"
-              + " data. Required.");
+          "The maximum amount of data to prefetch, such as 10GiB. Use 0 to delete the data that this command fetched"
+              + " earlier. Required.");
 
   enum Action {
     fill
@@ -38,9 +38,10 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Fill a local cache with data that many images have in common.",
-        "Files that occur in the largest number of images are fetched first. Only the default version of each image"
-            + " is considered. The report shows how much of each image is cached. Running the command again, for"
-            + " example after an interruption, fetches only what is missing.");
+        "Intarsia ranks the files inside the images by how many images contain them, and fetches the most common ones"
+            + " first. Only the default version of each image is considered. The report shows how much of each image"
+            + " is cached. Running the command again, for example after an interruption, fetches only what is"
+            + " missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
         "intarsia --store cluster.toml cache fill --size 10GiB");

@@ -97,8 +97,8 @@ public class CheckInCommand extends LibraryCommand {
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Read FILE even if another program has it open for writing. If FILE changes during the check-in, nothing"
-              + " is stored.");
+          "Accept a FILE that another program has open for writing. FILE must still be idle: if it changes during the"
+              + " check-in, nothing is stored.");
 
   private final Argument<Boolean> skipManifest =
       flag(

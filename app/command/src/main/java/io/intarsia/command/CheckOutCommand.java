@@ -73,12 +73,15 @@ final class CheckOutCommand extends LibraryCommand {
   private final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Write a qcow2 backing chain that consists of the version and its ancestors. FILE is then a directory, with"
-              + " one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
+          "Write a qcow2 backing chain that consists of this version and all versions that it was derived from. FILE"
+              + " is then a directory, with one NAME@V.qcow2 file per version. Layers already in the directory are"
+              + " reused.");
 
   private final Argument<Boolean> original =
       flag(
-          "--original", "Reproduce, byte for byte, the file that was checked in with --keep-file.");
+          "--original",
+          "Reproduce the original qcow2, VMDK or other image file byte for byte, not just the disk"
+              + " inside it. The version must have been stored with 'checkin --keep-file'.");
 
   private final Argument<Boolean> noSync =
       flag(

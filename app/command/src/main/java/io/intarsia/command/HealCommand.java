@@ -13,8 +13,9 @@ final class HealCommand extends LibraryCommand {
         program,
         "heal",
         "Repair damaged packs from their parity data.",
-        "Reads every pack in the store. You do not need the encryption key or a second copy of the store. In each"
-            + " pack, parity can correct one contiguous damaged range of up to about 3% of the pack's size.",
+        "This is the first step of 'intarsia repair', but it also works without the encryption key. It reads every"
+            + " pack, and needs no second copy of the store. In each pack, parity can correct one contiguous damaged"
+            + " range of up to about 3% of the pack's size.",
         "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
             + " restore the data from other sources.");
     examples("intarsia heal", "intarsia --store /backup/store heal");

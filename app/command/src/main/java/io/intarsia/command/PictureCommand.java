@@ -36,8 +36,7 @@ final class PictureCommand extends Subcommand {
           described(
                   "--samples",
                   "PERCENT",
-                  "For 'sense': how many samples to take, as a percentage of the full set (10, 25, 50 or 100)."
-                      + " Required.")
+                  "For 'sense': how much of the photo's data to keep, in percent (10, 25, 50 or 100). Required.")
               .converters(PictureCommand::share)
               .completionCandidates(SHARES));
   private final Argument<Path> output =

@@ -36,12 +36,13 @@ final class RemoveCommand extends LibraryCommand {
           "--keep-within",
           "N",
           Converters.number(1, "a number of days, at least 1"),
-          "With --by-arrival: keep the last N days of versions. The period ends when the newest version arrived.");
+          "With --by-arrival: starting from the arrival of the newest version, count back N days, and keep every"
+              + " version that arrived in that period.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data, ignoring the recovery period (undelete.days). This also works on versions"
-              + " that you removed earlier.");
+          "Let the next gc free the data even if undelete.days is set. This also works on versions that you removed"
+              + " earlier.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -52,8 +53,9 @@ final class RemoveCommand extends LibraryCommand {
         "Remove versions of an image.",
         "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
             + " retention policy. A version is kept if at least one --keep option selects it.",
-        "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically."
-            + " Until gc frees the data, 'undelete' can recover a version. Version numbers are never reused.");
+        "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically. Until"
+            + " gc frees the data, 'undelete' can recover a version. To make gc wait for some days, set"
+            + " undelete.days. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",

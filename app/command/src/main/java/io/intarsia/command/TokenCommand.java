@@ -38,7 +38,7 @@ final class TokenCommand extends LibraryCommand {
   private final Argument<Boolean> feed =
       flag(
           "--feed",
-          "Restrict the token to reading /feed, the server's news feed of outdated images. Such a token can be"
+          "Restrict the token to reading /feed, the server's Atom feed of updates to base images. Such a token can be"
               + " included in the URL: /feed?token=TOKEN.");
   private final Argument<Duration> expires =
       option(

@@ -190,7 +190,8 @@ final class Handshake {
     }
     if (!structured) {
       throw new OptionException(
-          Protocol.REP_ERR_INVALID, "structured replies must be negotiated first");
+          Protocol.REP_ERR_INVALID,
+          "the NBD client must enable structured replies before using this option");
     }
     String name = data.string();
     int queries = data.number();

@@ -59,7 +59,7 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",
-          "Read every disk in full, and leave neither a checkpoint nor a dirty bitmap behind.");
+          "Turn off incremental backups: read every disk in full, and leave no checkpoint or dirty bitmap behind.");
   private final Argument<Boolean> noFreeze =
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
@@ -102,8 +102,8 @@ final class BackupCommand extends LibraryCommand {
         "Back up a libvirt VM, running or not.",
         "Stores the VM's definition and a point-in-time copy of all its disks as a new version of an image. Dirty"
             + " bitmaps in QEMU's memory track the guest's writes, so later backups read only what has changed. After"
-            + " the VM restarts, the next backup reads the disks in full. By default, nothing is written to the VM's"
-            + " disks. The exit status is 1 if the backup of any VM failed.");
+            + " the VM restarts, the next backup reads the disks in full. The VM's disk files are not modified unless"
+            + " you use --checkpoint. The exit status is 1 if the backup of any VM failed.");
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",

@@ -73,7 +73,8 @@ final class EditCommand extends DiskServingCommand {
       flag(
           "--retry",
           "Resume a failed edit of several images, skipping the images that are done. An image counts as done if its"
-              + " newest version has this edit's message. --ssh-key and --password are applied in any case.");
+              + " newest version has this edit's message. --ssh-key and --password are applied to every image, even"
+              + " those that are done.");
 
   EditCommand(Intarsia program) {
     super(
@@ -87,7 +88,8 @@ final class EditCommand extends DiskServingCommand {
             + " --message.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
             + " keys and passwords are set afterwards.",
-        "If you are not root, only a single file system is mounted, using fuse2fs or ntfs-3g.");
+        "With root privileges, all file systems in the guest's fstab are mounted. Otherwise only one partition is"
+            + " mounted (by default the root file system), using fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",

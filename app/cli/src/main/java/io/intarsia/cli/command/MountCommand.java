@@ -57,13 +57,15 @@ final class MountCommand extends LibraryCommand {
           "--rw",
           "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
               + " mount an existing live image, give live/NAME in place of the version.",
-          "If you are not root, only a single file system is mounted, using fuse2fs or ntfs-3g.");
+          "With root privileges, all file systems in the guest's fstab are mounted. Otherwise only one partition is"
+              + " mounted (by default the root file system), using fuse2fs or ntfs-3g.");
 
   private final Argument<Boolean> live =
       flag(
           "--live",
-          "Instead of images, mount the store's live directory: a writable directory for ordinary files. The files"
-              + " are deduplicated in the background, even while they are in use.");
+          "Instead of images, mount a writable directory in which you can keep any files. This is called the live"
+              + " directory, and is unrelated to live images. The files are deduplicated in the background, even"
+              + " while they are in use.");
 
   private final Argument<Integer> storeAfter =
       option(
@@ -86,8 +88,8 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only if"
-              + " root owns the store and mounts it with --live.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files never work in"
+              + " mounted images. They work in a --live directory if root owns the store and runs this command.");
 
   private final Argument<Boolean> background =
       flag(

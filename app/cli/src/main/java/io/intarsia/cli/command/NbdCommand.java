@@ -51,7 +51,9 @@ final class NbdCommand extends LibraryCommand {
   private final Argument<Boolean> single =
       flag("--single", "Allow only one client at a time for each live image.");
   private final Argument<Boolean> commitOnClose =
-      flag("--commit-on-close", "On shutdown, commit each live image that was modified.");
+      flag(
+          "--commit-on-close",
+          "When this NBD server exits, commit each live image that was modified.");
   private final Argument<Path> certificate =
       fileOption(
           "--tls-cert",

@@ -57,8 +57,9 @@ final class NotifyCommand extends LibraryCommand {
         program,
         "notify",
         "Configure notifications by webhook or e-mail.",
-        "Once a minute, 'intarsia serve' checks the backups, free space, cluster nodes and scan results."
-            + " It also checks for corrupt data and for outdated images. The server sends one notification per problem.",
+        "Once a minute, 'intarsia serve' checks the backups, the free space, the cluster nodes and the results of"
+            + " 'intarsia scan'. It also checks for corrupt data, and for images whose base image has a newer"
+            + " version. The server sends one notification per problem.",
         "Without options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",

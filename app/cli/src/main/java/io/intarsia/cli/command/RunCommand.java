@@ -62,8 +62,8 @@ final class RunCommand extends VmCommand {
             + " get the serial console instead. Neither root nor libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
-            + " image, which you can commit or discard. A shutdown timeout can leave a kept clone incomplete, so it"
-            + " causes exit status 1.");
+            + " image, which you can commit or discard. If the VM does not shut down in time, that clone may lack the"
+            + " guest's last writes, and the exit status is 1.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(

@@ -32,8 +32,9 @@ final class ServeSshCommand extends LibraryCommand {
         program,
         "serve-ssh",
         "Serve the store to one ssh:// client.",
-        "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh."
-            + " To restrict an SSH key to one store, set 'serve-ssh' as the key's forced command in authorized_keys.");
+        "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh. To"
+            + " restrict an SSH key to one store, give the key a forced command in authorized_keys, such as the"
+            + " example below.");
     withoutJson();
     examples("intarsia --store /srv/off-site serve-ssh --append-only");
   }

@@ -65,16 +65,16 @@ final class TransferCommand extends LibraryCommand {
     words =
         furtherParameters(
             "[NAME[@V]] STORE",
-            "The version to copy, and the %s store. With --all, omit the version. STORE takes the same forms as --store."
+            "The version to copy, and the %s store. With --all, omit the first argument. STORE takes the same forms as --store."
                 .formatted(other));
     otherKeyFile =
         fileOption(
             "--from-key-file",
-            "Read the %s store's encryption key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
+            "Read the key of the second store (STORE, the %s) from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
                 .formatted(other));
     String backupsHelp =
         "For each VM, find the latest backup that the destination already has, and copy all newer backups. Do not"
-            + " give NAME[@V] with this option. The --keep options, which require --backups, then remove old backups"
+            + " give NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups"
             + " from the destination. To check on the copies, run 'intarsia backups'.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;

@@ -98,7 +98,7 @@ public final class ReadMachine {
   /** Skips the next part of the file and returns its start offset. */
   private long skip(long length) throws MalformedMessageException {
     if (position + length > file.size()) {
-      throw new MalformedMessageException("protocol error: truncated VM attachment");
+      throw new MalformedMessageException("protocol error: a VM's configuration file is truncated");
     }
     position += length;
     return position - length;

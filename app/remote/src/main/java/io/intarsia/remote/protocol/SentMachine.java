@@ -59,7 +59,7 @@ record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
         || disks.stream().mapToLong(Disk::changedRanges).sum() > MAX_RANGES
         || disks.stream().mapToLong(Disk::dataRanges).sum() > MAX_RANGES) {
       throw new MalformedMessageException(
-          "the VM's disks, attachments or changed ranges exceed the server's limits");
+          "the VM exceeds the server's limits on disks, configuration files or changed blocks");
     }
   }
 }

@@ -68,6 +68,6 @@ class ReadMachineTest {
     assertRefused("unsorted", disk, List.of(), 0, 513, 0, 1);
     assertRefused("unsorted", disk, List.of(), -1, 1, 0, 1);
     assertRefused("unsorted", List.of(disk(512, 2, 0)), List.of(), 0, 9, 8, 10);
-    assertRefused("truncated VM attachment", disk, List.of(), 0, 512, 0, 512);
+    assertRefused("configuration file is truncated", disk, List.of(), 0, 512, 0, 512);
   }
 }

@@ -55,7 +55,9 @@ final class ImageDownload {
     headers.put(HttpHeader.ACCEPT_RANGES, "bytes");
     if (range != null && range.isEmpty()) {
       headers.put(HttpHeader.CONTENT_RANGE, "bytes */" + file.size());
-      throw new GlanceException(416, "the image has only " + file.size() + " bytes");
+      throw new GlanceException(
+          416,
+          "the requested range starts beyond the end of the image (" + file.size() + " bytes)");
     }
     headers.put(HttpHeader.CONTENT_TYPE, "application/octet-stream");
     headers.put(HttpHeader.CONTENT_LENGTH, to - from);

@@ -296,7 +296,9 @@ final class ResumableCall {
 
   private void requireLast(int thisAttempt) throws EOFException {
     if (attempt != thisAttempt) {
-      throw new EOFException("the request was superseded by the client's retry");
+      throw new EOFException(
+          "this connection was closed because the client has reconnected; the operation continues"
+              + " there");
     }
   }
 
@@ -346,7 +348,9 @@ final class ResumableCall {
       requireLast(thisAttempt);
       ByteArrayOutputStream own = answer;
       if (own == null) {
-        throw new EOFException("the request was superseded by the client's retry");
+        throw new EOFException(
+            "this connection was closed because the client has reconnected; the operation"
+                + " continues there");
       }
       if (answered != null) {
         return own;

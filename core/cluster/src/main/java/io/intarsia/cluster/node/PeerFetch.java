@@ -91,7 +91,7 @@ final class PeerFetch implements Ranges.Fetching {
       turn = asking.tryAcquire(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while fetching a range");
+      throw new InterruptedIOException("interrupted while reading data from the cluster");
     }
     try {
       return askPeers(search, range, false);

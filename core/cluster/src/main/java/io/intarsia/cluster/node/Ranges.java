@@ -95,7 +95,7 @@ final class Ranges implements RangeCache.Source {
       return fetch.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while fetching a range");
+      throw new InterruptedIOException("interrupted while reading data from the cluster");
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       throw new ClusterException(

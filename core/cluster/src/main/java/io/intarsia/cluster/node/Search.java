@@ -66,7 +66,7 @@ final class Search {
       throw new ClusterException(
           "part of the object "
               + range.object()
-              + " is not available from any node or from the bucket"
+              + " cannot be read at the moment: neither the other nodes nor the S3 bucket returned it"
               + (refused == null ? "" : ": " + refused.getMessage()),
           refused);
     }
@@ -100,7 +100,7 @@ final class Search {
       return outcome;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while fetching a range");
+      throw new InterruptedIOException("interrupted while reading data from the cluster");
     }
   }
 }

@@ -137,7 +137,7 @@ public record CheckIn(
           }
           if (!machine.canBeReadInFull()) {
             throw new DamagedVersionException(
-                "the base version", new LibraryException("some of its data is damaged"));
+                "the base version", new LibraryException("some of the stored data is damaged"));
           }
           return store(machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
         });

@@ -62,7 +62,7 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
     if (files.size() > MAX_FILES
         || files.stream().anyMatch(file -> file.bytes().length > Attachment.MAX_BYTES)) {
       throw new LibraryException(
-          "a VM can have at most " + MAX_FILES + " attachments, up to 1 MiB each");
+          "a VM can have at most " + MAX_FILES + " configuration files, up to 1 MiB each");
     }
   }
 

@@ -64,8 +64,8 @@ final class MachineImage implements DiskImage {
           || name.chars().anyMatch(each -> each == '/' || Character.isISOControl(each))
           || !taken.add(name)) {
         throw new LibraryException(
-            "each VM attachment needs a unique name of at most 255 bytes, without '/' or"
-                + " control characters");
+            "each of the VM's configuration files needs a unique name of at most 255 bytes, without '/' or control"
+                + " characters");
       }
     }
   }

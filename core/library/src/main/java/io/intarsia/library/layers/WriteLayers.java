@@ -55,7 +55,7 @@ public record WriteLayers(
             name
                 + " has "
                 + version.disks().size()
-                + " disks; layers can only be written for a version with a single disk");
+                + " disks, but --layers requires a version with a single disk");
       }
       Path file = directory.resolve(name + ".qcow2");
       Fingerprint id = Fingerprint.parse(version.summary().id());

@@ -52,7 +52,7 @@ public final class Reach {
     for (Fingerprint name : asked) {
       if (!has(name)) {
         throw new LibraryException(
-            "the client requested data that is not part of the specified versions");
+            "protocol error: the receiving store requested data outside the versions being transferred");
       }
     }
   }

@@ -163,7 +163,7 @@ public final class MountedSystem {
   }
 
   private void fail(Fstab.Line line, byte[] point, String reason) {
-    String entry = "/etc/fstab mounts " + line.device() + " at " + line.directory();
+    String entry = "the image's /etc/fstab mounts " + line.device() + " at " + line.directory();
     mounts.fail(point, entry + ", but " + reason);
   }
 
@@ -201,7 +201,8 @@ public final class MountedSystem {
         return null;
       }
       throw new LibraryException(
-          "the entry is marked noauto; you can find the files in partition " + names);
+          "not at boot (noauto), so the files are not shown there; you can find them in partition "
+              + names);
     }
     if (places.size() > 1 && !lenient) {
       throw new LibraryException(

@@ -201,7 +201,7 @@ public final class StoredFileSystems {
     throw new NotFoundException(
         "no supported file system was found on '"
             + partition
-            + "'; available file systems: "
+            + "'; this image has file systems on: "
             + names()
             + problems);
   }

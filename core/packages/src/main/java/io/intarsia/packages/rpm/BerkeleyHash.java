@@ -77,7 +77,7 @@ final class BerkeleyHash {
       int entry = PAGE_HEADER_BYTES + i * Short.BYTES;
       int at = entry + Short.BYTES > pageBytes ? 0 : Short.toUnsignedInt(page.getShort(entry));
       if (at < PAGE_HEADER_BYTES || at >= end) {
-        throw new InvalidFileException("an item is outside its page");
+        throw new InvalidFileException("corrupt rpm database: an item is outside its page");
       }
       if (i % 2 == 0) {
         isPackage = end - at != 1 + Integer.BYTES || page.getInt(at + 1) != 0;
@@ -95,7 +95,7 @@ final class BerkeleyHash {
       return value;
     }
     if (page.get(at) != ELSEWHERE || end - at < 12) {
-      throw new InvalidFileException("unknown page item type");
+      throw new InvalidFileException("corrupt rpm database: unknown item type");
     }
     long length = Integer.toUnsignedLong(page.getInt(at + 8));
     if (length > RpmDatabase.MAX_HEADER_BYTES) {
@@ -110,7 +110,7 @@ final class BerkeleyHash {
       if (next.get(KIND) != OVERFLOW_PAGE
           || used == 0
           || used > Math.min(pageBytes - PAGE_HEADER_BYTES, value.length - done)) {
-        throw new InvalidFileException("a package's page chain is inconsistent");
+        throw new InvalidFileException("corrupt rpm database: a package's pages are inconsistent");
       }
       next.get(PAGE_HEADER_BYTES, value, done, used);
       done += used;

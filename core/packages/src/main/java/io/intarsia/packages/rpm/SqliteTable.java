@@ -61,7 +61,7 @@ final class SqliteTable {
     while (!todo.isEmpty()) {
       long number = todo.pop();
       if (--pagesLeft < 0) {
-        throw new InvalidFileException("the database pages form a cycle");
+        throw new InvalidFileException("corrupt SQLite database: its pages form a cycle");
       }
       byte[] page = pages.page(number);
       int start = number == 1 ? DATABASE_HEADER_BYTES : 0;
@@ -93,7 +93,7 @@ final class SqliteTable {
     long length = cell.next();
     cell.next();
     if (length < 0 || length > RpmDatabase.MAX_HEADER_BYTES) {
-      throw new InvalidFileException("invalid row size: " + length);
+      throw new InvalidFileException("corrupt SQLite database: invalid row size " + length);
     }
     int usable = pages.usableBytes();
     int here = (int) length;
@@ -148,7 +148,7 @@ final class SqliteTable {
 
     void copy(byte[] target, int length) throws InvalidFileException {
       if (length < 0 || length > bytes.length - at) {
-        throw new InvalidFileException("a row extends past its page");
+        throw new InvalidFileException("corrupt SQLite database: a row extends past its page");
       }
       System.arraycopy(bytes, at, target, 0, length);
       at += length;
@@ -171,7 +171,7 @@ final class SqliteTable {
       int count = 0;
       while (header.at < end) {
         if (count == found.length) {
-          throw new InvalidFileException("a row has too many columns");
+          throw new InvalidFileException("corrupt SQLite database: a row has too many columns");
         }
         found[count++] = header.next();
       }
@@ -189,7 +189,7 @@ final class SqliteTable {
       }
       long length = index < types.length && index >= 0 ? length(types[index]) : -1;
       if (at < 0 || length < 0 || length > record.length - at) {
-        throw new InvalidFileException("a column extends past its row");
+        throw new InvalidFileException("corrupt SQLite database: a column extends past its row");
       }
       return Arrays.copyOfRange(record, (int) at, (int) (at + length));
     }

@@ -68,8 +68,8 @@ public record Replace(
         record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
       } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
         throw new LibraryException(
-            "an earlier 'restore --replace' did not finish restoring other disks; run the command again without"
-                + " --disk");
+            "an earlier 'restore --replace' did not finish, and it covered disks that you have not selected; repeat"
+                + " this command without --disk");
       } else if (backup.equals(record.get("argument"))
           || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
         target = library.show(ImageReference.parse(record.get("version")));

@@ -50,7 +50,8 @@ public final class SafetyBackup {
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(
-          "the safety backup failed: " + (result == null ? "the VM was skipped" : result.error()));
+          "cannot back up the current disks before replacing them: "
+              + (result == null ? "the backup did not run" : result.error()));
     }
     return image + "@" + result.version().version();
   }

@@ -51,7 +51,7 @@ final class LayerDirectory {
   Layer open(int number) throws IOException {
     if (!Files.isDirectory(path(number))) {
       throw new NoSuchFileException(
-          path(number).toString(), null, "this layer of a live image is missing");
+          path(number).toString(), null, "this part of a live image is missing");
     }
     return Layer.open(path(number), number, key);
   }
@@ -85,7 +85,7 @@ final class LayerDirectory {
         layers.add(open(number));
         if (layers.getLast().size() != layers.getFirst().size()) {
           throw new IOException(
-              path(number) + " differs in size from the live image's other layers");
+              path(number) + " is damaged: it does not have the size of its live image");
         }
       }
       return layers;

@@ -48,7 +48,7 @@ final class GuestPackages implements AutoCloseable {
               "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
       if (mounted.run(command, true, true) != 0) {
         throw new LibraryException(
-            "cannot repeat the base image's dpkg-divert operation for " + each.path());
+            "cannot update the derived image: dpkg-divert failed for " + each.path());
       }
     }
   }

@@ -66,7 +66,8 @@ final class BootFiles {
             + " "
             + file
             + (HostAccess.isMissing(file)
-                ? ", which is missing on this host; install the file, or change its path with --definition FILE"
+                ? ", which is missing on this host; install the file, or edit the VM's XML and pass it with"
+                    + " --definition"
                 : ", which is not world-readable; use --trust to allow access to it"));
   }
 }
