@@ -159,7 +159,7 @@ class GuestPathsTest {
     "/lost/x, /dev/vdb1 at /excluded",
     "/nfs/x, nas:/export",
     "/twin/x, matches d1/p3 and d1/p4",
-    "/manual/x, '(noauto), so the files are not shown there; you can find them in partition d3/p0'",
+    "/manual/x, 'marked noauto; browse that file system as partition d3/p0'",
     "/srv/hidden, there is no '/srv/hidden'",
     "vda/p0:/srv/www, there is no '/srv/www'",
     "vdb/p1:/, d1/p1 (vdc/p1)"

@@ -36,9 +36,8 @@ final class AccessCommand extends LibraryCommand {
         "With 'read', a user can read the image's versions. With 'write', a user can also add versions, change the"
             + " description and labels, and lock the image. 'admin' allows everything. Specify a group as @GROUP;"
             + " @everybody means all users.",
-        "Permissions apply to users who connect through 'intarsia serve'. Anyone with direct"
-            + " access to the store's files is an administrator, and administrators have all"
-            + " permissions.");
+        "Permissions apply to users who connect through 'intarsia serve'. They do not restrict the store's"
+            + " administrators, or anyone with direct access to the store's files.");
     examples(
         "intarsia access debian",
         "intarsia access debian --grant alice:write --grant @everybody:read",

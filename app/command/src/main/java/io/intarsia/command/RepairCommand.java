@@ -39,8 +39,8 @@ final class RepairCommand extends LibraryCommand {
         "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
             + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog,"
-            + " the settings and gc's work list. The store's header and keys are recovered from their spare copies."
-            + " Lost version records are recovered from the catalog.",
+            + " the settings and the list of packs that gc is about to delete. The store's header and keys are"
+            + " recovered from their spare copies. Lost version records are recovered from the catalog.",
         "If a metadata file cannot be recovered, restore it from a backup of this store.",
         "Any remaining damage is listed, and the exit status is then 3.");
     examples(

@@ -196,9 +196,7 @@ final class UserCommand extends LibraryCommand {
       }
     }
     throw new NotFoundException(
-        "account '"
-            + user
-            + "' not found; run 'intarsia user' to list the accounts that you can see");
+        "account '" + user + "' not found; run 'intarsia user' to list the accounts");
   }
 
   private static String outcome(Action chosen, Account account) {

@@ -168,13 +168,13 @@ final class ClientConnection implements Closeable {
     int magic = in.readInt();
     boolean isSimple = magic == Protocol.SIMPLE_REPLY_MAGIC;
     if (!isSimple && (magic != Protocol.STRUCTURED_REPLY_MAGIC || !agreed.structured())) {
-      throw new IOException("the server violated the NBD protocol");
+      throw new IOException("the NBD server violated the protocol");
     }
     int word = in.readInt(); // the error; of a chunk its flags and its type
     long cookie = in.readLong();
     ClientRequest request = pending.get(cookie);
     if (request == null) {
-      throw new IOException("the server sent a reply with an unknown cookie");
+      throw new IOException("the NBD server replied to a request that was never sent");
     }
     if (isSimple) {
       request.takeSimple(in, word);

@@ -79,14 +79,14 @@ final class ClientRequest {
       takeError(
           error.getInt(0), new String(error.array(), ERROR_HEAD, text, StandardCharsets.UTF_8));
     } else if (type != 0 || bytes != 0) {
-      throw new IOException("the server violated the NBD protocol");
+      throw new IOException("the NBD server violated the protocol");
     }
   }
 
   /** Where in the target these bytes belong. */
   private int position(long start, int count) throws IOException {
     if (start < offset || count < 0 || start - offset > length - (long) count) {
-      throw new IOException("the server sent data that was not requested");
+      throw new IOException("the NBD server sent data that was not requested");
     }
     received += count;
     return targetOffset + (int) (start - offset);
@@ -95,7 +95,7 @@ final class ClientRequest {
   private void takeExtents(DataInputStream in, int count) throws IOException {
     List<Extent> list = new ArrayList<>();
     if (extents.put(in.readInt(), list) != null || extents.size() > MAX_CONTEXTS) {
-      throw new IOException("the server sent extents that were not requested");
+      throw new IOException("the NBD server sent extents that were not requested");
     }
     long at = offset;
     for (int i = 0; i < count; i++) {

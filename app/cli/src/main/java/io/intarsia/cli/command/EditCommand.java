@@ -72,9 +72,8 @@ final class EditCommand extends DiskServingCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "Resume a failed edit of several images, skipping the images that are done. An image counts as done if its"
-              + " newest version has this edit's message. --ssh-key and --password are applied to every image, even"
-              + " those that are done.");
+          "Resume a failed edit of several images. COMMAND and --grow are not repeated on images whose newest version"
+              + " already has this edit's message. Keys and passwords are still set on those images.");
 
   EditCommand(Intarsia program) {
     super(

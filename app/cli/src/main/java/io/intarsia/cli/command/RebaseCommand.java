@@ -47,8 +47,7 @@ final class RebaseCommand extends DiskServingCommand {
   private final Argument<Boolean> online =
       flag(
           "--online",
-          "Let apt download any packages that cannot be copied from the base image. The derived image's package"
-              + " sources are used.");
+          "Let apt use the network, for example to upgrade packages that the base image does not have.");
   private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
   private final Argument<String> message = messageOption();
@@ -61,8 +60,8 @@ final class RebaseCommand extends DiskServingCommand {
         "rebase",
         "Apply a base image's updates to a derived image.",
         "The result is stored as a new version of the derived image. Packages are upgraded by running apt inside the"
-            + " image. The image keeps its host name, keys and logs. The command requires root, except with"
-            + " --dry-run.",
+            + " image, offline, with packages rebuilt from the base image. The image keeps its host name, keys and"
+            + " logs. The command requires root, except with --dry-run.",
         "A conflict occurs when a file has changed in both images. By default, the derived image's copy is kept and"
             + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.");
     examples(

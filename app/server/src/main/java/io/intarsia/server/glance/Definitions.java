@@ -58,7 +58,8 @@ record Definitions(Library library) {
           change.apply(namespaces);
           String changed = Json.write(namespaces);
           if (changed.length() > MAX_BYTES) {
-            throw new GlanceException(413, "the metadata definitions exceed the size limit");
+            throw new GlanceException(
+                413, "the OpenStack metadata definitions (metadefs) exceed the size limit");
           }
           return changed;
         });

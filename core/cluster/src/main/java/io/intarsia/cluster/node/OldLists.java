@@ -38,7 +38,8 @@ record OldLists(Path directory) {
     try (DataInputStream in = open("known")) {
       long version = in.readLong();
       if (version != KNOWN && version != KNOWN - 1) {
-        throw new IOException("unsupported node list version " + (version & 0xFF));
+        throw new IOException(
+            "the list of cluster nodes has an unsupported format: " + (version & 0xFF));
       }
       into.put("value", false, taker -> readChanges(in, into, taker));
       into.put("blob", false, taker -> readChanges(in, into, taker));

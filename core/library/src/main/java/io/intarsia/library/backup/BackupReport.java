@@ -125,7 +125,7 @@ final class BackupReport {
     if (number == null) {
       if (attempt.error() == null && attempt.warnings().isEmpty()) {
         throw new LibraryException(
-            "invalid backup report: expected a version, an error or a warning");
+            "cannot record the backup's result: it names neither a stored version nor a problem");
       }
       return null;
     }

@@ -77,7 +77,12 @@ public record RemovedVersions(Workspace workspace) {
             for (int number : some) {
               Version version = number < 1 ? null : catalog.version(new VersionId(image, number));
               if (version == null || version.present()) {
-                throw new LibraryException(name + "@" + number + " is not a removed version");
+                throw new LibraryException(
+                    name
+                        + "@"
+                        + number
+                        + " is not in the list of removed versions; run"
+                        + " 'intarsia list --removed'");
               }
             }
             List<String> notes = some.stream().map(number -> PURGE + number).toList();

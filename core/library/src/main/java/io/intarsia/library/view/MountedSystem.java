@@ -201,8 +201,7 @@ public final class MountedSystem {
         return null;
       }
       throw new LibraryException(
-          "not at boot (noauto), so the files are not shown there; you can find them in partition "
-              + names);
+          "Intarsia skips entries marked noauto; browse that file system as partition " + names);
     }
     if (places.size() > 1 && !lenient) {
       throw new LibraryException(

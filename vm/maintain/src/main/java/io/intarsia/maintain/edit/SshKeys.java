@@ -114,7 +114,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
               + user
               + "', because of the owner or permissions of "
               + account.home()
-              + "; add a chown or chmod command to this edit");
+              + "; run 'intarsia edit' again with a chown or chmod command");
     }
     return home;
   }
