@@ -31,9 +31,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "List the backups that 'intarsia test-boot' should test next, one NAME@V per VM. The list covers P percent"
-              + " of the VMs, starting with those that have gone longest without a test. VMs that failed their last"
-              + " test are always included.");
+          "Pick P percent of the VMs for the next boot test, and print the backup to test for each. VMs that have"
+              + " gone longest without a test are picked first. VMs that failed their last test are always included.");
 
   BackupsCommand(Intarsia program) {
     super(

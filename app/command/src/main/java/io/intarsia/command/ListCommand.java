@@ -39,9 +39,9 @@ final class ListCommand extends LibraryCommand {
         "list",
         "List the images in the store.",
         "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. SHARED"
-            + " counts the data that the image has in common with others. To avoid counting such data twice, each"
-            + " image is charged only a share of it. Only administrators see EXCLUSIVE and SHARED. A ~ marks an"
-            + " estimate; run 'intarsia stats' to update the figures.",
+            + " is the image's portion of the remaining data: if two images have 1 GiB in common, each shows about"
+            + " half of that. Only administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia"
+            + " stats' to update the figures.",
         "The list also shows any damaged versions found by 'verify' or 'repair'.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }

@@ -16,7 +16,8 @@ final class UnpublishCommand extends LibraryCommand {
           "--link",
           "ID",
           StoredPublications::linkId,
-          "Revoke only this secret link. Give its URL, or its ID from 'intarsia publish'.");
+          "Revoke only one link that was created by 'intarsia publish --secret'. Give its URL, or its ID from"
+              + " 'intarsia publish'.");
 
   UnpublishCommand(Intarsia program) {
     super(program, "unpublish", "Stop publishing an image, and revoke its download links.");

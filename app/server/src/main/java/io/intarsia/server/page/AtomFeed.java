@@ -66,7 +66,7 @@ final class AtomFeed {
       xml.writeEndDocument();
       xml.flush();
     } catch (XMLStreamException e) {
-      throw new IOException("the feed could not be sent", e);
+      throw new IOException("the server could not generate the Atom feed", e);
     }
   }
 

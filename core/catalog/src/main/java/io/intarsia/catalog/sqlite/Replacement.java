@@ -20,7 +20,8 @@ final class Replacement {
   static void replace(Path target, Path rebuilt) throws CatalogException {
     if (Files.exists(Path.of(rebuilt + "-wal"))) {
       throw new CatalogException(
-          "the rebuilt catalog " + rebuilt + " was not closed cleanly", null);
+          "cannot replace the store's catalog: the new file " + rebuilt + " was not closed cleanly",
+          null);
     }
     try {
       sync(rebuilt, StandardOpenOption.WRITE);

@@ -85,7 +85,8 @@ final class MachineImage implements DiskImage {
     String base = machine.base();
     if (base == null) {
       throw new LibraryException(
-          given.description() + " is incremental, but no base version was specified for the VM");
+          given.description()
+              + " contains only changed blocks, but no earlier version was specified to apply them to");
     }
     ByteSource stored = OpenDisk.open(workspace, session, base, changes.baseDisk());
     opened.add(stored);

@@ -64,7 +64,7 @@ final class FrameWriter {
           reader.reportDamage(work.frame());
           throw new DamagedException(
               "pack " + work.frame().pack(),
-              "a chunk does not match its fingerprint",
+              "a chunk does not match its checksum",
               work.frame().offset(),
               piece.chunk());
         }

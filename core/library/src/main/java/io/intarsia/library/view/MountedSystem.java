@@ -215,7 +215,7 @@ public final class MountedSystem {
     MountedPath source = fs.type().equals("btrfs") ? find(top, subvolume(line, fs, names)) : top;
     if (source == null) {
       throw new LibraryException(
-          "the requested btrfs subvolume does not exist in partition " + names);
+          "the btrfs subvolume named in that entry does not exist in partition " + names);
     }
     return source;
   }

@@ -135,7 +135,7 @@ public final class VersionTree {
               + text(path.path())
               + "' in "
               + found.name()
-              + " is a link whose target is encrypted");
+              + " is a symbolic link that the guest has encrypted, so it cannot be followed");
     }
     if (target != null) {
       throw new NotFoundException(

@@ -47,11 +47,11 @@ public final class Bases {
       throws InvalidObjectException {
     int count = length < COUNT_LENGTH ? 0 : LittleEndian.u16(stored, offset);
     if (count < 1 || count > MAX || length(count) > length) {
-      throw new InvalidObjectException("a frame has an invalid number of dependencies: " + count);
+      throw new InvalidObjectException("invalid length of a pack's dependency list: " + count);
     }
     int end = length(count) - CHECKSUM_LENGTH;
     if (TwinCrc.of(stored, offset, end) != LittleEndian.i64(stored, offset + end)) {
-      throw new InvalidObjectException("checksum mismatch in a frame's dependency list");
+      throw new InvalidObjectException("checksum mismatch in a pack's dependency list");
     }
     List<Fingerprint> bases = new ArrayList<>(count);
     for (int at = COUNT_LENGTH; at < end; at += Fingerprint.LENGTH) {

@@ -72,7 +72,8 @@ final class DependentMoves {
     for (Fingerprint base : bases) {
       if (!target.hasBase(base)) {
         throw new DamagedException(
-            PackLayout.key(pack.id()), "a frame depends on data that is missing");
+            PackLayout.key(pack.id()),
+            "some of its data depends on a part of the store that is missing");
       }
       // A base that is still in a retired pack may be damaged, so the frame has to be decoded.
       staysWhole &= !marks.isReleased(base) && target.hasLiveBase(base);

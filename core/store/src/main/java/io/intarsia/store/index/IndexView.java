@@ -188,7 +188,7 @@ public final class IndexView {
     int offset = segment.offset(entry);
     int length = segment.length(entry);
     if (offset < 0 || length < 0 || offset > segment.plainLength(frame) - length) {
-      throw new DamagedException(segment.key(), "an entry is outside its frame");
+      throw new DamagedException(segment.key(), "an index entry points outside the stored data");
     }
     return new Place(segment.frame(frame), offset, length);
   }

@@ -66,7 +66,8 @@ public final class PackToc {
     BodyReader reader = new BodyReader(plain);
     int frameCount = reader.i32();
     if (frameCount < 0 || (long) frameCount * PackLayout.TOC_FRAME_LENGTH > reader.remaining()) {
-      throw new InvalidObjectException("invalid frame count: " + frameCount);
+      throw new InvalidObjectException(
+          "a pack's table of contents has an invalid number of entries: " + frameCount);
     }
     List<PackFrame> frames = new ArrayList<>(frameCount);
     for (int i = 0; i < frameCount; i++) {
@@ -110,7 +111,8 @@ public final class PackToc {
         };
     // each chunk takes a byte for its length here and 32 for its fingerprint further on
     if (!lengths || !codecs || count <= 0 || count > reader.remaining() / 33) {
-      throw new InvalidObjectException("a frame has an invalid length, codec or count");
+      throw new InvalidObjectException(
+          "a pack's table of contents has an invalid length, codec or count");
     }
     int[] chunkLengths = new int[count];
     int sum = 0;
@@ -119,7 +121,7 @@ public final class PackToc {
       sum += chunkLengths[i];
     }
     if (sum != plain) {
-      throw new InvalidObjectException("chunk lengths do not add up to the frame size");
+      throw new InvalidObjectException("the sizes in a pack's table of contents do not add up");
     }
     byte[] fingerprints = new byte[count * Fingerprint.LENGTH];
     return new PackFrame(

@@ -134,7 +134,7 @@ final class Salvage {
       offset += entry.length();
     }
     if (offset != id.plainLength()) {
-      throw new DamagedException(PackLayout.key(id.pack()), "a frame's chunk list is incomplete");
+      throw new DamagedException(PackLayout.key(id.pack()), "its list of chunks is incomplete");
     }
     return new PackFrame(
         id.storedLength(),

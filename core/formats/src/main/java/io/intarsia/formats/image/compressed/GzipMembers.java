@@ -61,7 +61,7 @@ final class GzipMembers extends BulkInputStream {
       if (inflater.finished()) {
         endMember();
       } else if (inflater.needsDictionary()) {
-        throw new IOException("preset dictionaries are not supported");
+        throw new IOException("compressed data that needs a preset dictionary is not supported");
       } else {
         int available = more();
         inflater.setInput(buffer, next, available);
