@@ -130,9 +130,9 @@ class HistoryTest {
     String sha256 = Run.json(home, "digest", "disk@1").get("sha256").asString();
     assertThat(version(sha256.substring(0, 12).toUpperCase(Locale.ROOT))).isEqualTo(1);
     refused("there is no image '" + id.substring(0, 7) + "';", "show", id.substring(0, 7));
-    refused("no image name, version ID or SHA-256 was found", "show", "0123456789");
+    refused("no image or version matches", "show", "0123456789");
     Run.good(home, "remove", id);
-    refused("no image name, version ID or SHA-256 was found", "show", id);
+    refused("no image or version matches", "show", id);
   }
 
   @Test

@@ -31,8 +31,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Pick P percent of the VMs for the next boot test, and print the backup to test for each. VMs that have"
-              + " gone longest without a test are picked first. VMs that failed their last test are always included.");
+          "Print the backups to pass to 'intarsia test-boot' next. The list covers P percent of the VMs. Those that"
+              + " have gone longest without a test come first. VMs that failed their last test are always included.");
 
   BackupsCommand(Intarsia program) {
     super(

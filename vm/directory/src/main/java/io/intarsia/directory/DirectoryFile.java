@@ -78,7 +78,7 @@ public final class DirectoryFile {
   public CheckInResult commit(Library library, CheckInRequest request, Progress progress)
       throws IOException {
     if (size() == 0) {
-      throw new LibraryException(path + " is empty and cannot be stored as a version");
+      throw new LibraryException(path + " cannot be committed: the file is empty");
     }
     ByteBuffer value = ByteBuffer.allocate(MAX_VALUE_BYTES);
     attributes().read(FileAttributes.STORED.substring(USER.length()), value);

@@ -90,7 +90,8 @@ final class Commit {
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(
           base.name()
-              + " has several disks, but a live image has only one; give 'intarsia commit' a different image name");
+              + " has several disks, so a live image with one disk cannot become its next version; commit under a new"
+              + " image name");
     }
     return base.image();
   }

@@ -133,10 +133,7 @@ public final class LiveImages implements LiveService {
     int disks = library.show(base).disks().size();
     if (disks > 1) {
       throw new LibraryException(
-          base
-              + " has "
-              + disks
-              + " disks; only images with a single disk can be changed in place");
+          base + " has " + disks + " disks; this command supports only images with a single disk");
     }
     return createTemporary(name, base, null, size);
   }

@@ -25,7 +25,7 @@ public record LiveState(LiveRecord record, LiveImage image) {
           (isSameImage(seen)
                   ? "the live image '" + record.name() + "' was written to or committed"
                   : "another live image has taken the name '" + record.name() + "'")
-              + " since you loaded the page. Nothing was changed; reload the page and try again");
+              + " since you loaded the page. Your request was canceled; reload the page and try again");
     }
   }
 }

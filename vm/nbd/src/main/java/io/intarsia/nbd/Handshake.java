@@ -104,7 +104,8 @@ final class Handshake {
       throw new OptionException(Protocol.REP_ERR_INVALID, "the connection is already encrypted");
     }
     if (identity == null) {
-      throw new OptionException(Protocol.REP_ERR_POLICY, "this server has no certificate");
+      throw new OptionException(
+          Protocol.REP_ERR_POLICY, "TLS is not configured on this NBD server");
     }
     acknowledge(Protocol.OPT_STARTTLS);
     wire.encrypt(identity);

@@ -33,8 +33,8 @@ final class ServeSshCommand extends LibraryCommand {
         "serve-ssh",
         "Serve the store to one ssh:// client.",
         "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh. To"
-            + " restrict an SSH key to one store, give the key a forced command in authorized_keys, such as the"
-            + " example below.");
+            + " restrict an SSH key to one store, put the example below into the key's command=\"...\" option in"
+            + " authorized_keys.");
     withoutJson();
     examples("intarsia --store /srv/off-site serve-ssh --append-only");
   }

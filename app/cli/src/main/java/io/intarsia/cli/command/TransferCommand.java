@@ -70,12 +70,12 @@ final class TransferCommand extends LibraryCommand {
     otherKeyFile =
         fileOption(
             "--from-key-file",
-            "Read the key of the second store (STORE, the %s) from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
+            "Read STORE's encryption key from FILE. STORE is the %s; for your own store, use --key-file. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
                 .formatted(other));
     String backupsHelp =
-        "For each VM, find the latest backup that the destination already has, and copy all newer backups. Do not"
-            + " give NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups"
-            + " from the destination. To check on the copies, run 'intarsia backups'.";
+        "For each VM, copy all backups that were made since the last one that the destination received. Do not give"
+            + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"
+            + " the destination. On this host, 'intarsia backups' shows the status of the copies.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");

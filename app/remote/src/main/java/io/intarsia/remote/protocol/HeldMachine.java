@@ -85,7 +85,7 @@ public final class HeldMachine {
       if (into.count() > changedLeft - machine.disks().size()) {
         throw new LibraryException(
             disk.description()
-                + " has too many changed ranges to send to a server; send the whole disk instead");
+                + " has too many separate changes for an incremental transfer to a server; make a full backup instead");
       }
       pos = changes.nextChanged(same);
     }

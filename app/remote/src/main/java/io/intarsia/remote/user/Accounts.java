@@ -127,7 +127,7 @@ public final class Accounts implements AccountService {
     }
     if (!account.administrator() && ownsTheServer(account.name())) {
       throw new LibraryException(
-          "the name '%s' is reserved for an administrator account; choose another name, or add --administrator"
+          "only an administrator account can have the name '%s'; choose another name, or add --administrator"
               .formatted(account.name()));
     }
   }

@@ -297,8 +297,8 @@ final class ResumableCall {
   private void requireLast(int thisAttempt) throws EOFException {
     if (attempt != thisAttempt) {
       throw new EOFException(
-          "this connection was closed because the client has reconnected; the operation continues"
-              + " there");
+          "this connection was closed because the client has reconnected; the operation continues on the new"
+              + " connection");
     }
   }
 
@@ -349,8 +349,8 @@ final class ResumableCall {
       ByteArrayOutputStream own = answer;
       if (own == null) {
         throw new EOFException(
-            "this connection was closed because the client has reconnected; the operation"
-                + " continues there");
+            "this connection was closed because the client has reconnected; the operation continues on the new"
+                + " connection");
       }
       if (answered != null) {
         return own;

@@ -77,7 +77,9 @@ final class CredentialUsers implements Users {
     }
     AccessToken token = book.tokens.get().find(Secrets.hash(secret));
     if (token != null && token.rights() != TokenRights.FEED) {
-      throw new NotAllowedException("only tokens created with --feed can be passed in a URL");
+      throw new NotAllowedException(
+          "this token cannot be passed in a URL; use an Authorization header, or a token"
+              + " from 'intarsia token create --feed'");
     }
     return byToken(request, secret);
   }

@@ -63,7 +63,7 @@ final class Opening {
    */
   Database forReading() throws CatalogException {
     if (!Files.exists(file)) {
-      throw new CatalogException("catalog not found: " + file, null);
+      throw new CatalogException("the store's image catalog is missing: " + file, null);
     }
     Path folder = file.getParent();
     if (folder != null && Files.isWritable(folder) && Files.isWritable(file)) {

@@ -108,7 +108,7 @@ final class DiskFiles {
     for (OutgoingDisk disk : disks) {
       if (disk.number() >= backing.count()) {
         throw new LibraryException(
-            "the --backing version "
+            "cannot use --backing: "
                 + backing.name()
                 + " has no disk d"
                 + disk.number()

@@ -214,9 +214,9 @@ public final class VersionFinder {
     List<Found> all = VersionIds.find(workspace, catalog, digits);
     if (all.isEmpty()) {
       throw new NoSuchVersionException(
-          "no image name, version ID or SHA-256 was found for '"
+          "no image or version matches '"
               + digits
-              + "'; to find a version by SHA-256, first run 'intarsia digest NAME'");
+              + "'; a SHA-256 is recognized only after 'intarsia digest' has computed it");
     }
     return all;
   }

@@ -91,9 +91,9 @@ final class MountedSystem {
     boolean isBtrfs = system.fileSystem().type().equals(BTRFS);
     if (directory != null && !isBtrfs) {
       throw new LibraryException(
-          "the root file system on "
+          "the guest's root directory is not at the top of partition "
               + system.name()
-              + " starts in the subdirectory "
+              + ", but in its subdirectory "
               + directory
               + "; this layout is supported only on Btrfs");
     }
