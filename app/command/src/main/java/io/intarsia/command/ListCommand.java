@@ -38,10 +38,10 @@ final class ListCommand extends LibraryCommand {
         program,
         "list",
         "List the images in the store.",
-        "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. The"
-            + " cost of common data is divided among the images that use it. SHARED is the image's part of that cost."
-            + " Only administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update"
-            + " the figures.",
+        "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. SHARED"
+            + " is the space used jointly with other images, divided by the number of images that use it. Only"
+            + " administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update the"
+            + " figures.",
         "The list also shows any damaged versions found by 'verify' or 'repair'.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }

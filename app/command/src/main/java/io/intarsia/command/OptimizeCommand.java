@@ -33,7 +33,7 @@ final class OptimizeCommand extends LibraryCommand {
         "Defragment the store so that recent versions check out faster.",
         "As versions accumulate, the chunks of the newest one become scattered among those of older ones. This"
             + " command regroups the scattered chunks and, like 'intarsia gc', frees unreferenced data. It also"
-            + " changes how large guest files such as databases are stored, which speeds up later check-ins. The"
+            + " converts big guest files, such as databases, to a storage layout that speeds up later check-ins. The"
             + " contents of the disks do not change.",
         "Afterwards, checking out an older version can be slower, because Intarsia may have to read up to 30% more"
             + " data.",

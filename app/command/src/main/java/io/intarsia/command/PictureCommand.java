@@ -60,7 +60,7 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Shrink a photo to encrypted samples, and reconstruct it from them.",
+        "Compress and encrypt a PNG or JPEG photo (a research feature).",
         "This command works on photos (PNG or JPEG), not on disk images. A photo can be reduced to a small set of"
             + " measurements, called samples. Reconstructing the photo takes a lot of computation, which an untrusted"
             + " server can do for you. There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a"

@@ -28,9 +28,9 @@ final class StatsCommand extends LibraryCommand {
         "stats",
         "Show the size of the store and what uses the space.",
         "For each image, EXCLUSIVE is the space used only by that image. You can free about that much by removing the"
-            + " image and its clones, and then running 'gc'. The cost of common data is divided among the images that"
-            + " use it. SHARED is the image's part of that cost. The row '(other)' covers metadata and unused data"
-            + " that 'gc' has not yet freed. All rows add up to the size of the store.",
+            + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"
+            + " divided by the number of images that use it. The row '(other)' covers metadata and unused data that"
+            + " 'gc' has not yet freed. All rows add up to the size of the store.",
         "The output also shows the space saved, compared with storing every version as a separate sparse file.");
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }

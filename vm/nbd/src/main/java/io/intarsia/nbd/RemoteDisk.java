@@ -112,7 +112,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
               + description()
               + " at byte "
               + clean
-              + ": only ranges marked as dirty can be read");
+              + ": an incremental backup reads only ranges marked as dirty");
     }
     wanted.unpack(fetched::read, offset, target, targetOffset, length);
   }

@@ -59,7 +59,7 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",
-          "Turn off incremental backups: read every disk in full, and leave no checkpoint or dirty bitmap behind.");
+          "Do not track changes at all, not even in memory. Every backup then reads the disks in full.");
   private final Argument<Boolean> noFreeze =
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");

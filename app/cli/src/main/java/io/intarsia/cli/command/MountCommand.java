@@ -88,8 +88,8 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files never work in"
-              + " mounted images. They work in a --live directory if root owns the store and runs this command.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. nosuid and nodev are always on, except when root"
+              + " uses --live with a store that belongs to root.");
 
   private final Argument<Boolean> background =
       flag(

@@ -70,8 +70,10 @@ final class TransferCommand extends LibraryCommand {
     otherKeyFile =
         fileOption(
             "--from-key-file",
-            "Read STORE's encryption key from FILE. STORE is the %s; for your own store, use --key-file. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores."
-                .formatted(other));
+            "Read the %s store's encryption key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores.%s"
+                .formatted(
+                    other,
+                    isPush ? " (The name says 'from' because 'pull' has the same option.)" : ""));
     String backupsHelp =
         "For each VM, copy all backups that were made since the last one that the destination received. Do not give"
             + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"

@@ -84,7 +84,7 @@ record ChecksumList(String text, @Nullable String signer) {
     if (file.length > MAX_BYTES) {
       throw new LibraryException(
           Source.shown(location)
-              + " is too large for a checksum list or keyring; the limit is 8 MiB");
+              + " is too large: a checksum list or keyring may have at most 8 MiB");
     }
     return file;
   }

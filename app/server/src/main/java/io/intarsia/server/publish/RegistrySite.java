@@ -32,7 +32,8 @@ final class RegistrySite implements Site {
       download.response().getHeaders().put("Cache-Control", "no-store");
       download.send(JsonBody.of(json -> json.put("token", token)), JsonBody.TYPE);
     } else if (login == null) { // even if published: clients log in only after a challenge
-      throw new UnknownUserException("authentication required; /v2/token issues anonymous tokens");
+      throw new UnknownUserException(
+          "a token is required; request one from /v2/token (no login is needed)");
     } else if (path.isEmpty()) {
       download.send("{}", JsonBody.TYPE);
     } else {

@@ -235,7 +235,7 @@ class SchemaTest {
     assertThatThrownBy(
             () -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none()))
         .isInstanceOf(CatalogException.class)
-        .hasMessageContaining("catalog not found");
+        .hasMessageContaining("image catalog is missing");
     assertThat(file).doesNotExist();
     Files.createFile(file);
     assertThatThrownBy(

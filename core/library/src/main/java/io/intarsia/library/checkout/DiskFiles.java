@@ -77,7 +77,7 @@ final class DiskFiles {
           name
               + " has "
               + disks
-              + " disks; choose one with --disk, or write to a FILE instead, which creates FILE.0, FILE.1 and so on");
+              + " disks, but this output can hold only one; choose a disk with --disk");
     }
     List<Path> files = new ArrayList<>();
     for (int i = 0; i < disks; i++) {

@@ -172,7 +172,7 @@ public final class Deploy {
                 + file
                 + "' is a "
                 + format
-                + " image, but 'deploy' writes only raw disks: remove the existing file or specify another");
+                + " image, so 'deploy' cannot update it; the destination must be a raw disk or a new file");
       }
     }
   }

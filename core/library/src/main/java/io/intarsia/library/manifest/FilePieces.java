@@ -63,7 +63,7 @@ public record FilePieces(List<FilePiece> pieces) {
       long plain = packing.isNone() ? length : body.varint(MAX_BLOCK_BYTES);
       if (length == 0 || disk < 0 || disk > BlockMap.MAX_DISK_BYTES) {
         throw new InvalidObjectException(
-            "an extent of the stored image file lies outside the disk");
+            "the file saved with --keep-file refers to data outside its virtual disk");
       }
       pieces.add(new FilePiece(place, length, disk, packing, plain));
       place += length;
@@ -80,7 +80,7 @@ public record FilePieces(List<FilePiece> pieces) {
     }
     if (windowBits < 9 || memoryLevel < 1 || memoryLevel > 9) {
       throw new InvalidObjectException(
-          "the stored image file has an unknown compression type: " + code);
+          "the file saved with --keep-file has an unknown compression type: " + code);
     }
     return new FilePiece.Packing(windowBits, memoryLevel);
   }

@@ -125,7 +125,8 @@ public final class KeyRing implements StoreKeys {
           return master == null ? null : opened(name, file, master);
         });
     if (now == null) {
-      throw new KeyException("the key that was used to open the store has been removed");
+      throw new KeyException(
+          "your key is no longer valid: it was removed with 'intarsia key remove'");
     }
     opened = now;
     return now;

@@ -133,7 +133,7 @@ final class BackupJob implements AutoCloseable {
         return "libvirt-" + each.get("index") + "-format";
       }
     }
-    throw new LibvirtException("the backup job does not include " + disk.target());
+    throw new LibvirtException("libvirt did not export this disk for the backup: " + disk.target());
   }
 
   @Override

@@ -101,7 +101,9 @@ public final class MountedImage implements AutoCloseable {
     LiveRecord.Base base = library.liveRecords().find(live).base();
     if (base == null) {
       throw new LibraryException(
-          "'" + live + "' was created empty and has no version yet; commit it, then mount it");
+          "'"
+              + live
+              + "' was created empty, so its file systems are unknown; run 'intarsia commit' on it first");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     VersionDetails details = library.show(version);
