@@ -77,7 +77,7 @@ class MultiDiskTest {
     cli.good("checkout", "app", out, "--disk", "1");
     assertThat(Files.mismatch(second, out)).isEqualTo(-1);
     cli.refused("has no disk d2", "checkout", "app", out, "--disk", "2");
-    cli.refused("choose one with --disk", "checkout", "app", "-");
+    cli.refused("choose a disk with --disk", "checkout", "app", "-");
     cli.refused("only images with a single disk", "edit", "app", "--", "true");
 
     List<String> digests = new ArrayList<>();

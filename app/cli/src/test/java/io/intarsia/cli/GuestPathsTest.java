@@ -262,7 +262,7 @@ class GuestPathsTest {
     String file = target.resolve("overlay").toString();
     Run run =
         run(false, "checkout", "fewer", file, "--disk=vdd", "--format=qcow2", "--backing=web");
-    assertThat(run.err()).contains("vdd is at a different position in web");
+    assertThat(run.err()).contains("vdd is not the same disk in web");
   }
 
   @Test

@@ -208,7 +208,7 @@ final class CheckOutCommand extends LibraryCommand {
         && !Objects.equals(
             chosen.number(), ChosenDisk.of(library, backing.get(), disk.orNull()).number())) {
       throw new LibraryException(
-          "cannot use --backing: disk %s is at a different position in %s than in %s"
+          "cannot use --backing: the disks are in a different order, so %s is not the same disk in %s and %s"
               .formatted(disk.get(), backing.get(), image.get()));
     }
     CheckOutRequest request =

@@ -15,8 +15,8 @@ public class CloneCommand extends LibraryCommand {
   protected final Argument<String> live =
       optionalParameter(
           "LIVE",
-          "The name of the new live image. To create the clone as a file instead, give a path in a directory that is"
-              + " mounted with 'intarsia mount --live'.");
+          "The name of the new live image. If you use 'intarsia mount --live', you can instead give a path inside"
+              + " that mount, and the clone appears there as a file.");
   private final Argument<Boolean> empty =
       flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
   protected final Argument<Long> size =

@@ -120,8 +120,8 @@ final class ExtractCommand extends LibraryCommand {
     }
     if (result.missing() > 0) {
       throw new LibraryException(
-          Counts.text(result.missing(), "file is", "files are")
-              + " missing from '"
+          Counts.text(result.missing(), "file", "files")
+              + " could not be extracted to '"
               + directory()
               + "' (see above); everything else was extracted");
     }

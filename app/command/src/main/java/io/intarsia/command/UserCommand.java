@@ -184,7 +184,8 @@ final class UserCommand extends LibraryCommand {
       throw new LibraryException(
           "'"
               + other.name()
-              + "' cannot be merged: it must be a separate account that uses OpenID Connect");
+              + "' cannot be merged: --same-as must name an OpenID Connect account, and not the account that you are"
+              + " changing");
     }
     return account.withSubject(other.subject());
   }

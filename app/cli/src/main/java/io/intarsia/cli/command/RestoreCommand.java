@@ -65,8 +65,8 @@ final class RestoreCommand extends LibraryCommand {
       option(
           "--name",
           "VM",
-          "The name of the restored VM. Default: the original name. If the original VM still exists, '-restored' is"
-              + " appended.");
+          "The name of the restored VM. Default: the original name, or ORIGINAL-restored if the original VM still"
+              + " exists.");
   private final Argument<List<String>> network =
       options(
           "--network",

@@ -77,7 +77,7 @@ final class TransferCommand extends LibraryCommand {
     String backupsHelp =
         "For each VM, copy all backups that were made since the last one that the destination received. Do not give"
             + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"
-            + " the destination. On this host, 'intarsia backups' shows the status of the copies.";
+            + " the destination. 'intarsia backups' on the source shows the status of the copies.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");

@@ -386,7 +386,7 @@ class AddressRightsTest {
             || answer.headers().firstValue("Location").orElse("").startsWith("/login")
             || REFUSALS.stream().anyMatch(answer.body()::contains)
             || NO_TOKEN.matcher(answer.body()).find();
-    boolean lacksManual = answer.body().contains("available only in Intarsia");
+    boolean lacksManual = answer.body().contains("not part of the installed manual");
     if ((isRefused && !lacksManual) == may) {
       wrong.add(caller + ": " + address + ": " + answer.statusCode() + text(answer));
     }

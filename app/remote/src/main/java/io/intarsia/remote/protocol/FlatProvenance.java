@@ -49,7 +49,8 @@ record FlatProvenance(
           new ProvenanceNode(
               flat.image, flat.version, flat.created, flat.removed, flat.asked, below);
       if (flat.parent >= made.size() || (flat.parent < 0) != made.isEmpty()) {
-        throw new MalformedMessageException("protocol error: invalid parent in a provenance tree");
+        throw new MalformedMessageException(
+            "protocol error: invalid reply to 'intarsia provenance'");
       }
       if (flat.parent >= 0) {
         derived.get(flat.parent).add(node);

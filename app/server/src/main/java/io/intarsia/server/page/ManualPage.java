@@ -35,7 +35,9 @@ final class ManualPage {
     if (documents == null
         || !name.matches("([\\w-]{1,99}/){0,5}[\\w-]{1,99}\\.md")
         || !Files.isRegularFile(documents.resolve(name))) {
-      throw new NotFoundException("this page is available only in Intarsia's source tree");
+      throw new NotFoundException(
+          "this document is not part of the installed manual; you can read it in Intarsia's"
+              + " source repository");
     }
     String markdown = Files.readString(documents.resolve(name));
     Node page = PARSER.parse(markdown.replaceAll("(?m)^!\\[.*\\)$", "")); // pictures are not served

@@ -84,7 +84,7 @@ public final class HistoryChanges {
   public RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException {
     if (keep < 1) {
       throw new LibraryException(
-          "--keep-last must be at least 1; to remove the only remaining version, use NAME@VERSION");
+          "--keep-last must be at least 1; to remove every version, use --all instead");
     }
     return removeAllBut(name, new Retention(keep, 0, 0, 0), dryRun);
   }

@@ -105,7 +105,7 @@ public record StoredObject(
     }
     BodyReader reader = new BodyReader(encoded);
     if (reader.u8() != 'I' || reader.u8() != 'O' || reader.u8() != 'B') {
-      throw new InvalidObjectException("the magic number IOB is missing");
+      throw new InvalidObjectException("an object in the store has the wrong magic number");
     }
     byte kind = (byte) reader.u8();
     int objects = reader.varintInt(MAX_REFERENCES);

@@ -85,7 +85,7 @@ final class Layer implements Closeable {
       byte[] header = readHeader(directory);
       if (LittleEndian.u16(header, 10) != cipherOf(key)) {
         throw new IOException(
-            directory + " is unexpectedly " + (key.length == 0 ? "encrypted" : "unencrypted"));
+            directory + " does not match the store: only one of the two is encrypted");
       }
       long size = LittleEndian.i64(header, SIZE);
       BlockFiles files = BlockFiles.open(directory, Math.ceilDiv(size, BLOCK) * BLOCK);

@@ -85,7 +85,7 @@ final class LayerDirectory {
         layers.add(open(number));
         if (layers.getLast().size() != layers.getFirst().size()) {
           throw new IOException(
-              path(number) + " is damaged: it does not have the size of its live image");
+              path(number) + " is damaged: its size differs from the live image's size");
         }
       }
       return layers;

@@ -103,7 +103,8 @@ public final class MountedImage implements AutoCloseable {
       throw new LibraryException(
           "'"
               + live
-              + "' was created empty, so its file systems are unknown; run 'intarsia commit' on it first");
+              + "' was not cloned from a version, so its file systems have not been detected yet; run 'intarsia"
+              + " commit' on it first");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     VersionDetails details = library.show(version);
