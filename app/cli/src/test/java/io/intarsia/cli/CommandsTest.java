@@ -222,7 +222,7 @@ class CommandsTest {
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.err())
         .contains("were unreadable at check-in", "sockets were skipped")
-        .contains("intarsia: 1 file is missing from '" + out + "'");
+        .contains("intarsia: 1 file could not be extracted to '" + out + "'");
     assertThat(out.resolve("whole")).hasContent("whole\n");
     assertThat(out.resolve("lost")).doesNotExist();
   }
