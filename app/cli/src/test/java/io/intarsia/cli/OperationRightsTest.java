@@ -1262,7 +1262,7 @@ class OperationRightsTest {
       outcome =
           String.valueOf(e.getMessage())
                   .matches(
-                      "(there is no |no backups found |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
+                      "(there is no |no image or version matches |no backups found |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
               ? "there is none"
               : e.toString();
     } catch (IOException | RuntimeException e) {

@@ -72,8 +72,7 @@ final class TransferCommand extends LibraryCommand {
             "--from-key-file",
             "Read the %s store's encryption key from FILE. Alternatively, set $INTARSIA_FROM_KEY_COMMAND. By default, one key is used for both stores.%s"
                 .formatted(
-                    other,
-                    isPush ? " (The name says 'from' because 'pull' has the same option.)" : ""));
+                    other, isPush ? " The option is named for 'pull', which shares it." : ""));
     String backupsHelp =
         "For each VM, copy all backups that were made since the last one that the destination received. Do not give"
             + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"

@@ -57,7 +57,7 @@ class BasesTest {
       Bases.write(bases, again);
       assertThat(bytes).startsWith(again);
     } catch (InvalidObjectException e) {
-      assertThat(e).hasMessageStartingWith("invalid");
+      assertThat(e).hasMessageStartingWith("corrupt metadata");
     }
   }
 }

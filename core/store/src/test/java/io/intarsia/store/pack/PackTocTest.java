@@ -67,7 +67,7 @@ class PackTocTest {
       List<PackFrame> frames = PackToc.decode(bytes, PackLayout.DEPENDENT);
       assertThat(PackToc.encode(frames, PackLayout.DEPENDENT)).isEqualTo(bytes);
     } catch (InvalidObjectException e) {
-      assertThat(e).hasMessageStartingWith("invalid");
+      assertThat(e).hasMessageStartingWith("corrupt metadata");
     }
   }
 

@@ -27,9 +27,9 @@ class DiskLayoutTest {
   @Test
   void aDiskWithAnotherTargetIsRefused() {
     assertThatThrownBy(() -> check(disk("vda", "/moved", "DATA"), "vda"))
-        .hasMessageStartingWith("disk vda was vdb when");
+        .hasMessageStartingWith("disk vda was attached as vdb when");
     assertThatThrownBy(() -> check(disk("sda", "/os", ""), "vda", "vdb"))
-        .hasMessageStartingWith("disk sda was vda when");
+        .hasMessageStartingWith("disk sda was attached as vda when");
   }
 
   @Test

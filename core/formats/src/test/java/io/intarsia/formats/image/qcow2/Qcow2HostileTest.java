@@ -119,7 +119,7 @@ class Qcow2HostileTest {
   @Test
   void aZeroFlagNeedsVersion3() {
     image.l2(0, 1).put32(4, 2);
-    assertMalformed("version 3");
+    assertMalformed("which qcow2 version 2 does not allow");
   }
 
   @Test
