@@ -121,7 +121,8 @@ class LvmTest {
     cli.good("checkin", lone, "lone");
     JsonNode show = cli.json("show", "lone");
     assertThat(place(show, "vg/linear").get("understood").booleanValue()).isTrue();
-    assertThat(place(show, "vg/striped").get("problem").asString()).contains("not in this image");
+    assertThat(place(show, "vg/striped").get("problem").asString())
+        .contains("missing from this image");
     Path out = directory.resolve("lone.out");
     cli.good("checkout", "lone", out);
     assertThat(Files.mismatch(lone, out)).isEqualTo(-1);

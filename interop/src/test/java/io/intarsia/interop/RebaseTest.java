@@ -260,7 +260,7 @@ class RebaseTest {
         .containsExactly("2.0", "2.0", "2.0");
     assertThat(result.get("removed")).isEmpty();
     assertThat(result.get("warnings").toString())
-        .contains("dependencies: forbidden, held\"", "--reinstall': strict\"");
+        .contains("of the base image: forbidden, held\"", "--reinstall': strict\"");
     assertThat(text(name + "@2:/etc/tool.conf")).isEqualTo("changed");
     cli.refused("there is no", "cat", name + "@2:/usr/bin/moved-only-in-2.0");
   }
