@@ -12,6 +12,8 @@ VARIES = {"id", "created", "time", "seconds", "dataBytes", "storedBytes", "index
 
 def same(earlier, later):
     if isinstance(earlier, dict) and isinstance(later, dict):
+        if later.get("action") == "rename":  # the human-readable detail now starts with the old name
+            earlier, later = (dict(entry, detail=re.sub(r"^from \S+ ", "", entry["detail"])) for entry in (earlier, later))
         return all(key in later and (key in VARIES or same(value, later[key])) for key, value in earlier.items())
     if isinstance(earlier, list) and isinstance(later, list):
         return len(earlier) == len(later) and all(map(same, earlier, later))

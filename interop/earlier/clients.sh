@@ -81,7 +81,7 @@ cp -r "$home/docs" "$work/tree/"
 echo first >"$work/tree/etc/hostname"
 must mke2fs -q -t ext4 -d "$work/tree" "$work/first.raw" 24M
 echo second >"$work/tree/etc/hostname"
-rm "$work/tree/docs/gc.md"
+rm "$work/tree/docs/guides/gc.md"
 must mke2fs -q -t ext4 -d "$work/tree" "$work/second.raw" 24M
 must qemu-img convert -O qcow2 "$work/second.raw" "$work/second.qcow2"
 must qemu-img create -q -f qcow2 -F raw -b "$work/first.raw" "$work/overlay.qcow2"
