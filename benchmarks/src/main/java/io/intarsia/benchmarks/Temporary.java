@@ -29,6 +29,8 @@ final class Temporary {
   }
 
   void delete() throws IOException {
-    FileTrees.delete(path);
+    if (path.isAbsolute()) { // before create(), the path is the working directory
+      FileTrees.delete(path);
+    }
   }
 }
