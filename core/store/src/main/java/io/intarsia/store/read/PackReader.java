@@ -88,7 +88,12 @@ public final class PackReader implements AutoCloseable {
       if (!openHealed(pack)) {
         throw e;
       }
-      return reading.run();
+      try {
+        return reading.run();
+      } catch (DamagedException again) {
+        // With parity, unreadable blocks are zeros, so an I/O error looks like a bad checksum.
+        throw e.getCause() instanceof UnreadableException ? e : again;
+      }
     }
   }
 
