@@ -322,10 +322,10 @@
   <profiles>
     <profile>
       <!-- Compiles without Error Prone, which takes most of the time, and keeps the result apart from checked classes. Builds the program
-           for its users, and the upstream modules in a quick check, which marks the other modules with target/tested. -->
+           for its users, and the modules that a partial build of ./check has not marked with target/tested. -->
       <id>program</id>
       <activation>
-        <property><name>intarsia.quick</name></property>
+        <property><name>intarsia.partial</name></property>
         <file><missing>${basedir}/target/tested</missing></file>
       </activation>
       <properties>

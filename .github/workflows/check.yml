@@ -55,5 +55,6 @@ jobs:
           name: reports
           path: |
             **/target/surefire-reports
+            target/check
             target/test-times.tsv
             target/fuzz

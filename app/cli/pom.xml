@@ -27,7 +27,7 @@
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
   </dependencies>
   <properties>
-    <!-- Most other modules wait for this one or are done, so a second test JVM gets an idle core. -->
+    <!-- The longest module, interop, waits for this one. -->
     <forkCount>2</forkCount>
     <intarsia.commit>unknown commit</intarsia.commit>
   </properties>
