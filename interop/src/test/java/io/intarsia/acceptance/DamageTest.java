@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,18 +46,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One file of each kind, missing, truncated or with a flipped bit, in a store that is encrypted or
- * not: verify names it and the versions that cannot be read, or nothing that is read has changed.
- * Check-out gives the image, or says what is damaged and leaves no file. Other images still come
- * out. Files other than packs cost no image, and repair restores them; the index is needed first.
- * All places in all files are for the {@code DamageTest} of the store.
+ * Each file, missing, truncated or with a flipped bit, in a store that is encrypted or not: verify
+ * names it and the versions that cannot be read, or nothing that is read has changed. Check-out
+ * gives the image, or says what is damaged and leaves no file. Other images still come out. Files
+ * other than packs cost no image, and repair restores them; the index is needed first. All places
+ * in all files are for the {@code DamageTest} of the store.
  */
 @ParameterizedClass(name = "encrypted: {0}")
 @ValueSource(booleans = {false, true})
+@Tag("variants")
 class DamageTest {
   private static final long SEED = 20260109;
   private static final int FLIPS_PER_FILE = 40;
-  private static final int FILES_PER_KIND = 10;
   private static final int SAMPLED_DAMAGES = 2;
 
   private static final List<String> NAMES = List.of("disk", "noise", "resembling");
@@ -167,12 +168,11 @@ class DamageTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> eachKindOfFile() throws IOException {
+  Stream<DynamicTest> eachFile() throws IOException {
     Random random = Sample.random(SEED);
     List<DynamicTest> tests = new ArrayList<>();
     for (Map.Entry<String, List<Path>> kind : kinds().entrySet()) {
-      List<Path> files = kind.getValue();
-      for (Path file : Sample.of(1, files.subList(0, Math.min(FILES_PER_KIND, files.size())))) {
+      for (Path file : kind.getValue()) {
         String name = sound.relativize(file).toString();
         List<Damage> all = damages((int) Files.size(file), random);
         if (name.equals("condemned")) {

@@ -26,7 +26,7 @@ class KilledOnClusterTest {
   private static final int TABLE_BYTES = 32 << 20;
 
   @TempDir Path directory = Path.of("");
-  private final Random random = Sample.random(1);
+  private final Random random = Sample.varyingRandom(1);
   private final byte[] table = new byte[TABLE_BYTES];
 
   @Test

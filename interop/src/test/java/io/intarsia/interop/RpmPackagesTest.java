@@ -222,7 +222,7 @@ class RpmPackagesTest {
   /** Whatever is wrong in a database, its reader ends soon, and asks for no more than it has. */
   @Test
   void damagedDatabases() throws IOException {
-    Random random = Sample.random(7);
+    Random random = Sample.varyingRandom(7);
     for (byte[] whole :
         List.of(
             Files.readAllBytes(made.resolve("sqlite").resolve(SQLITE)),

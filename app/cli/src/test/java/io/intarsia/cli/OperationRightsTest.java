@@ -101,6 +101,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,10 +113,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * network where it offers that, because there other users come from, else in this process. An
  * operation without a line in {@link #LINES} fails the test.
  *
- * <p>Every refusal is tested both ways. An allowed operation runs once, as the first role that may
- * run it; with {@code -Dintarsia.long=true}, it runs as all such roles and both ways.
+ * <p>Every operation runs as every role, over both transports.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("variants")
 class OperationRightsTest {
   /** What a user is to the image 'secret'. Each may do what those before may. */
   enum Role {
@@ -169,7 +170,6 @@ class OperationRightsTest {
    */
   private record Line(String operation, Role least, Barrier barrier, Action action) {}
 
-  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final List<Line> LINES = new ArrayList<>();
   private static final Progress SILENT = Progress.none();
   private static final ImageReference SECRET = new ImageReference("secret", 1);
@@ -1206,14 +1206,9 @@ class OperationRightsTest {
       remote.add(new User(way, LiveService.of(way), Accounts.of(way)));
     }
     List<String> wrong = new ArrayList<>();
-    int turn = 0;
     for (Line line : LINES) {
-      if (!LONG && role.compareTo(line.least) > 0) {
-        continue;
-      }
       if (served.contains(line.operation)) {
-        boolean once = !LONG && role == line.least;
-        for (User user : once ? List.of(remote.get(turn++ % remote.size())) : remote) {
+        for (User user : remote) {
           checkAccess(line, role, user, wrong);
         }
       } else {

@@ -132,8 +132,7 @@ class NetworkTest {
   /** A disk arrives, and comes back, although connections break meanwhile. */
   @Test
   void brokenConnectionsAreMadeAgain() throws Exception {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     byte[] bytes = new byte[5 * SIZE];
     new Random(seed).nextBytes(bytes);
     Path disk = Files.write(directory.resolve("long"), bytes);

@@ -4,14 +4,18 @@ import java.util.Arrays;
 import java.util.Random;
 
 /** Random numbers whose seed is printed; {@code -Dintarsia.seed=N} replays a run. */
-final class SeededRandom {
+public final class SeededRandom {
   private SeededRandom() {}
 
-  static Random create() {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
+  public static Random create() {
+    return new Random(seed());
+  }
+
+  /** The seed that {@code ./check} derives from the sources, for tests that hold for any seed. */
+  public static long seed() {
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     System.out.println("intarsia.seed=" + seed);
-    return new Random(seed);
+    return seed;
   }
 
   /** Runs of random bytes and of zeros, mostly of many sectors. */

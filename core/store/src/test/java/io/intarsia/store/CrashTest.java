@@ -10,23 +10,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process dies at the first, second, third ... operation: what was committed stays. */
+@Tag("variants")
 class CrashTest {
-  /** Of so many operations one is tried as the last, in the long mode each. */
-  private static final int STEP =
-      Boolean.getBoolean("intarsia.long") ? 1 : Boolean.getBoolean("intarsia.quick") ? 14 : 3;
-
   @TempDir Path temporary;
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whateverOperationIsTheLastWhatWasCommittedIsReadable(boolean doneBeforeDeath)
       throws IOException {
-    for (int survives = doneBeforeDeath ? STEP / 2 : 0; ; survives += STEP) {
+    for (int survives = 0; ; survives++) {
       Path directory = temporary.resolve("store" + survives);
       ModelLibrary library = new ModelLibrary(survives % 3);
       try (Store store = Store.create(directory, Samples.SMALL)) {

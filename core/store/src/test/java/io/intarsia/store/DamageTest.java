@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,10 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Every kind of file, truncated and with bits flipped: it is noticed, and never read as other data.
  */
+@Tag("variants")
 class DamageTest {
   private static final long SEED = 42;
-  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
-  private static final int FLIPS = LONG ? 25 : 4;
+  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 25 : 4;
 
   @TempDir Path temporary;
   private Path directory = Path.of("");
@@ -118,11 +118,10 @@ class DamageTest {
   @ValueSource(
       strings = {"store", "store.copy", "settings", "condemned", "records", "index", "packs"})
   void everyTruncationIsNoticed(String part) throws IOException {
-    List<Path> files = files(part);
-    for (Path file : files) {
+    for (Path file : files(part)) {
       byte[] whole = Files.readAllBytes(file);
       List<Integer> lengths = List.of(0, 1, 9, 31, whole.length / 2, whole.length - 1);
-      for (int length : share(lengths, file, files)) {
+      for (int length : lengths) {
         if (length < whole.length) {
           check(file, Arrays.copyOf(whole, length), "cut to " + length);
         }
@@ -136,27 +135,19 @@ class DamageTest {
   @ValueSource(
       strings = {"store", "store.copy", "settings", "condemned", "records", "index", "packs"})
   void everyFlippedByteIsNoticed(String part) throws IOException {
-    Random random = new Random(SEED);
-    List<Path> files = files(part);
-    for (Path file : files) {
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    System.out.println("intarsia.seed=" + seed);
+    Random random = new Random(seed);
+    for (Path file : files(part)) {
       byte[] whole = Files.readAllBytes(file);
-      for (int at : share(places(whole.length, random), file, files)) {
+      for (int at : places(whole.length, random)) {
         byte[] flipped = whole.clone();
         flipped[at] ^= (byte) (1 << random.nextInt(8));
-        check(file, flipped, "seed " + SEED + ", byte " + at + " flipped");
+        check(file, flipped, "seed " + seed + ", byte " + at + " flipped");
       }
       Files.write(file, whole);
     }
     assertThat(verify().damaged()).isEmpty();
-  }
-
-  /** Deals the cases out among the files of one kind. In long mode, every file gets them all. */
-  private static List<Integer> share(List<Integer> cases, Path file, List<Path> files) {
-    int hands = LONG ? 1 : Math.min(files.size(), cases.size());
-    return IntStream.range(0, cases.size())
-        .filter(i -> i % hands == files.indexOf(file) % hands)
-        .mapToObj(cases::get)
-        .toList();
   }
 
   /** Offsets at both ends of a file, and a sample of the middle. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,13 +25,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Chains of versions in which a few bytes of a large file change each time: what is left after some
  * of them went takes hardly more than a fresh store of the others, whichever they are.
  */
+@Tag("variants")
 class GcChainTest {
   private static final int CHUNKS = 100;
   private static final int CHUNK = 4096;
   private static final int VERSIONS = 4;
-
-  /** Of so many sets of versions that are kept one is tried, in the long mode each. */
-  private static final int ONE_SET_IN = Boolean.getBoolean("intarsia.long") ? 1 : 3;
 
   @TempDir Path temporary;
   private final List<List<byte[]>> chain = new ArrayList<>();
@@ -136,11 +135,7 @@ class GcChainTest {
   void gcLeavesHardlyMoreThanAFreshStoreTakes(long seed, int percent, int changed)
       throws IOException {
     make(seed, percent, changed);
-    long choice =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
-    System.out.println("intarsia.seed=" + choice);
-    int first = 1 + new Random(choice).nextInt(ONE_SET_IN);
-    for (int kept = first; kept < 1 << VERSIONS; kept += ONE_SET_IN) {
+    for (int kept = 1; kept < 1 << VERSIONS; kept++) {
       String name = Integer.toBinaryString(kept | 1 << VERSIONS);
       Stored store = new Stored("store" + name);
       Stored fresh = new Stored("fresh" + name);

@@ -121,8 +121,7 @@ class StoredWhileWrittenTest {
 
   @Test
   void readsWhatWasWrittenLast() throws IOException {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     List<Model> models = new ArrayList<>();

@@ -53,6 +53,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,12 +63,11 @@ import org.junit.jupiter.api.io.TempDir;
  * addresses.txt} says what an address takes; one without a line fails the test. Calls of the
  * library are those of {@code OperationRightsTest}.
  *
- * <p>Every refusal is tested. Allowed requests are sampled so that each address, and each right of
- * each caller, occurs at least once; {@code -Dintarsia.long=true} sends them all.
+ * <p>Every refusal is tested, and every allowed GET request.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("variants")
 class AddressRightsTest {
-  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final List<String> REFUSALS =
       List.of("there is no live image", "belongs to another image");
   private static final Pattern NO_TOKEN = Pattern.compile("token \\S+ not found");
@@ -330,7 +330,6 @@ class AddressRightsTest {
   void everyAddressAsksForRights() throws Exception {
     List<String> before = state();
     List<String> wrong = new ArrayList<>();
-    Map<String, Integer> turns = new HashMap<>();
     for (Map.Entry<String, String> rule : rules().entrySet()) {
       String address = rule.getKey();
       String right = rule.getValue();
@@ -344,9 +343,7 @@ class AddressRightsTest {
       }
       // Other methods would change what later requests ask for.
       if (address.startsWith("GET ")) {
-        int turn = turns.merge(right, 1, Integer::sum);
-        for (String caller :
-            LONG || turn == 1 ? allowed : List.of(allowed.get(turn % allowed.size()))) {
+        for (String caller : allowed) {
           checkAccess(address, caller, true, wrong);
         }
       }

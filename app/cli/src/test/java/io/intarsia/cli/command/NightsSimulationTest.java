@@ -3,11 +3,14 @@ package io.intarsia.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.command.SimulatedHost.Guest;
+import io.intarsia.cli.nightly.NightlyJob;
 import io.intarsia.cli.nightly.settings.NightlySettings;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -30,6 +33,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,11 +43,14 @@ import org.junit.jupiter.api.io.TempDir;
  * hosts and stores are down, and jobs die at any access to a store. {@code -Dintarsia.long=true}
  * runs 400 nights.
  */
+@Tag("variants")
 class NightsSimulationTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final int NIGHTS = LONG ? 400 : 12;
+
+  /** Not every seed has each kind of event within a short run. */
   private static final long SEED =
-      Long.getLong("intarsia.seed", LONG ? new Random().nextLong() : 1);
+      Long.getLong("intarsia.seed", LONG ? Long.getLong("intarsia.sourceSeed", 1) : 1);
 
   /** A short run has each kind of trouble too. */
   private static final int TROUBLE = LONG ? 1 : 4;
@@ -239,8 +246,12 @@ class NightsSimulationTest {
           }
         };
     host.stores.start(time(hour).plus(Duration.ofDays(host.wrongByDays)), accesses);
-    int status =
-        host.machine.job(settings(verifies, pushes, hour == 1 && night % 3 == 2)).run().status();
+    NightlyJob.Result result =
+        host.machine.job(settings(verifies, pushes, hour == 1 && night % 3 == 2)).run();
+    int status = result.status();
+    if (pushes && !isCutOff && !host.stores.hasDied()) {
+      checkPush(result.run());
+    }
     count(host.stores.hasDied() ? "killed" : "job with status " + status);
     try (Library library = open("store")) {
       for (SimulatedVm vm : vms) {
@@ -287,6 +298,21 @@ class NightsSimulationTest {
     assertThat(newerNights.size() >= KEEP_DAILY || newerNights.contains(vm.backup(number).night()))
         .as("%s@%d was due, given %s", vm.name, number, vm.present)
         .isTrue();
+  }
+
+  /**
+   * The push of a job that was neither cut off nor killed fails only to report off-site damage.
+   * Pushes verify a sample, so they may find a lost pack many nights later.
+   */
+  private void checkPush(NightlyRun run) {
+    assertThat(run.steps())
+        .filteredOn(step -> step.name().equals("push"))
+        .singleElement()
+        .matches(
+            push ->
+                push.outcome() == NightlyStep.Outcome.OK
+                    || (events.containsKey("off-site damage") && push.log().contains("damaged")),
+            "succeeded, or reported the injected damage");
   }
 
   /** After a job that succeeded, the off-site store has received the recent backups. */

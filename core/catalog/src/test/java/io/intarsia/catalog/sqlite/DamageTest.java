@@ -56,7 +56,9 @@ class DamageTest {
 
   @Test
   void aFlippedBitIsFoundOrMeansNothing() throws IOException {
-    Random random = new Random(SEED);
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    System.out.println("intarsia.seed=" + seed);
+    Random random = new Random(seed);
     int found = 0;
     for (int i = 0; i < FLIPS; i++) {
       byte[] damaged = intact.clone();

@@ -3,6 +3,7 @@ package io.intarsia.formats.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.SeededRandom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,9 +74,7 @@ public final class Qemu {
 
   /** A random number generator whose seed is printed; {@code -Dintarsia.seed=N} replays. */
   public static Random random() {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
-    System.out.println("intarsia.seed=" + seed);
+    long seed = SeededRandom.seed();
     return Random.from(new SplittableRandom(seed));
   }
 

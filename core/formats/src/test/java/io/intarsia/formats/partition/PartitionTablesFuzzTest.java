@@ -3,6 +3,7 @@ package io.intarsia.formats.partition;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import java.io.IOException;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -30,9 +31,7 @@ class PartitionTablesFuzzTest {
 
   @Test
   void randomlyDamagedTablesAreSurvived() throws IOException {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
-    System.out.println("intarsia.seed=" + seed);
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     TestDisk disk = new TestDisk(200 * 512);
     disk.entry(0, 0, 0xEE, 1, 199).gptEntry(512, 2, 0, 40, 60).gptHeader(512, 1, 199, 2, 8);

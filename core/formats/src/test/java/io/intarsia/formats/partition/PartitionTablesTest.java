@@ -3,6 +3,7 @@ package io.intarsia.formats.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.SeededRandom;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -61,9 +62,7 @@ class PartitionTablesTest {
 
   @Test
   void readsManyRandomTablesAsSfdiskDoes() throws IOException {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
-    System.out.println("intarsia.seed=" + seed);
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     for (int i = 0; i < 25; i++) {
       Path disk = make(random.nextBoolean() ? randomGpt(random) : randomMbr(random));

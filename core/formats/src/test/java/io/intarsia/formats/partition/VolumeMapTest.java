@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,13 +17,7 @@ class VolumeMapTest {
 
   @Test
   void volumesReadAsTheirSegmentsSay() throws IOException {
-    long seed =
-        Long.getLong(
-            "intarsia.seed",
-            Boolean.getBoolean("intarsia.long")
-                ? System.nanoTime()
-                : Long.getLong("intarsia.sourceSeed", 1));
-    System.out.println("intarsia.seed=" + seed);
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     byte[] space = new byte[SPACE];
     for (int round = 0; round < 300; round++) {

@@ -70,7 +70,7 @@ class ChangedDiskTest {
   /** Damage is an error, now or when the version is read, or it costs nothing. */
   @Test
   void aDamagedBaseNeverYieldsWrongData() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     Path whole = Files.move(store, temporary.resolve("whole"));
     int good = 0;
     for (int i = 0; i < DAMAGES; i++) {

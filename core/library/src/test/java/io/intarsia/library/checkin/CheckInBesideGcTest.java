@@ -27,7 +27,7 @@ class CheckInBesideGcTest {
 
   @Test
   void aCompressedImageIsStoredAgainByItself() throws IOException {
-    byte[] bytes = Seeded.disk(Seeded.random(), 3_000_000);
+    byte[] bytes = Seeded.disk(Seeded.fixed(), 3_000_000);
     Path stored = Files.write(temporary.resolve("stored"), bytes);
     bytes[0] ^= 1;
     Path disk = Files.write(temporary.resolve("disk"), bytes);

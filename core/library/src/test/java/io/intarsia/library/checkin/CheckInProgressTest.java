@@ -49,7 +49,7 @@ class CheckInProgressTest {
     try (FileChannel file =
         FileChannel.open(disk, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       for (int i = 0; i < BLOCKS; i++) {
-        file.write(ByteBuffer.wrap(Seeded.bytes(Seeded.random(), BLOCK)), (long) i * CELL);
+        file.write(ByteBuffer.wrap(Seeded.bytes(Seeded.fixed(), BLOCK)), (long) i * CELL);
       }
     }
     return disk;

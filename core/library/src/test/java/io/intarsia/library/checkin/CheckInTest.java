@@ -126,7 +126,7 @@ class CheckInTest {
 
   @Test
   void arbitraryBytesRoundTrip() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     int number = 0;
     for (int size : new int[] {1, 511, 4096, 65_537, 4 << 20, (4 << 20) + 1, 9_000_000}) {
       // A store for each disk: block matching against other disks is a heuristic, and may split the
@@ -201,7 +201,7 @@ class CheckInTest {
 
   @Test
   void standardInputIsSpooled() throws IOException {
-    byte[] disk = Seeded.disk(Seeded.random(), 3_000_001);
+    byte[] disk = Seeded.disk(Seeded.fixed(), 3_000_001);
     checkInStandardInput(disk);
     assertThat(Files.readAllBytes(checkOut("in", "raw"))).isEqualTo(disk);
     try (var left = Files.list(library.directory().resolve("tmp"))) {
@@ -248,7 +248,7 @@ class CheckInTest {
 
   private void assertRefusedWhenChanged(Change change, int size) throws IOException {
     Path disk = temporary.resolve("changing");
-    Files.write(disk, Seeded.disk(Seeded.random(), size));
+    Files.write(disk, Seeded.disk(Seeded.fixed(), size));
     Progress changing =
         new Progress() {
           @Override

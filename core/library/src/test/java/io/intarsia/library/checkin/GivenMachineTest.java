@@ -46,7 +46,7 @@ class GivenMachineTest {
 
   @TempDir private static Path shared;
   @TempDir private Path store;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
 
   @BeforeAll
   static void makeFileSystem() throws IOException {

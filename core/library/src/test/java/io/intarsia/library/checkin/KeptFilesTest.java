@@ -57,7 +57,7 @@ class KeptFilesTest {
 
   @Test
   void changesMakeTheVersionOfTheWholeDisk() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     Path store = disks.resolve("store");
     String base = create(store, disks.resolve("disk"));
     Path before = disks.resolve("disk");

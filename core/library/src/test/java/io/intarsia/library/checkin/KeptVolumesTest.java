@@ -56,7 +56,7 @@ class KeptVolumesTest {
 
   @TempDir private static Path shared;
   @TempDir private Path directory;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
 
   /** Two physical volumes, and a disk with a partition for FAT and one for ext4. */
   private final List<byte[]> disks = new ArrayList<>();

@@ -79,7 +79,7 @@ class KnownBlocksTest {
 
   @Test
   void rearrangedContentsAreFoundAndComeBack() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     List<byte[]> contents = contents(random, 150);
     CheckInResult first = checkIn(disk(random, contents), "first");
     assertThat(first.blocks()).isEqualTo(BlockCounts.NONE);
@@ -98,7 +98,7 @@ class KnownBlocksTest {
 
   @Test
   void whatIsStoredInPartsIsNotLookedForAgain() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     List<byte[]> contents = contents(random, 100);
     checkIn(disk(random, contents), "first");
     for (int i = 0; i < 10; i++) {
@@ -121,7 +121,7 @@ class KnownBlocksTest {
 
   @Test
   void unknownBytesReadNothing() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     checkIn(Seeded.bytes(random, 3_000_000), "first");
     assertThat(checkIn(Seeded.bytes(random, 3_000_000), "second").blocks())
         .isEqualTo(BlockCounts.NONE);
@@ -129,7 +129,7 @@ class KnownBlocksTest {
 
   @Test
   void whatIsStoredAsItIsIsNotLookedFor() throws IOException {
-    byte[] disk = Seeded.disk(Seeded.random(), 3_000_000);
+    byte[] disk = Seeded.disk(Seeded.fixed(), 3_000_000);
     checkIn(disk, "first");
     CheckInResult again = checkIn(disk, "again");
     assertThat(again.blocks()).isEqualTo(BlockCounts.NONE);

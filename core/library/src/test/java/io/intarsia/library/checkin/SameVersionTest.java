@@ -188,7 +188,7 @@ class SameVersionTest {
   void anEncryptedStoreKnowsTheDiskToo() throws IOException {
     library.close();
     Path sealed = temporary.resolve("sealed");
-    Secret secret = Secret.of(Seeded.bytes(Seeded.random(), 40));
+    Secret secret = Secret.of(Seeded.bytes(Seeded.fixed(), 40));
     StoreOptions options = StoreOptions.ofChunkSize(CHUNK);
     library = Libraries.createEncrypted(sealed, options, secret).library();
     CheckInResult first = checkIn("image");
@@ -216,7 +216,7 @@ class SameVersionTest {
   @Test
   void oneByteMakesAnotherDisk() throws IOException {
     Set<String> ids = new HashSet<>(Set.of(checkIn("image").id()));
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     for (long at : random.longs(0, Files.size(disk)).distinct().limit(FLIPS).toArray()) {
       flip(at);
       assertThat(find(FIRST)).as("byte %s", at).isNull();

@@ -89,7 +89,7 @@ class SpooledDiskTest {
 
   /** Zeros in between and at the end, and a length that is a multiple of nothing. */
   private static byte[] disk() {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     byte[] disk = new byte[9_000_001];
     for (int from : new int[] {0, 3_000_000, 5_000_000}) {
       byte[] data = Seeded.disk(random, 1_000_000);

@@ -26,7 +26,7 @@ class CheckOutSyncTest {
   /** The JVM's flight recorder sees each sync of a file or a directory. */
   @Test
   void fileAndDirectoryAreSyncedUnlessThatIsSkipped(@TempDir Path directory) throws IOException {
-    Path disk = Files.write(directory.resolve("disk"), Seeded.bytes(Seeded.random(), 8192));
+    Path disk = Files.write(directory.resolve("disk"), Seeded.bytes(Seeded.fixed(), 8192));
     Path events = directory.resolve("events.jfr");
     try (Library library = Libraries.create(directory.resolve("store"), 4096);
         Recording recording = new Recording()) {

@@ -32,7 +32,7 @@ class LongCheckOutTest {
   private static final ImageReference KEPT = new ImageReference("kept", 1);
 
   @TempDir private Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private final byte[] disk = Seeded.disk(random, SIZE);
   private Path store = Path.of("");
   private long alone;

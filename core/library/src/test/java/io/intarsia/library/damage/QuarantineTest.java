@@ -57,7 +57,7 @@ class QuarantineTest {
   private static final Progress NONE = Progress.none();
 
   @TempDir private Path directory;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private final boolean encrypted;
   private Library library;
   private byte[] disk;

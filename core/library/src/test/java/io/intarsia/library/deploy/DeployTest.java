@@ -45,7 +45,7 @@ class DeployTest {
   @TempDir private Path directory;
 
   /** Not the sequence that made the versions, so that new data differs from them. */
-  private final Random random = new Random(Seeded.random().nextLong());
+  private final Random random = new Random(Seeded.fixed().nextLong());
 
   private Path file;
   private Library library;
@@ -53,7 +53,7 @@ class DeployTest {
   /** Two versions: the second one has other blocks, blocks of zeros, and another size. */
   @BeforeAll
   static void store() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     first = Seeded.disk(random, SIZE);
     second = Arrays.copyOf(first, SIZE + (random.nextInt(9) - 4) * (BLOCK + 300));
     for (int i = 0; i < CHANGED; i++) {

@@ -24,7 +24,7 @@ class AffectedVersionsTest {
   @Test
   void aVersionThatWasRemovedMeanwhileLacksNothing() throws IOException {
     Path store = temporary.resolve("store");
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     try (Library library = Libraries.create(store, 16 << 10)) {
       for (String name : new String[] {"kept", "removed"}) {
         Path disk = Files.write(temporary.resolve(name), Seeded.disk(random, 1_000_000));

@@ -34,7 +34,7 @@ class LeftBehindTest {
   private static final int LENGTH = 4096;
 
   @TempDir Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
 
   @Test
   void whatNoVersionNeedsIsNoDamage() throws IOException {

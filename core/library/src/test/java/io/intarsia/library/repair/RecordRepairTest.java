@@ -53,7 +53,7 @@ class RecordRepairTest {
   @Parameter boolean isEncrypted;
   @TempDir static Path templates;
   @TempDir Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private final byte[] key = new byte[40];
   private final KeySource keys = () -> Secret.of(key.clone());
   private Path store;

@@ -233,7 +233,7 @@ class PushTest {
   /** Every call may end at any byte; what arrived before is not sent again. */
   @Test
   void anInterruptedPushResumes() throws IOException {
-    Random random = Seeded.random();
+    Random random = Seeded.fixed();
     long whole = Stores.push(from, "base", to).sentBytes();
     Path second = directory.resolve("second");
     try (Library cut = Libraries.create(second, 1 << 16)) {

@@ -41,7 +41,7 @@ class DiskSessionTest {
   private static final int ROUNDS = 4;
 
   @TempDir private Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private final DiskSession session = new DiskSession(MINUTE);
   private KeySource keys = KeySource.NONE;
   private Path store = Path.of("");

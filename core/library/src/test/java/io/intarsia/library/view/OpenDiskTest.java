@@ -31,7 +31,7 @@ class OpenDiskTest {
   private static final int SIZE = 6_000_000;
 
   @TempDir private Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private final byte[] disk = Seeded.disk(random, SIZE);
   private Path store;
 

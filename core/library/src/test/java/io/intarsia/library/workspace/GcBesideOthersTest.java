@@ -24,7 +24,7 @@ class GcBesideOthersTest {
   private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
   @TempDir private Path temporary;
-  private final Random random = Seeded.random();
+  private final Random random = Seeded.fixed();
   private Path store = Path.of("");
 
   @BeforeEach

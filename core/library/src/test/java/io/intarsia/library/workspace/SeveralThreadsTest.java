@@ -43,7 +43,7 @@ class SeveralThreadsTest {
         "mkdir tree; echo content > tree/file; truncate -s 4M disk; mke2fs -q -t ext4 -d tree"
             + " disk");
     byte[] disk = Files.readAllBytes(temporary.resolve("disk"));
-    long seed = Seeded.random().nextLong();
+    long seed = Seeded.fixed().nextLong();
     AtomicBoolean done = new AtomicBoolean();
     try (Library library = Libraries.create(temporary.resolve("store"), 16 << 10);
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS + 1)) {

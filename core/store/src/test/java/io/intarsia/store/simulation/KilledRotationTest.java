@@ -16,12 +16,14 @@ import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A change of the keys that is killed before its n-th operation, for larger and larger n until it
  * ends unharmed. Others go on, then power fails: all keys open the store, and all of it.
  */
+@Tag("variants")
 class KilledRotationTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final int POWER_FAILURES = LONG ? 4 : 2;
@@ -40,24 +42,27 @@ class KilledRotationTest {
 
   @Test
   void adding() throws IOException {
-    beforeOperations(Change.ADD, 1);
+    beforeOperations(Change.ADD, POWER_FAILURES);
   }
 
   @Test
   void rotating() throws IOException {
-    beforeOperations(Change.ROTATE, 1);
+    beforeOperations(Change.ROTATE, POWER_FAILURES);
   }
 
   @Test
   void reencrypting() throws IOException {
-    beforeOperations(Change.REENCRYPT, LONG ? 1 : 11);
+    beforeOperations(Change.REENCRYPT, LONG ? POWER_FAILURES : 1);
   }
 
-  private void beforeOperations(Change change, int step) throws IOException {
+  private void beforeOperations(Change change, int powerFailures) throws IOException {
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    System.out.println("intarsia.seed=" + seed);
+    Random seeds = new Random(seed);
     boolean unharmed = false;
-    for (int operation = 1; !unharmed; operation += step) {
-      for (int seed = 0; seed < POWER_FAILURES; seed++) {
-        unharmed = run(change, operation, new Random(seed));
+    for (int operation = 1; !unharmed; operation++) {
+      for (int i = 0; i < powerFailures; i++) {
+        unharmed = run(change, operation, new Random(seeds.nextLong()));
       }
     }
   }

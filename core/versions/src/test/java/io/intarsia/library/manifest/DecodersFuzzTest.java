@@ -24,7 +24,7 @@ class DecodersFuzzTest {
   private static final List<Fingerprint> REFERENCES =
       List.of(MemoryObjects.chunk(1), MemoryObjects.chunk(2), MemoryObjects.chunk(3));
 
-  /** Objects of one kind, all with the same body, whoever asks. */
+  /** Returns an object of this kind and body for every fingerprint. */
   private static ObjectSource source(char kind, byte[] body) {
     StoredObject object = new StoredObject((byte) kind, REFERENCES, REFERENCES, body, new byte[0]);
     return fingerprint -> object;

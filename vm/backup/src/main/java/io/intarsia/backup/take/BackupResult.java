@@ -16,7 +16,7 @@ public record BackupResult(
   public enum Consistency {
     OFF("off", "while it was off"),
     FROZEN("frozen", "with frozen file systems"),
-    /** As after a power failure: the guest replays its journals when it boots. */
+    /** Crash-consistent: the guest replays its journals when it boots. */
     CRASH("crash", "crash-consistent (file systems not frozen)"),
     /** The VM had a saved state, so its file systems were still mounted. */
     SAVED("crash", "crash-consistent (the VM has a saved state)");

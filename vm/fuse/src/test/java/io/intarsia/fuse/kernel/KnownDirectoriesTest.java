@@ -16,8 +16,7 @@ class KnownDirectoriesTest {
 
   @Test
   void numbersStayUntilTheKernelForgetsThem() {
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
+    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     KnownDirectories known = new KnownDirectories();

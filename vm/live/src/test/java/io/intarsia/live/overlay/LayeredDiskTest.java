@@ -22,8 +22,7 @@ class LayeredDiskTest {
   /** Writes, zeros, reads, flushes, commits and opens anew, in any order and of any length. */
   @Test
   void equalsAnArrayOfBytes() throws IOException {
-    long first =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
+    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     for (long seed = first; seed < first + DISKS; seed++) {
       System.out.println("intarsia.seed=" + seed);
       DiskModel model = new DiskModel(directory.resolve(Long.toString(seed)), new Random(seed));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -205,7 +206,7 @@ class BtrfsDamageTest {
   @Test
   void everyTruncationIsAnErrorOrReads() throws IOException {
     byte[] image = BtrfsImage.small();
-    Random random = new Random(SEED);
+    Random random = SeededRandom.create();
     for (int i = 0; i < 40; i++) {
       byte[] cut = Arrays.copyOf(image, 70_000 + random.nextInt(3 << 20));
       HostileWalk.damaged(BtrfsFileSystem.READER, cut);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -168,7 +169,7 @@ class ExfatDamageTest {
 
   @Test
   void flippedBytes() {
-    long seed = 815;
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     int heap = (int) LittleEndian.u32(image, 88) << 9;
     for (int round = 0; round < 200; round++) {

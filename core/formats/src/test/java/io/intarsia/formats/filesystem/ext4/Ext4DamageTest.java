@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.ext4;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -199,7 +200,7 @@ class Ext4DamageTest {
         "-t ext4 -O ^metadata_csum,inline_data"
       })
   void flippedBytes(String options) throws IOException {
-    long seed = 815;
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     byte[] bytes = image(options).bytes();
     int metadata = 700 * BLOCK;

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * The same tree in file systems of all kinds: what was written, and free space as dumpe2fs says.
  */
+@Tag("variants")
 class Ext4MatrixTest {
   private static final long SEED = 20260101;
   private static final int[] SIZES = {0, 1, 59, 60, 61, 150, 1024, 4096, 70_000, 300_000};

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -225,7 +226,7 @@ class FatDamageTest {
   @ParameterizedTest
   @ValueSource(strings = {"-F 12", "-F 16 -s 1", "-F 32 -s 1"})
   void flippedBytes(String options) throws IOException {
-    long seed = 815;
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     FatImage small =
         FatImage.make(directory, options.contains("32") ? 36000 : 2900, options)

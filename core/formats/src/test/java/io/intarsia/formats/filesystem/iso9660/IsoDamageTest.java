@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -140,7 +141,7 @@ class IsoDamageTest {
   @ParameterizedTest
   @ValueSource(strings = {"-R", "-J", "-l"})
   void flippedBytes(String options) throws IOException {
-    long seed = 815;
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     byte[] bytes = image(directory.resolve(options), options);
     for (int round = 0; round < 200; round++) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -231,7 +232,7 @@ class NtfsDamageTest {
   @ParameterizedTest
   @ValueSource(ints = {512, 4096})
   void flippedBytes(int clusterSize) throws IOException {
-    Random random = new Random(4711);
+    Random random = SeededRandom.create();
     byte[] bytes = NtfsImage.tree(clusterSize);
     int table = NtfsImage.recordPlace(bytes, 0);
     int rounds = Boolean.getBoolean("intarsia.long") ? 25 : 10;

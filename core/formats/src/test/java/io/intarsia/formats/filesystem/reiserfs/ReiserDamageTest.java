@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -170,7 +171,7 @@ class ReiserDamageTest {
     image = ReiserImage.bytes(name);
     List<Integer> blocks = ReiserImage.metadata(image);
     int blockSize = ReiserImage.open(image).blockSize();
-    Random random = new Random(40);
+    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 100 : 40;
     for (int round = 0; round < rounds; round++) {
       int at =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -110,7 +111,7 @@ class SquashfsDamageTest {
   @ValueSource(strings = {"gzip", "lzma", "lzo", "xz", "lz4", "zstd"})
   void bombsAndRubbishAreRefused(String compression) throws IOException {
     byte[] image = image("-comp " + compression);
-    Random random = new Random(compression.hashCode());
+    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 15;
     for (int round = 0; round < rounds; round++) {
       byte[] damaged = image.clone();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.filesystem.DiskTool;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystems;
@@ -103,7 +104,7 @@ class UdfReaderTest {
   @Test
   void damagedVolumesEndSoonWithDeclaredErrors() throws IOException {
     byte[] image = UdfImage.make(directory, "DAMAGED");
-    long seed = 4711;
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     int rounds = Boolean.getBoolean("intarsia.long") ? 300 : 80;
     for (int round = 0; round < rounds; round++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.BigEndian;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** What is damaged is reported as damaged, and costs only itself. */
 class XfsDamageTest {
-  private static final long SEED = 20260402;
   private static final int SECTOR = 512;
   private static final int CRC = 224;
   private static final int INCOMPAT = 216;
@@ -137,7 +137,7 @@ class XfsDamageTest {
 
   @Test
   void randomBytesAnywhere() throws IOException {
-    Random random = new Random(SEED);
+    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 16;
     for (int round = 0; round < rounds; round++) {
       byte[] changed = image.clone();

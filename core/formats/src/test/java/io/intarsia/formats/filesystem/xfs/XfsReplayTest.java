@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.xfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * directories too, and attributes set and removed, before and after some of it was in place.
  */
 class XfsReplayTest {
-  private static final long SEED = 20261219;
   private static final int SECTOR = 512;
 
   @ParameterizedTest
@@ -86,7 +86,7 @@ class XfsReplayTest {
     byte[] image = XfsImage.resource(name + ".img.gz");
     int start = XfsImage.logRecords(image).getFirst();
     int end = XfsImage.openLog(image);
-    Random random = new Random(SEED);
+    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 150 : 30;
     for (int round = 0; round < rounds; round++) {
       byte[] changed = image.clone();

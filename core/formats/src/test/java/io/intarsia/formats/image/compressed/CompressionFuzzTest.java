@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.ByteArrayOutputStream;
@@ -127,7 +128,7 @@ class CompressionFuzzTest {
   void randomDamageIsFoundOrDoesNotMatter(Compression compression) throws IOException {
     byte[] sound = sound(compression);
     assertThat(tryToRead(compression, sound)).isEqualTo(PLAIN);
-    Random random = new Random(8);
+    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 300 : 80;
     for (int i = 0; i < rounds; i++) {
       byte[] damaged = sound.clone();

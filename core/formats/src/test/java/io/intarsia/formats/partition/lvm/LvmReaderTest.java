@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
 import java.io.IOException;
@@ -204,9 +205,7 @@ class LvmReaderTest {
   @Test
   void textsWithoutSenseAreSurvived() throws IOException {
     first.text(group(1, LINEAR + STRIPED), 512);
-    long seed =
-        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
-    System.out.println("intarsia.seed=" + seed);
+    long seed = SeededRandom.seed();
     Random random = new Random(seed);
     byte[] text = group(1, LINEAR + STRIPED).getBytes(StandardCharsets.US_ASCII);
     byte[] signs = "{}[]\"=,#0919 \n".getBytes(StandardCharsets.US_ASCII);
