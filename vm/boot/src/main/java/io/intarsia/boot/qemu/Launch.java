@@ -17,8 +17,8 @@ public record Launch(
     List<Forward> forwards,
     boolean seed,
     boolean credential) {
-  /** A disk image in the VM's {@link ScratchDirectory}. */
-  public static final String SEED = "seed.img";
+  /** A disk image in the VM's {@link ScratchDirectory}, named after its volume label. */
+  public static final String SEED = "CIDATA.img";
 
   /** A file in the VM's {@link ScratchDirectory}. */
   public static final String TMPFILES = "tmpfiles.extra";
