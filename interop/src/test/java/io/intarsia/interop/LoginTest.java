@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,30 @@ class LoginTest {
     cli.refused("complete OpenSSH", "edit", "keys", "--ssh-key", "anna:" + cut);
     assertThat(cli.json("versions", "keys")).hasSize(2);
     assertThat(host).isEmptyDirectory();
+  }
+
+  @Test
+  void whatWouldKeepSshdFromAcceptingAKeyGetsAWarning() throws IOException {
+    cli.good("checkin", directory.resolve("disk.raw"), "sshd");
+    Path password = Files.writeString(directory.resolve("secret"), "secret");
+    String install = "mkdir -p usr/sbin etc/ssh/sshd_config.d; touch usr/sbin/sshd";
+    assertThat(warnings(install, "--password", "root:" + password, "--ssh-key", "root:" + key))
+        .containsOnlyOnce("no SSH host keys")
+        .contains("'anna' is locked")
+        .doesNotContain("'root' is locked");
+    assertThat(warnings("cd etc/ssh; echo UsePAM yes >sshd_config; touch ssh_host_rsa_key"))
+        .doesNotContain("is locked", "host keys");
+    assertThat(warnings("echo 'usepam = no' >etc/ssh/sshd_config.d/first.conf"))
+        .contains("'anna' is locked");
+  }
+
+  private static String warnings(String script, String... options) {
+    List<String> words = new ArrayList<>(List.of("edit", "sshd", "--ssh-key", "anna:" + key));
+    words.addAll(List.of(options));
+    words.addAll(List.of("--", "sh", "-c", script));
+    var result = cli.run(words.toArray());
+    assertThat(result.status()).as(result.err()).isZero();
+    return result.err();
   }
 
   @Test

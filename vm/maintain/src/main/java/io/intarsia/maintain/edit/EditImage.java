@@ -13,6 +13,8 @@ import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.mount.DiskGrowth;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +109,11 @@ public final class EditImage {
       for (Login login : request.logins()) {
         login.addTo(mounted.root(), notes);
       }
+      Set<String> obstacles = new LinkedHashSet<>();
+      for (Login login : request.logins()) {
+        obstacles.addAll(login.obstacles(mounted.root()));
+      }
+      obstacles.forEach(notes);
       if (!mounted.isChanged()) {
         return false;
       }

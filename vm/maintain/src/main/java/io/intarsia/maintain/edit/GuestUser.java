@@ -34,7 +34,16 @@ record GuestUser(int uid, int gid, String home) {
             + name
             + "'; to create the user, add '--chroot -- useradd -m "
             + name
-            + "'");
+            + "'"
+            + (GuestPath.file(root, "/etc/cloud/cloud.cfg") == null
+                ? ""
+                : ". cloud-init creates its default user only at the first boot"));
+  }
+
+  /** Whether the password starts with "!", which sshd without PAM takes as a locked account. */
+  static boolean isLocked(Path root, String name) throws IOException {
+    Path shadow = GuestPath.file(root, "/etc/shadow");
+    return shadow != null && lines(shadow).stream().anyMatch(line -> line.startsWith(name + ":!"));
   }
 
   /** Resolves a regular file of the guest, which must exist. */

@@ -12,6 +12,7 @@ import io.intarsia.maintain.mount.HostTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -94,6 +95,22 @@ public record SshKeys(String user, List<String> lines) implements Login {
     GuestUser.write(file, all);
     restrict(directory, account, 0700);
     restrict(file, account, 0600);
+  }
+
+  @Override
+  public List<String> obstacles(Path root) throws IOException {
+    GuestSshd sshd = new GuestSshd(root);
+    List<String> obstacles = new ArrayList<>();
+    if (sshd.isInstalled() && GuestUser.isLocked(root, user) && !sshd.usesPam()) {
+      obstacles.add(
+          "the account '%s' is locked and sshd does not use PAM, so it will refuse the keys. Set a password with --password, or allow only keys with: --chroot -- usermod -p '*' %1$s"
+              .formatted(user));
+    }
+    if (sshd.isInstalled() && sshd.lacksHostKeys()) {
+      obstacles.add(
+          "the image has no SSH host keys, so sshd will not start unless they are generated at boot, which cloud-init does only if it finds a data source. To store keys that all copies of the image share, use: --chroot -- ssh-keygen -A");
+    }
+    return obstacles;
   }
 
   private Path home(Path root, GuestUser account) throws IOException {
