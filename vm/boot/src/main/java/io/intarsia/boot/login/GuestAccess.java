@@ -87,6 +87,10 @@ final class GuestAccess {
   private static final String REMOVE_TCB_LINK =
       "[ \"$(readlink /etc/tcb)\" != /run/intarsia/tcb ] || rm /etc/tcb\n";
 
+  /** SELinux lets sshd read configuration files, but not files with the default label of /run. */
+  private static final String RELABEL =
+      "T- /run/intarsia - - - - security.selinux=system_u:object_r:etc_t:s0\n";
+
   /** Applies only if systemd-networkd runs and has no configuration for the NIC. */
   private static final String DHCP = "[Match]\nName=en* eth*\nKind=!*\n[Network]\nDHCP=ipv4\n";
 
@@ -178,6 +182,7 @@ final class GuestAccess {
   private static String tmpfiles(Map<String, String> files, boolean withNetwork) {
     StringBuilder lines = new StringBuilder("d /run/intarsia 0755 root root\n");
     files.forEach((name, text) -> lines.append(file("/run/intarsia/" + name, "0600", text)));
+    lines.append(RELABEL);
     lines.append(file(DROP_IN, "0644", INCLUDE));
     if (withNetwork) {
       lines.append(file("/run/systemd/network/zz-intarsia.network", "0644", DHCP));

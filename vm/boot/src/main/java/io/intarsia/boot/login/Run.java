@@ -123,6 +123,7 @@ public final class Run {
       GuestFiles files = new GuestFiles(library, launch.machine().image());
       if (plan.obstacle() == null) {
         GuestAccess.prepare(launch, files, request, instanceId(clones), scratch);
+        DebianSelinux.prepare(launch, files, clones, notes);
       } else if (launch.seed()) {
         scratch.writeSeed(instanceId(clones), request.userData(), "", Map.of());
       }

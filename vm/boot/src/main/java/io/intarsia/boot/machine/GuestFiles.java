@@ -55,6 +55,12 @@ public record GuestFiles(Library library, ImageReference image) {
     return hasAny("/etc/pam.d/sshd", "/usr/lib/pam.d/sshd", "/etc/pam.d/other");
   }
 
+  /** Debian and Ubuntu call their SELinux policy "default"; Fedora and SUSE say "targeted". */
+  public boolean enforcesDebianPolicy() throws IOException {
+    String config = "/etc/selinux/config";
+    return hasLine(config, "SELINUXTYPE=default") && hasLine(config, "(?i)SELINUX=enforcing");
+  }
+
   boolean isWindows() throws IOException {
     return hasAny("/Windows/System32/ntoskrnl.exe");
   }

@@ -1,7 +1,10 @@
 package io.intarsia.boot.qemu;
 
+import static java.util.function.UnaryOperator.identity;
+
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
@@ -18,7 +21,11 @@ import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A live image for each disk of a machine, exported over NBD under the disk's number. */
@@ -26,6 +33,7 @@ public final class Clones implements AutoCloseable {
   private final List<TemporaryImage> temporary = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
+  private final Map<Integer, UnaryOperator<WritableDisk>> patches = new ConcurrentHashMap<>();
   private final Cleanup cleanup = new Cleanup();
   private final Library library;
   private final LiveImages images;
@@ -139,13 +147,24 @@ public final class Clones implements AutoCloseable {
 
           @Override
           public ByteSource open(String number) throws IOException {
-            return images.open(names.get(Integer.parseInt(number)));
+            int disk = Integer.parseInt(number);
+            return patches.getOrDefault(disk, identity()).apply(images.open(names.get(disk)));
           }
         };
     ServerSocketChannel listener =
         cleanup.add(ListenAddress.ofSocket(scratch.resolve(QemuCommand.DISKS)).bind());
     cleanup.add(
         NbdServer.start(listener, exports, null, line -> problem.compareAndSet(null, line)));
+  }
+
+  public ByteSource openDisk(int disk) throws IOException {
+    return images.open(names.get(disk));
+  }
+
+  /** Serves a disk as a {@link PatchedDisk}. Must be called before QEMU starts. */
+  public void patch(int disk, long offset, byte[] bytes) {
+    AtomicBoolean overwritten = new AtomicBoolean();
+    patches.put(disk, original -> new PatchedDisk(original, offset, bytes, overwritten));
   }
 
   /** The first error of any disk, such as damage or a full store; null if there was none. */
