@@ -30,6 +30,11 @@ public final class LongIntMap {
     }
   }
 
+  /** Whether a key has a value other than {@link #ABSENT}. */
+  public boolean containsKey(long key) {
+    return key != EMPTY && get(key) != ABSENT;
+  }
+
   public void put(long key, int value) {
     if (!putIfAbsent(key, value)) {
       int i = slot(key);

@@ -20,6 +20,13 @@ public abstract class OverlaySource extends ForwardingSource {
   /** The first replaced block at or after {@code block}, or {@link Long#MAX_VALUE}. */
   public abstract long nextReplaced(long block);
 
+  /** Adds the byte ranges of all replaced blocks. */
+  public final void addReplaced(RangeCollector ranges) {
+    for (long block = nextReplaced(0); block != Long.MAX_VALUE; block = nextReplaced(block + 1)) {
+      ranges.add(block * blockSize, (block + 1) * blockSize);
+    }
+  }
+
   /** Reads bytes that lie inside one replaced block, from {@code inBlock} on. */
   protected abstract void readReplaced(
       long block, int inBlock, byte[] target, int targetOffset, int length) throws IOException;

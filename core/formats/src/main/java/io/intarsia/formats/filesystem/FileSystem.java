@@ -74,7 +74,8 @@ public interface FileSystem {
   void freeSpace(RangeVisitor visitor) throws IOException;
 
   /**
-   * Finds changes more cheaply than listing all files; returns null if that is not possible.
+   * Finds changes more cheaply than listing all files; returns null if the two states cannot be
+   * compared. If it throws because of damage, a full listing may still succeed.
    *
    * @param earlier an earlier state of this file system, opened by the same reader
    * @param changed the only ranges of the source in which the two may differ

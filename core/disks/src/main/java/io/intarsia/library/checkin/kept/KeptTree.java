@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.kept;
 
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileType;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,18 @@ final class KeptTree {
   private final FileSystemChanges changes;
   private final KeptFiles kept = KeptFiles.some();
   private final ArrayDeque<DirectoryPair> common = new ArrayDeque<>();
+
+  /** The inode numbers of the directories that were entered. */
+  private final Map<Name, Long> entered = new HashMap<>();
+
   private long files;
   private long directories;
   private int entries;
 
   /** A directory that exists in both versions and has changes in or below it. */
   private record DirectoryPair(Inode now, Inode before, Fingerprint stored) {}
+
+  private record Name(long directory, ByteBuffer name) {}
 
   KeptTree(
       ObjectSource objects,
@@ -122,6 +128,7 @@ final class KeptTree {
       Inode inode = sameInode ? directory(now, number) : null;
       Inode old = sameInode ? directory(before, number) : null;
       if (inode != null && old != null) {
+        entered.put(new Name(directory.now.number(), name), number);
         enter(new DirectoryPair(inode, old, entry.requireDirectory()));
       } else {
         subtractSubtree(entry.requireDirectory());
@@ -166,6 +173,7 @@ final class KeptTree {
   /** The kept hard link groups; null if only some paths of a group are kept. */
   private @Nullable List<List<byte[]>> hardLinks() throws IOException {
     List<List<byte[]>> groups = new ArrayList<>();
+    long root = now.root().number();
     boolean[] isSplit = {false};
     HardLinks.read(
         objects,
@@ -173,7 +181,7 @@ final class KeptTree {
         paths -> {
           int keptPaths = 0;
           for (byte[] path : paths) {
-            keptPaths += isKept(path) ? 1 : 0;
+            keptPaths += isKept(root, path) ? 1 : 0;
           }
           isSplit[0] |= keptPaths != 0 && keptPaths != paths.size();
           if (keptPaths == paths.size()) {
@@ -184,25 +192,17 @@ final class KeptTree {
   }
 
   /** Whether a stored path, or one of its ancestors, is kept. */
-  private boolean isKept(byte[] path) throws IOException {
-    Inode directory = now.root();
-    int start = 1;
-    while (true) {
-      int end = start;
-      while (end < path.length && path[end] != '/') {
-        end++;
-      }
-      byte[] name = Arrays.copyOfRange(path, start, end);
-      if (kept.get(directory.number(), name) != null) {
-        return true;
-      }
-      Long number = end < path.length ? names(now, directory).get(ByteBuffer.wrap(name)) : null;
-      Inode next = number == null ? null : directory(now, number);
-      if (next == null) {
+  private boolean isKept(long root, byte[] path) {
+    Long directory = root;
+    for (byte[] name : EntryNames.split(path)) {
+      if (directory == null) {
         return false;
       }
-      directory = next;
-      start = end + 1;
+      if (kept.get(directory, name) != null) {
+        return true;
+      }
+      directory = entered.get(new Name(directory, ByteBuffer.wrap(name)));
     }
+    return false;
   }
 }

@@ -21,12 +21,21 @@ final class DirectoryReader {
   private final EntryVisitor visitor;
   private final int typeSize;
   private @Nullable MalformedException damage;
+  private long parent;
 
   DirectoryReader(Volume volume, RawInode directory, EntryVisitor visitor) {
     this.volume = volume;
     this.directory = directory;
     this.visitor = visitor;
     this.typeSize = volume.superblock().fileTypes() ? 1 : 0;
+  }
+
+  /** The inode that {@code ..} refers to. */
+  static long parent(Volume volume, RawInode directory) throws IOException {
+    DirectoryReader reader = new DirectoryReader(volume, directory, (_, _) -> {});
+    reader.list();
+    reader.check(reader.parent > 0, "parent");
+    return reader.parent;
   }
 
   /** Visits all readable entries, then throws if a block was damaged. */
@@ -52,6 +61,7 @@ final class DirectoryReader {
     int numberSize = bytes[start + SF_I8COUNT] != 0 ? Long.BYTES : Integer.BYTES;
     int count = bytes[start] & 0xFF;
     int at = start + SF_PARENT + numberSize;
+    parent = at <= end ? number(bytes, start + SF_PARENT, numberSize) : 0;
     for (int i = 0; i < count; i++) {
       check(at + SF_NAME <= end, "entry");
       int nameLength = bytes[at] & 0xFF;
@@ -59,9 +69,13 @@ final class DirectoryReader {
       check(number + numberSize <= end, "entry");
       entry(
           Arrays.copyOfRange(bytes, at + SF_NAME, at + SF_NAME + nameLength),
-          numberSize == Long.BYTES ? BigEndian.i64(bytes, number) : BigEndian.u32(bytes, number));
+          number(bytes, number, numberSize));
       at = number + numberSize;
     }
+  }
+
+  private static long number(byte[] bytes, int at, int size) {
+    return size == Long.BYTES ? BigEndian.i64(bytes, at) : BigEndian.u32(bytes, at);
   }
 
   private void blocks() throws IOException {
@@ -130,6 +144,8 @@ final class DirectoryReader {
     if (!EntryNames.isDots(name)) {
       check(EntryNames.isValid(name), "name");
       visitor.entry(name, number);
+    } else if (name.length == 2) {
+      parent = number;
     }
   }
 

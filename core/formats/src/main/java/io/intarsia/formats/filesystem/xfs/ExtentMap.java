@@ -23,6 +23,7 @@ final class ExtentMap {
   private final RunVisitor visitor;
   private final long limit;
   private long records;
+  private boolean withNodes;
 
   private ExtentMap(Volume volume, RawInode inode, Fork fork, long limit, RunVisitor visitor) {
     this.volume = volume;
@@ -35,11 +36,22 @@ final class ExtentMap {
   /** Visits the raw records, at least up to block {@code limit}; invalid maps are malformed. */
   static void visit(Volume volume, RawInode inode, Fork fork, long limit, RunVisitor visitor)
       throws IOException {
-    ExtentMap map = new ExtentMap(volume, inode, fork, limit, visitor);
+    new ExtentMap(volume, inode, fork, limit, visitor).visit();
+  }
+
+  /** Visits all records, and each block of the B+tree as a run at its first key. */
+  static void visitWithNodes(Volume volume, RawInode inode, Fork fork, RunVisitor visitor)
+      throws IOException {
+    ExtentMap map = new ExtentMap(volume, inode, fork, Long.MAX_VALUE, visitor);
+    map.withNodes = true;
+    map.visit();
+  }
+
+  private void visit() throws IOException {
     switch (fork.format()) {
-      case FMT_EXTENTS -> map.inInode();
-      case FMT_BTREE -> map.root();
-      default -> throw volume.malformed(map.where() + "bad format " + fork.format());
+      case FMT_EXTENTS -> inInode();
+      case FMT_BTREE -> root();
+      default -> throw volume.malformed(where() + "bad format " + fork.format());
     }
   }
 
@@ -81,6 +93,9 @@ final class ExtentMap {
 
   private void block(long number, int level, long from, long to) throws IOException {
     byte[] block = volume.block(number, where() + "node");
+    if (withNodes) {
+      visitor.run(from, number, 1, true);
+    }
     boolean v5 = volume.superblock().isVersion5();
     check(BigEndian.i32(block, 0) == (v5 ? BMBT_MAGIC_V5 : BMBT_MAGIC), "magic");
     volume.verify(

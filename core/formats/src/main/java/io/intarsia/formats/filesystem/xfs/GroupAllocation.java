@@ -11,11 +11,6 @@ import java.io.IOException;
  * AGF's block count, and exclude blocks known to be in use: headers, trees, inodes and the log.
  */
 final class GroupAllocation {
-  private static final int HOLE_BITS = 16;
-  private static final int INODES_PER_HOLE_BIT = INODES_PER_CHUNK / HOLE_BITS;
-  private static final int IR_HOLEMASK = 4;
-  private static final int INCOMPAT_SPINODES = 0x2;
-
   /** A mixing function for the sums by which two sets of ranges are compared. */
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -73,16 +68,10 @@ final class GroupAllocation {
     long first = BigEndian.u32(block, at);
     check(first > lastInode, "inodes out of order");
     lastInode = first;
-    boolean sparse = superblock.hasIncompat(INCOMPAT_SPINODES);
-    int holes = sparse ? BigEndian.u16(block, at + IR_HOLEMASK) : 0;
-    for (int i = 0; i < HOLE_BITS; i++) {
-      if (((holes >> i) & 1) == 0) {
-        long start = first + (long) i * INODES_PER_HOLE_BIT;
-        long last = start + INODES_PER_HOLE_BIT - 1;
-        int shift = superblock.inodesPerBlockLog();
-        used.add(start >>> shift, (last >>> shift) + 1);
-        inodes += INODES_PER_HOLE_BIT;
-      }
+    long present = InodeChunk.parse(volume, group, block, at).present();
+    inodes += Long.bitCount(present);
+    for (; present != 0; present &= present - 1) {
+      used.block((first + Long.numberOfTrailingZeros(present)) >>> superblock.inodesPerBlockLog());
     }
   }
 

@@ -3,10 +3,14 @@ package io.intarsia.formats.filesystem.xfs;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.BigEndian;
+import io.intarsia.bytes.LongIntMap;
 import java.io.IOException;
 
 /** The AGF, AGI and AGFL of an allocation group, verified. */
 record GroupHeaders(Volume volume, long group, byte[] agf, byte[] agi) {
+  /** Bounds the memory; the trees of a full group of 1 TiB have fewer blocks. */
+  private static final int MAX_TREE_BLOCKS = 1 << 21;
+
   static GroupHeaders read(Volume volume, long group) throws IOException {
     GroupHeaders headers =
         new GroupHeaders(
@@ -47,6 +51,35 @@ record GroupHeaders(Volume volume, long group, byte[] agf, byte[] agi) {
   void inodes(ShortTree.RecordVisitor records, ShortTree.BlockVisitor blocks) throws IOException {
     new ShortTree(volume, group, ShortTree.Kind.INODES, records, blocks)
         .visit(BigEndian.u32(agi, AGI_ROOT), BigEndian.u32(agi, AGI_LEVEL));
+  }
+
+  /** Visits the blocks of all B+trees except the one that {@link #freeByBlock} reads. */
+  void treeBlocks(ShortTree.BlockVisitor visitor) throws IOException {
+    LongIntMap seen = new LongIntMap();
+    ShortTree.BlockVisitor blocks =
+        index -> {
+          check(seen.putIfAbsent(index, 0) && seen.size() <= MAX_TREE_BLOCKS, "B+tree");
+          visitor.block(index);
+        };
+    treeBlocks(ShortTree.Kind.BY_SIZE, agf, AGF_CNT_ROOT, AGF_CNT_LEVEL, blocks);
+    treeBlocks(ShortTree.Kind.INODES, agi, AGI_ROOT, AGI_LEVEL, blocks);
+    int features = volume.superblock().roCompat();
+    if ((features & RO_COMPAT_FINOBT) != 0) {
+      treeBlocks(ShortTree.Kind.FREE_INODES, agi, AGI_FREE_ROOT, AGI_FREE_LEVEL, blocks);
+    }
+    if ((features & RO_COMPAT_RMAPBT) != 0) {
+      treeBlocks(ShortTree.Kind.REVERSE_MAP, agf, AGF_RMAP_ROOT, AGF_RMAP_LEVEL, blocks);
+    }
+    if ((features & RO_COMPAT_REFLINK) != 0) {
+      treeBlocks(ShortTree.Kind.REFERENCE_COUNTS, agf, AGF_REFC_ROOT, AGF_REFC_LEVEL, blocks);
+    }
+  }
+
+  private void treeBlocks(
+      ShortTree.Kind kind, byte[] header, int root, int levels, ShortTree.BlockVisitor blocks)
+      throws IOException {
+    new ShortTree(volume, group, kind, null, blocks)
+        .visit(BigEndian.u32(header, root), BigEndian.u32(header, levels));
   }
 
   /** Number of blocks in the trees of free space. */

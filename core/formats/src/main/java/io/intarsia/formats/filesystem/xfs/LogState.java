@@ -2,7 +2,7 @@ package io.intarsia.formats.filesystem.xfs;
 
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
-import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.OverlaySource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.xfs.log.Geometry;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param replayed the file system after replay, or null when nothing was replayed
  * @param notes warnings for the user
  */
-record LogState(boolean clean, @Nullable ByteSource replayed, List<String> notes) {
+record LogState(boolean clean, @Nullable OverlaySource replayed, List<String> notes) {
   private static final LogState CLEAN = new LogState(true, null, List.of());
 
   /** Replays a dirty log in memory. A bad log causes a note, not an exception. */

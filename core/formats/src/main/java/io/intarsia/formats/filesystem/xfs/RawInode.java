@@ -23,7 +23,7 @@ record RawInode(
       throw volume.malformed("inode " + number + ": unknown type");
     }
     long size = BigEndian.i64(b, DI_SIZE);
-    long links = b[DI_VERSION] == 1 ? BigEndian.u16(b, DI_ONLINK) : BigEndian.u32(b, DI_NLINK);
+    long links = links(b);
     if (size < 0) {
       throw volume.malformed("inode " + number + ": invalid size");
     }
@@ -47,6 +47,19 @@ record RawInode(
         new Fork(b[DI_FORMAT], literal, end - literal, extents),
         new Fork(b[DI_AFORMAT], end, b.length - end, more),
         b);
+  }
+
+  /** Like {@link #parse}, but returns null for an intact inode without links. */
+  static @Nullable RawInode parseIfLinked(Volume volume, long number, byte[] b) throws IOException {
+    if (links(b) != 0) {
+      return parse(volume, number, b);
+    }
+    verify(volume, number, b);
+    return null;
+  }
+
+  private static long links(byte[] b) {
+    return b[DI_VERSION] == 1 ? BigEndian.u16(b, DI_ONLINK) : BigEndian.u32(b, DI_NLINK);
   }
 
   /** An inode that is free has the magic, but no type and no links. */

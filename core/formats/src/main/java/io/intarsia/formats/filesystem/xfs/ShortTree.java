@@ -4,12 +4,14 @@ import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.BigEndian;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A B+tree inside one allocation group. Its user checks that records ascend, and only a root may be
- * empty, so that no node can be visited twice.
+ * empty, so that no node can be visited twice. Without a visitor for records, leaves are not read.
  */
-record ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, BlockVisitor blocks) {
+record ShortTree(
+    Volume volume, long group, Kind kind, @Nullable RecordVisitor records, BlockVisitor blocks) {
   /** A tree type: its magics in versions 4 and 5, and its key and record sizes in bytes. */
   record Kind(String name, int magic, int magicV5, int keySize, int recordSize) {
     static final Kind BY_BLOCK =
@@ -17,6 +19,10 @@ record ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, Bl
     static final Kind BY_SIZE =
         new Kind("free space by size", ABTC_MAGIC, ABTC_MAGIC_V5, 8, ALLOC_RECORD_SIZE);
     static final Kind INODES = new Kind("inodes", IBT_MAGIC, IBT_MAGIC_V5, 4, INODE_RECORD_SIZE);
+    static final Kind FREE_INODES =
+        new Kind("free inodes", 0x46494254, 0x46494233, 4, INODE_RECORD_SIZE);
+    static final Kind REVERSE_MAP = new Kind("reverse mappings", 0, 0x524D4233, 40, 24);
+    static final Kind REFERENCE_COUNTS = new Kind("reference counts", 0, 0x52334643, 4, 12);
   }
 
   interface RecordVisitor {
@@ -36,6 +42,9 @@ record ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, Bl
   private void node(long index, int level, boolean isRoot) throws IOException {
     check(index > 0 && index < volume.superblock().agLength(group), "block number");
     blocks.block(index);
+    if (level == 0 && records == null) {
+      return;
+    }
     long number = volume.blockInGroup(group, index);
     byte[] block = volume.block(number, what());
     boolean v5 = volume.superblock().isVersion5();
@@ -48,7 +57,7 @@ record ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, Bl
     int max = (block.length - header) / entrySize;
     check(count <= max && (count > 0 || (isRoot && level == 0)), "number of records");
     for (int i = 0; i < count; i++) {
-      if (level == 0) {
+      if (level == 0 && records != null) {
         records.record(block, header + i * kind.recordSize);
       } else {
         int pointer = header + max * kind.keySize + i * SHORT_POINTER_SIZE;

@@ -177,6 +177,20 @@ record Superblock(
     return (incompat & feature) != 0;
   }
 
+  /** Whether equal bytes have the same meaning in both file systems. */
+  boolean hasSameLayout(Superblock other) {
+    return version == other.version
+        && blockLog == other.blockLog
+        && dataBlocks == other.dataBlocks
+        && rootInode == other.rootInode
+        && agBlocks == other.agBlocks
+        && inodeSize == other.inodeSize
+        && directoryBlockSize == other.directoryBlockSize
+        && fileTypes == other.fileTypes
+        && incompat == other.incompat
+        && Arrays.equals(metadataUuid, other.metadataUuid);
+  }
+
   /** In blocks; the last group may be shorter than the others. */
   long agLength(long group) {
     return group == agCount - 1 ? dataBlocks - group * agBlocks : agBlocks;

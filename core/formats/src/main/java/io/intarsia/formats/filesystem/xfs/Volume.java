@@ -147,16 +147,26 @@ final class Volume extends AbstractVolume {
     if (last != null && last.number() == number) {
       return last;
     }
+    RawInode inode = RawInode.parse(this, number, inodeBytes(number));
+    lastInode = inode;
+    return inode;
+  }
+
+  /** The bytes of an inode, in use or not, in a new array. */
+  byte[] inodeBytes(long number) throws IOException {
     long block = number >>> superblock.inodesPerBlockLog();
     if (number <= 0 || block == 0 || !holds(block, 1)) {
       throw malformed("inode " + number + " does not exist");
     }
-    long index = number & ((1L << superblock.inodesPerBlockLog()) - 1);
     byte[] bytes = new byte[superblock.inodeSize()];
-    pages.read(offset(block) + index * bytes.length, bytes, 0, bytes.length);
-    RawInode inode = RawInode.parse(this, number, bytes);
-    lastInode = inode;
-    return inode;
+    pages.read(inodeOffset(number), bytes, 0, bytes.length);
+    return bytes;
+  }
+
+  /** The first byte of an inode that exists. */
+  long inodeOffset(long number) {
+    long index = number & ((1L << superblock.inodesPerBlockLog()) - 1);
+    return offset(number >>> superblock.inodesPerBlockLog()) + index * superblock.inodeSize();
   }
 
   /** Number of blocks that hold {@code bytes} bytes. */

@@ -4,12 +4,17 @@ import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RangeCollector;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
@@ -18,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An XFS file system, with its log replayed. */
 public final class XfsFileSystem extends AbstractFileSystem {
@@ -147,6 +153,35 @@ public final class XfsFileSystem extends AbstractFileSystem {
       throw volume.freeSpaceUnknown("the log has pending changes");
     }
     new AllocationMap(volume).freeSpace(visitor);
+  }
+
+  @Override
+  public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+      throws IOException {
+    if (!(earlier instanceof XfsFileSystem before)
+        || !isConsistent()
+        || !before.isConsistent()
+        || !volume.superblock().hasSameLayout(before.volume.superblock())) {
+      return null;
+    }
+    RangeCollector all = new RangeCollector();
+    all.add(changed);
+    addReplayed(all);
+    before.addReplayed(all);
+    XfsInodeTable table = new XfsInodeTable(volume, before.volume, all.list());
+    return ChangeSearch.find(table, this, before, table.changedOrShared());
+  }
+
+  private boolean isConsistent() {
+    return (log.clean() || log.replayed() != null)
+        && !isTruncated()
+        && !volume.superblock().hasIncompat(INCOMPAT_NEEDSREPAIR);
+  }
+
+  private void addReplayed(RangeCollector ranges) {
+    if (log.replayed() != null) {
+      log.replayed().addReplaced(ranges);
+    }
   }
 
   private RawInode rawFile(Inode file) throws IOException {

@@ -49,6 +49,9 @@ final class XfsLayout {
   static final int VERSION2_FTYPE = 0x200;
 
   static final int RO_COMPAT_KNOWN = 0xF;
+  static final int RO_COMPAT_FINOBT = 0x1;
+  static final int RO_COMPAT_RMAPBT = 0x2;
+  static final int RO_COMPAT_REFLINK = 0x4;
 
   static final int INCOMPAT_FTYPE = 0x1;
   static final int INCOMPAT_META_UUID = 0x4;
@@ -151,14 +154,18 @@ final class XfsLayout {
   static final int AGF_MAGIC = 0x58414746;
   static final int AGF_BNO_ROOT = 16;
   static final int AGF_CNT_ROOT = 20;
+  static final int AGF_RMAP_ROOT = 24;
   static final int AGF_BNO_LEVEL = 28;
   static final int AGF_CNT_LEVEL = 32;
+  static final int AGF_RMAP_LEVEL = 36;
   static final int AGF_FLFIRST = 40;
   static final int AGF_FLLAST = 44;
   static final int AGF_FLCOUNT = 48;
   static final int AGF_FREEBLKS = 52;
   static final int AGF_LONGEST = 56;
   static final int AGF_UUID = 64;
+  static final int AGF_REFC_ROOT = 88;
+  static final int AGF_REFC_LEVEL = 92;
   static final int AGF_CRC = 216;
 
   static final int AGI_MAGIC = 0x58414749;
@@ -167,6 +174,8 @@ final class XfsLayout {
   static final int AGI_COUNT = 16;
   static final int AGI_UUID = 296;
   static final int AGI_CRC = 312;
+  static final int AGI_FREE_ROOT = 328;
+  static final int AGI_FREE_LEVEL = 332;
 
   static final int AGFL_MAGIC = 0x5841464C;
   static final int AGFL_SEQNO = 4;

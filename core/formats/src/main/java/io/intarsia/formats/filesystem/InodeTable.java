@@ -1,0 +1,53 @@
+package io.intarsia.formats.filesystem;
+
+import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
+import java.io.IOException;
+
+/**
+ * The inodes of a file system in its current and an earlier state, as {@link ChangeSearch} needs
+ * them. They are divided into groups of neighbors, numbered from 0. All ranges are in bytes. A
+ * method that throws {@link io.intarsia.formats.MalformedException} abandons the search.
+ */
+public interface InodeTable {
+
+  /**
+   * Whether the allocation map, the link counts and the references to parents can be trusted. If
+   * not, all inodes and directories are read.
+   */
+  boolean isConsistent();
+
+  int groups();
+
+  /** The group that holds an inode, or a nearby one. */
+  int group(long inode);
+
+  /** Visits the inodes that differ themselves, including those that were allocated or freed. */
+  void differing(InodeVisitor visitor) throws IOException;
+
+  /** Visits ranges that now belong to this inode and no other. It may omit some. */
+  void exclusiveRanges(long inode, RangeList.Visitor visitor) throws IOException;
+
+  /** Removes ranges that now belong to no inode: free space and the file system's structures. */
+  RangeList withoutUnowned(RangeList ranges) throws IOException;
+
+  /** Visits the inodes of a group that were in use. Those that differ may be left out. */
+  void scan(int group, Scanner scanner) throws IOException;
+
+  /**
+   * Visits the parent directories that an inode records, and returns the number of its other links,
+   * which must be searched for.
+   */
+  long parents(long inode, InodeVisitor visitor) throws IOException;
+
+  /** Receives the inodes of a group. */
+  interface Scanner {
+    /** A range with an inode's data, directory entries, attributes or extent map. */
+    void range(long inode, long from, long to) throws IOException;
+
+    /** An inode that may have changed although its known ranges have not. */
+    void suspect(long inode) throws IOException;
+
+    void directory(long inode);
+  }
+}
