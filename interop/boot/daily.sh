@@ -1,49 +1,100 @@
 #!/bin/bash
-# Works with a detached Debian VM: --disk, --mount, exec, copy, a reboot, stop, commit and a second run.
+# Works with a detached VM: --disk, --mount, shell, exec, copy, a reboot, stop, commit, a kill and --timeout.
 #
-#   interop/boot/daily.sh DIR
+#   interop/boot/daily.sh [DISK]
 #
-# DIR has the disks of disks.sh. Their kernel has no 9p, so the host needs virtiofsd. INTARSIA_COMMAND selects the program.
+# DISK is the disk of small-disk.sh; without it one is built, which needs root. Its kernel has no 9p, so the host needs
+# virtiofsd. INTARSIA_COMMAND selects the program.
 set -eu
-command=${INTARSIA_COMMAND:-$(dirname "$(readlink -f "$0")")/../../intarsia}
-disk=$(readlink -f "$1/plain-bios.raw")
+here=$(dirname "$(readlink -f "$0")")
+command=${INTARSIA_COMMAND:-$here/../../intarsia}
 work=$(mktemp -d /var/tmp/intarsia-daily-XXXXXX)
-trap '$command -q stop dev --force 2>/dev/null || true; rm -rf "$work"' EXIT
-cd "$work"
 export INTARSIA_STORE=$work/store
+trap '$command -q stop dev --force 2>/dev/null || true; rm -rf "$work"' EXIT
+disk=$(readlink -f "${1:-$work/small.raw}")
+[ $# -gt 0 ] || "$here/small-disk.sh" "$disk"
+cd "$work"
+mkdir runtime
+export XDG_RUNTIME_DIR=$work/runtime # for the VM's keys and sockets
+exec </dev/null
 
 # check WHAT COMMAND...
 check() {
   local what=$1
   shift
-  "$@" </dev/null || { echo "daily.sh: failed: $what" >&2 && exit 1; }
+  "$@" || { echo "daily.sh: failed: $what" >&2 && exit 1; }
   echo "ok: $what"
 }
+
+# exits STATUS TEXT COMMAND...
+exits() {
+  local wanted=$1 text=$2 status=0 output
+  shift 2
+  output=$("$@" 2>&1) || status=$?
+  [ $status = "$wanted" ] && grep -q -- "$text" <<<"$output" || { echo "status $status: $output" >&2 && false; }
+}
+
+# eventually CONDITION
+eventually() {
+  for _ in {1..300}; do
+    ! eval "$1" || return 0
+    sleep 1
+  done
+  false
+}
+
 guest() { $command exec dev -- "$@"; }
+no_vm_files() { [ -z "$(ls -A runtime)" ] && [ -z "$(find store -type s)" ]; }
+options="--no-network --memory 256MiB"
 
 $command -q init
-$command -q checkin "$disk" debian
-$command -q clone debian dev
-mkdir 'read only' writable
-echo hello >'read only/file'
+$command -q checkin "$disk" small
+check 'a boot that exceeds --timeout fails' exits 1 'did not boot within 1 s' $command run small $options --timeout 1 --detach
+check 'it leaves no clone, keys or sockets' eval '[ "$($command live --json | jq length)" = 0 ] && no_vm_files'
 
-check 'a detached VM starts from a terminal, which then closes' \
-  script -qec "$command run live/dev --detach --no-network --disk 3GiB --mount 'read only:/src' --mount writable:/out:rw" /dev/null
-check 'the root file system has grown' guest '[ $(df -m --output=size / | tail -n 1) -gt 2400 ]'
+$command -q clone small dev
+mkdir 'read only' writable
+ln -s writable link
+echo hello >'read only/file'
+ssh-keygen -q -t ed25519 -N '' -f user-key
+check 'a detached VM starts from a terminal, which then closes' script -qec "$command run live/dev --detach $options \
+  --disk 3GiB --ssh-key user-key.pub --mount 'read only:/src' --mount link:/out:rw" /dev/null
+check 'the root file system on LVM has grown' guest '[ $(df -m --output=size / | tail -n 1) -gt 2700 ]'
 check 'the guest sees only the shared directories, and cannot make one writable' \
   guest '[ "$(ls -A /src)" = file ] && [ -z "$(ls -A /out)" ] && mount -o remount,rw /src && ! touch /src/new && cp /src/file /out/'
 check 'a writable share reaches the host' cmp 'read only/file' writable/file
-check 'copy in' $command copy -r 'read only' 'dev:/root/a b'
-check 'copy out' $command copy 'dev:a b/file' .
+check 'copy in' $command -q copy -r 'read only' 'dev:/root/a b'
+check 'copy out' $command -q copy 'dev:a b/file' .
 check 'the copy is intact' cmp 'read only/file' file
+check 'shell has a terminal and returns its status' exits 7 /dev/pts/ script -qec "$command shell dev" /dev/null <<<'tty; exit 7'
 
-boot=$(guest cat /proc/sys/kernel/random/boot_id </dev/null)
-guest 'sync; reboot -f' </dev/null || true
-check 'the shares are back after a reboot' guest "! grep $boot /proc/sys/kernel/random/boot_id && grep -q hello /src/file"
-key=$(guest 'head -n 1 /run/intarsia/root.keys | cut -d" " -f2' </dev/null)
+script -qc "$command shell dev" /dev/null <<<'touch /out/opened; sleep 600' >/dev/null &
+terminal=$!
+check 'another shell opens' eventually '[ -e writable/opened ]'
+kill -KILL $terminal
+wait $terminal 2>/dev/null || true
+check 'closing its terminal ends the shell, but not the VM' guest 'timeout 300 sh -c "while pidof sleep; do usleep 500000; done"'
+
+boot=$(guest cat /proc/sys/kernel/random/boot_id)
+check 'a reboot ends a command' exits 255 '' guest 'sync; reboot -f'
+check 'the shares are back after the reboot' guest "! grep $boot /proc/sys/kernel/random/boot_id && grep -q hello /src/file"
+guest 'cut -s -d" " -f2 /run/intarsia/root.keys; sed -n 4p /run/intarsia/host-key' >keys
 check stop $command stop dev
+check 'it leaves no keys or sockets' no_vm_files
 
 $command -q commit dev saved
 $command -q checkout saved saved.raw
-check 'the committed disk does not contain the key' eval '[ -n "$key" ] && ! grep -qaF -- "$key" saved.raw'
-check 'the clone boots again' $command run live/dev --no-network -- 'grep hello "a b/file"'
+check 'the committed disk contains none of the three keys' eval '[ "$(grep -c . keys)" = 3 ] && ! grep -qaFf keys saved.raw'
+check 'nor a change to the accounts or to sshd' eval '$command compare small saved >changes && grep -q "/root/a b" changes &&
+  ! grep -E "/etc/(ssh/.*conf|passwd|shadow|pam)|/\.ssh" changes'
+
+check 'the clone boots again' $command run live/dev --detach $options
+check 'it has kept its files' guest 'grep -q hello "a b/file"'
+owner=$($command live --json | jq -r '.[0].usedBy | split(" ")[1]')
+children=$(ps -o pid= --ppid "$owner")
+# The children go first, because one of them would delete the keys at once.
+kill -STOP "$owner"
+kill -KILL $children "$owner"
+check 'a killed VM leaves its keys behind' eval '! no_vm_files'
+check 'the next command removes them' eventually '$command list >/dev/null && no_vm_files'
+check 'the VM is no longer listed as running' exits 1 'is not running' guest true
