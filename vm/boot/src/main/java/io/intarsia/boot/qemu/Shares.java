@@ -23,12 +23,16 @@ public final class Shares implements AutoCloseable {
 
   /**
    * Runs in a mount namespace, with the directory, ro or rw, and virtiofsd's command. Only recent
-   * versions of virtiofsd have a read-only mode of their own.
+   * versions of virtiofsd have a read-only mode of their own. The separate remount keeps flags such
+   * as nosuid, which a user namespace may not clear.
    */
   private static final String SERVE =
       """
       set -e
-      [ "$2" = rw ] || mount --bind -o ro "$1" "$1"
+      if [ "$2" != rw ]; then
+        mount --bind "$1" "$1"
+        mount -o remount,bind,ro "$1"
+      fi
       shift 2
       exec setpriv --pdeathsig KILL "$@"
       """;
@@ -36,13 +40,12 @@ public final class Shares implements AutoCloseable {
   /**
    * A shared directory.
    *
-   * @param host an absolute path
    * @param guest the mount point
    */
   public record Share(Path host, String guest, boolean writable) {}
 
   private final Cleanup cleanup = new Cleanup();
-  private final List<Share> shares;
+  private final List<Share> shares = new ArrayList<>();
   private final long memoryBytes;
   private final boolean has9p;
   private @Nullable String virtiofsd;
@@ -50,14 +53,35 @@ public final class Shares implements AutoCloseable {
 
   /** Finds out what the host offers. */
   public Shares(List<Share> shares, Launch launch) throws IOException {
-    this.shares = shares;
-    this.memoryBytes = launch.options().memoryBytes();
-    this.has9p = !shares.isEmpty() && has9p(QemuCommand.of(launch).getFirst());
-    this.virtiofsd =
-        VIRTIOFSD.stream()
-            .filter(each -> Files.isExecutable(Path.of(each)))
-            .findFirst()
-            .orElse(null);
+    this(
+        shares,
+        launch.options().memoryBytes(),
+        !shares.isEmpty() && has9p(QemuCommand.of(launch).getFirst()),
+        findVirtiofsd());
+  }
+
+  Shares(List<Share> shares, long memoryBytes, boolean has9p, @Nullable String virtiofsd)
+      throws IOException {
+    this.memoryBytes = memoryBytes;
+    this.has9p = has9p;
+    this.virtiofsd = virtiofsd;
+    for (Share share : shares) {
+      // virtiofsd would resolve a relative path against /, and QEMU against the VM's directory.
+      Path host = share.host().toRealPath();
+      this.shares.add(new Share(host, share.guest(), share.writable()));
+      // A mount on / has no effect, and versions of virtiofsd differ in how they split options.
+      if (host.toString().matches("(?s)/|.*[,=\\\\].*")) {
+        this.virtiofsd = null;
+        virtiofsProblem = "virtiofsd cannot share /, or a path with ',', '=' or '\\'";
+      }
+    }
+  }
+
+  static @Nullable String findVirtiofsd() {
+    return VIRTIOFSD.stream()
+        .filter(each -> Files.isExecutable(Path.of(each)))
+        .findFirst()
+        .orElse(null);
   }
 
   private static boolean has9p(String qemu) throws IOException {
@@ -88,18 +112,9 @@ public final class Shares implements AutoCloseable {
     }
   }
 
-  private void startDaemon(String program, int index, ScratchDirectory scratch) throws IOException {
+  List<String> daemonCommand(String program, int index, Path socket) throws IOException {
     Share share = shares.get(index);
-    // It must be absolute, because virtiofsd changes to the root directory before resolving it.
-    String source = share.host().toRealPath().toString();
-    if (source.equals("/") || source.matches("(?s).*[,=\\\\].*")) {
-      // A mount on / has no effect, and versions of virtiofsd differ in how they split options.
-      virtiofsd = null;
-      virtiofsProblem = "virtiofsd cannot share /, or a path with ',', '=' or '\\'";
-      return;
-    }
-    Path socket = scratch.resolve(socket(index));
-    Path log = scratch.resolve(tag(index) + ".log");
+    String source = share.host().toString();
     List<String> command = new ArrayList<>(List.of("setsid", "unshare", "--mount"));
     if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
       command.add("--map-root-user");
@@ -107,6 +122,13 @@ public final class Shares implements AutoCloseable {
     command.addAll(List.of("sh", "-c", SERVE, "sh", source));
     command.addAll(List.of(share.writable() ? "rw" : "ro", program, "--socket-path=" + socket));
     command.addAll(List.of("-o", "source=" + source, "-o", "sandbox=chroot"));
+    return command;
+  }
+
+  private void startDaemon(String program, int index, ScratchDirectory scratch) throws IOException {
+    Path socket = scratch.resolve(socket(index));
+    Path log = scratch.resolve(tag(index) + ".log");
+    List<String> command = daemonCommand(program, index, socket);
     Process daemon =
         scratch.program(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     cleanup.add(() -> HostProgram.kill(daemon));
@@ -127,7 +149,7 @@ public final class Shares implements AutoCloseable {
     }
   }
 
-  private static String socket(int index) {
+  static String socket(int index) {
     return tag(index) + ".sock";
   }
 
