@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +91,30 @@ class UpstreamTest {
 
     Files.delete(userFile());
     assertThat(failure(1, "refresh", "test-1.0")).contains("not in 'intarsia upstreams'");
+  }
+
+  @Test
+  void refreshDoesNotDropASignatureCheck() throws Exception {
+    String entry = publish("test", "a", 1);
+    String sign =
+        """
+        set -e
+        export GNUPGHOME=$1/gnupg
+        mkdir -m 700 "$GNUPGHOME"
+        trap 'gpgconf --kill gpg-agent' EXIT
+        gpg -q --batch --passphrase '' --quick-generate-key test@example.org ed25519
+        gpg -q --batch --detach-sign "$1/a.sums"
+        gpg --export >"$1/keys.gpg"
+        """;
+    HostProgram.run(List.of("sh", "-c", sign, "sh", home.toString()));
+    Files.writeString(userFile(), entry + "keyring = '" + home + "/keys.gpg'\n");
+    Run.good(home, "checkin", "--upstream", "test");
+
+    Files.writeString(userFile(), publish("test", "a", 2));
+    assertThat(failure(1, "refresh", "test", "--force")).contains("no longer has a keyring");
+    assertStored("test", 1);
+    Run.good(home, "checkin", "--upstream", "test");
+    assertThat(refresh("refresh", "test")).isEqualTo("unchanged");
   }
 
   @Test

@@ -182,6 +182,11 @@ final class CheckInDiskCommand extends CheckInCommand {
       CheckInResult result =
           new UrlCheckIn(program, library, chosen.name()).run(chosen.source(), request);
       program.hint("verified: " + chosen.verification());
+      if (result.version() > 1) {
+        program.hint(
+            "to store a version only if there is a new release, use 'intarsia refresh %s'"
+                .formatted(result.image()));
+      }
       return result;
     }
     if (isDownload()) {

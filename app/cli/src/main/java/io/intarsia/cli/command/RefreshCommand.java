@@ -127,6 +127,12 @@ final class RefreshCommand extends LibraryCommand {
     String image = last.version().image();
     String upstream = last.origin().upstream();
     Source source = upstream == null ? trusted : Upstreams.read(program).follow(upstream, image);
+    if (upstream != null && last.origin().source().keyring() != null && source.keyring() == null) {
+      throw new LibraryException(
+          ("%s was verified by a signature, but the upstream image '%s' no longer has a keyring; restore it in"
+                  + " upstreams.toml, or accept unsigned releases with 'intarsia checkin --upstream %s %s'")
+              .formatted(last.reference(), upstream, upstream, image));
+    }
     CheckInResult result =
         new UrlCheckIn(program, library, upstream)
             .run(
