@@ -114,13 +114,31 @@ class TinyGuestTest {
     Cli cli = Cli.create(directory.resolve("store"));
     cli.good("checkin", diskWithSshd(), "tiny");
     cli.good("clone", "tiny", "dev");
-    List<String> path = mockSsh("case $* in *where) pwd; exit 7; esac");
+    List<String> path =
+        mockSsh(
+            """
+            case $* in
+            *where) pwd; exit 7 ;;
+            *sync) mkdir "$0.synced" ;;
+            *poweroff) touch "$0.stopping" ;;
+            esac\
+            """);
     try {
       Cli.Outcome started = Cli.end(cli.start(path, "run", "live/dev", "--detach"));
       assertThat(started.status()).as(started.err()).isZero();
       assertThat(cli.json("live").get(0).get("running").asBoolean()).isTrue();
       assertThat(Cli.end(cli.start(path, "exec", "dev", "--", "where")).status()).isEqualTo(7);
+
+      // The mock's sync succeeds only once.
+      assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).doesNotContain("'sync'");
+      assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).contains("could not run 'sync'");
+
+      Cli.Running shutdown = cli.start("stop", "dev");
+      await("the shutdown begins", () -> Files.exists(directory.resolve("ssh.stopping")));
       cli.good("stop", "dev", "--force");
+      Cli.Outcome overtaken = Cli.end(shutdown);
+      assertThat(overtaken.status()).as(overtaken.err()).isEqualTo(1);
+      assertThat(overtaken.err()).contains("powered off");
       assertThat(cli.json("live").get(0).get("running").asBoolean()).isFalse();
 
       assertThat(Cli.end(cli.start(path, "run", "live/dev", "--detach")).status()).isZero();

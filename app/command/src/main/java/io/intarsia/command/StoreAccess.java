@@ -144,7 +144,8 @@ public final class StoreAccess {
     }
   }
 
-  boolean opensStoreItself() {
+  /** Whether this command opens the store directly, not through a server or within one. */
+  public boolean opensStoreItself() {
     return context == null && server() == null;
   }
 

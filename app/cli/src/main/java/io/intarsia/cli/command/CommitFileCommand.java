@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.boot.login.RunningVm;
 import io.intarsia.command.CommitCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -14,7 +15,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** The command-line variant of {@code commit}, which also accepts files in a live directory. */
+/**
+ * The command-line variant of {@code commit}, which also accepts files in a live directory, and
+ * flushes the caches of a guest that {@code run} has started.
+ */
 final class CommitFileCommand extends CommitCommand {
 
   CommitFileCommand(Intarsia program) {
@@ -40,6 +44,9 @@ final class CommitFileCommand extends CommitCommand {
   @Override
   protected int run(Library library) throws IOException {
     if (!isFile()) {
+      if (program.stores().opensStoreItself()) {
+        RunningVm.syncIfRunning(library, live.get(), program::note);
+      }
       return super.run(library);
     }
     CheckInRequest request =

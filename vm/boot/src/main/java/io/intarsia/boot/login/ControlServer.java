@@ -24,6 +24,9 @@ final class ControlServer {
   /** Answered when the guest has finished booting. */
   static final int LOGIN = 'l';
 
+  /** Like {@link #LOGIN}, but answered at once, without a port if the guest is booting. */
+  static final int STATE = 'q';
+
   /** Answered, like {@link #POWER_OFF}, when the VM has ended and its disks are closed. */
   static final int SHUT_DOWN = 's';
 
@@ -40,7 +43,8 @@ final class ControlServer {
 
   private final Duration timeout;
   private final List<SocketChannel> awaitingLogin = new ArrayList<>();
-  private final List<SocketChannel> awaitingEnd = new ArrayList<>();
+  private final List<SocketChannel> awaitingShutdown = new ArrayList<>();
+  private final List<SocketChannel> awaitingPowerOff = new ArrayList<>();
   private @Nullable ServerSocketChannel listener;
   private @Nullable Reply login;
   private volatile boolean stopRequested;
@@ -73,8 +77,10 @@ final class ControlServer {
       int request = Channels.newInputStream(client).read();
       synchronized (this) {
         if (request == SHUT_DOWN || request == POWER_OFF) {
-          awaitingEnd.add(client);
+          (request == SHUT_DOWN ? awaitingShutdown : awaitingPowerOff).add(client);
           stopRequested = true;
+        } else if (request == STATE && login == null) {
+          answer(client, new Reply(0, "the guest is booting or shutting down", timeout));
         } else {
           awaitingLogin.add(client);
           if (login != null) {
@@ -112,22 +118,25 @@ final class ControlServer {
   /** Answers all remaining clients; {@code problem} is empty after a clean shutdown. */
   synchronized void ended(String problem) throws IOException {
     booted(0, "the VM has stopped");
-    answer(awaitingEnd, new Reply(0, poweredOff ? "" : problem, timeout));
+    answer(awaitingShutdown, new Reply(0, problem, timeout));
+    answer(awaitingPowerOff, new Reply(0, "", timeout));
     if (listener != null) {
       listener.close();
     }
   }
 
   private static void answer(List<SocketChannel> clients, Reply reply) {
-    for (SocketChannel client : clients) {
-      try (DataOutputStream out = new DataOutputStream(Channels.newOutputStream(client))) {
-        out.writeInt(reply.port());
-        out.writeUTF(reply.problem());
-        out.writeLong(reply.timeout().toSeconds());
-      } catch (IOException e) {
-        // The client is gone.
-      }
-    }
+    clients.forEach(client -> answer(client, reply));
     clients.clear();
+  }
+
+  private static void answer(SocketChannel client, Reply reply) {
+    try (DataOutputStream out = new DataOutputStream(Channels.newOutputStream(client))) {
+      out.writeInt(reply.port());
+      out.writeUTF(reply.problem());
+      out.writeLong(reply.timeout().toSeconds());
+    } catch (IOException e) {
+      // The client is gone.
+    }
   }
 }

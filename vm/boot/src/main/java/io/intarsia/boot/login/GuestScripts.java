@@ -56,7 +56,8 @@ final class GuestScripts {
       [ -e "$blocks/$device" ] || fail "cannot find its device"
       volume=
       if grep -qs ^LVM- $blocks/$device/dm/uuid; then
-        volume=$source device=$(ls $blocks/$device/slaves | tail -n 1)
+        volume=/dev/mapper/$(cat $blocks/$device/dm/name)
+        device=$(ls $blocks/$device/slaves | tail -n 1)
       fi
       [ ! -e $blocks/$device/dm ] || fail "it is on an encrypted or thin volume"
       if [ -e $blocks/$device/partition ]; then

@@ -74,10 +74,12 @@ public final class Run {
       problem = "";
       return status;
     } catch (IOException e) {
-      problem = Objects.requireNonNullElse(e.getMessage(), problem);
-      throw control.wasPoweredOff()
-          ? new LibraryException("the VM was powered off by 'intarsia stop --force'", e)
-          : e;
+      IOException failure =
+          control.wasPoweredOff()
+              ? new LibraryException("the VM was powered off by 'intarsia stop --force'", e)
+              : e;
+      problem = Objects.requireNonNullElse(failure.getMessage(), problem);
+      throw failure;
     } finally {
       control.ended(problem);
     }
@@ -171,9 +173,7 @@ public final class Run {
     try {
       obstacle = setup.awaitReady();
       if (obstacle != null && needsLogin()) {
-        List<String> log = qemu.console().log().text().lines().filter(s -> !s.isBlank()).toList();
-        log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
-            .forEach(line -> notes.accept("console: " + line));
+        qemu.console().log().lastLines(LOG_LINES).forEach(line -> notes.accept("console: " + line));
         throw new LibraryException(cannotLogIn(obstacle));
       }
     } catch (LibraryException e) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** A VM that another process of this user has started with {@link Run}. */
 public final class RunningVm {
   private static final int PROBE_SECONDS = 30;
+  private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
   private final String name;
   private final Path directory;
@@ -47,6 +48,40 @@ public final class RunningVm {
               ? "'" + name + "' was started by another user; run this command as that user"
               : "'%s' is not running; start it with 'intarsia run live/%s --detach'"
                   .formatted(name, name));
+    }
+  }
+
+  /**
+   * Makes the guest write its caches to a live image, if this user runs a VM on it. {@code notes}
+   * receives a warning if that fails.
+   */
+  public static void syncIfRunning(Library library, String name, Consumer<String> notes)
+      throws IOException {
+    Path directory = VmMarker.find(library, name);
+    if (directory != null && !new RunningVm(name, directory, notes).sync()) {
+      notes.accept(
+          "could not run 'sync' in '" + name + "', so the guest's latest writes may be missing");
+    }
+  }
+
+  private boolean sync() throws IOException {
+    int port;
+    try {
+      port = request(ControlServer.STATE).port();
+    } catch (LibraryException e) {
+      return false; // the VM has just ended
+    }
+    if (port == 0) {
+      return false;
+    }
+    Process sync = new Ssh(directory, port).startSilently("sync", Ssh.CONNECT_SECONDS);
+    try {
+      return sync.waitFor(SYNC_TIMEOUT) && sync.exitValue() == 0;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } finally {
+      sync.destroy();
     }
   }
 

@@ -92,7 +92,7 @@ record Ssh(Path directory, int port) {
 
   /** The last error message of the last quiet command, safe to print. */
   String lastError() throws IOException {
-    String line = errors().strip().lines().reduce("no message", (_, next) -> next);
+    String line = errors().strip().lines().reduce("no message", (_, next) -> next).strip();
     return line.substring(0, Math.min(line.length(), 300)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 

@@ -95,6 +95,20 @@ public final class ConsoleLog {
     return text.substring(Math.max(0, text.length() - MAX_CHARS)) + examineLine();
   }
 
+  /** The last lines that are not blank, without the register dump that follows a kernel panic. */
+  public synchronized List<String> lastLines(int count) {
+    List<String> lines = text().lines().filter(each -> !each.isBlank()).toList();
+    int end = lines.size();
+    if (PANIC.equals(failure())) {
+      for (int i = 0; i < lines.size(); i++) {
+        if (PANIC.equals(find(FAILURES, lines.get(i))) && !lines.get(i).contains("---[ end")) {
+          end = i + 1;
+        }
+      }
+    }
+    return lines.subList(Math.max(0, end - count), end);
+  }
+
   private String examineLine() {
     String plain =
         CONTROL.matcher(new String(line, 0, lineBytes, StandardCharsets.UTF_8)).replaceAll("");

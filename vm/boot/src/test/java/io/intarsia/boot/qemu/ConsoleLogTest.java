@@ -17,6 +17,15 @@ class ConsoleLogTest {
     return log;
   }
 
+  @Test
+  void theLastLinesShowTheCauseOfAPanic() {
+    String cause = "one\r\n/init: not found\r\n\r\n";
+    String panic = "Kernel panic - not syncing: Attempted to kill init!";
+    assertThat(log(cause).lastLines(3)).containsExactly("one", "/init: not found");
+    assertThat(log(cause + panic + "\r\nRAX: 0\r\n---[ end " + panic + " ]---\r\n").lastLines(2))
+        .containsExactly("/init: not found", panic);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

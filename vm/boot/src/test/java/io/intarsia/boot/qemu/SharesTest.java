@@ -47,10 +47,8 @@ class SharesTest {
             .endsWith("-o", "source=" + expected, "-o", "sandbox=chroot");
         assertThat(shares.qemuOptions())
             .anyMatch(option -> option.startsWith("vhost-user-fs-pci"))
-            .anyMatch(
-                option ->
-                    option.endsWith(
-                        ",readonly=" + (writable ? "off" : "on") + ",path=" + expected));
+            .anyMatch(option ->
+                option.endsWith(",readonly=" + (writable ? "off" : "on") + ",path=" + expected));
       }
     }
   }
