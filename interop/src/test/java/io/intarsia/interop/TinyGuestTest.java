@@ -135,7 +135,10 @@ class TinyGuestTest {
 
       Cli.Running shutdown = cli.start("stop", "dev");
       await("the shutdown begins", () -> Files.exists(directory.resolve("ssh.stopping")));
+      Cli.Running late = cli.start(path, "exec", "dev", "--", "where");
+      await("exec says why it waits", () -> Files.readString(late.err()).contains("waiting"));
       cli.good("stop", "dev", "--force");
+      assertThat(Cli.end(late).status()).isEqualTo(1);
       Cli.Outcome overtaken = Cli.end(shutdown);
       assertThat(overtaken.status()).as(overtaken.err()).isEqualTo(1);
       assertThat(overtaken.err()).contains("powered off");

@@ -27,6 +27,9 @@ final class ControlServer {
   /** Like {@link #LOGIN}, but answered at once, without a port if the guest is booting. */
   static final int STATE = 'q';
 
+  /** The problem that {@link #STATE} reports while {@link #LOGIN} would wait. */
+  static final String BUSY = "the guest is booting or shutting down";
+
   /** Answered, like {@link #POWER_OFF}, when the VM has ended and its disks are closed. */
   static final int SHUT_DOWN = 's';
 
@@ -80,7 +83,7 @@ final class ControlServer {
           (request == SHUT_DOWN ? awaitingShutdown : awaitingPowerOff).add(client);
           stopRequested = true;
         } else if (request == STATE && login == null) {
-          answer(client, new Reply(0, "the guest is booting or shutting down", timeout));
+          answer(client, new Reply(0, BUSY, timeout));
         } else {
           awaitingLogin.add(client);
           if (login != null) {

@@ -111,7 +111,11 @@ public final class RunningVm {
 
   /** A guest that has just been told to reboot still counts as booted, so this also probes it. */
   private Ssh awaitLogin() throws IOException {
-    Reply reply = request(ControlServer.LOGIN);
+    Reply reply = request(ControlServer.STATE);
+    if (reply.problem().equals(ControlServer.BUSY)) {
+      notes.accept(ControlServer.BUSY + "; waiting for it");
+      reply = request(ControlServer.LOGIN);
+    }
     Deadline deadline = Deadline.after(reply.timeout());
     while (reply.port() != 0 && !deadline.hasPassed()) {
       Ssh ssh = new Ssh(directory, reply.port());
