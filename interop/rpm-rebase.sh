@@ -1,8 +1,10 @@
 #!/bin/bash
-# Tests 'intarsia rebase' on RPM systems. The guest is made of Debian's files, with its rpm, dnf and zypper, and
+# Tests 'intarsia rebase' on RPM systems. The guest is made of Debian's files, with its rpm and package managers, and
 # without dpkg's database. Needs root.
 #
 # usage: rpm-rebase.sh [dnf] [zypper]      $TREE keeps the guest's files between runs
+#        rpm-rebase.sh dnf5                takes them from Debian unstable
+#        rpm-rebase.sh yum                 $TREE must have yum 3 and its versionlock plugin, which Debian lacks
 set -euo pipefail
 root=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 program=${INTARSIA_COMMAND:-$root/intarsia}
@@ -65,12 +67,18 @@ END
 lua() { printf '%%%s -p <lua>\n%s\n' "$1" "$2"; }
 append() { echo "local f = io.open('$1', 'a'); f:write($2); f:close()"; }
 
+bootstrap() {
+  mmdebstrap --quiet --variant=essential --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/'{doc,man,locale}'/*' "$@" "$tree"
+}
 if [ ! -d "$tree" ]; then
-  # Debian declares a conflict between dnf's plugins and zypper, so versionlock is only unpacked.
-  apt-get -qq download dnf-plugins-core
-  mmdebstrap --quiet --variant=essential --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/'{doc,man,locale}'/*' \
-    --include=dnf,rpm,zypper,python3-dateutil,python3-dbus,python3-distro "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$tree"
-  dpkg-deb --fsys-tarfile dnf-plugins-core_*.deb | tar -x -C "$tree" --keep-directory-symlink
+  if [ "$*" = dnf5 ]; then
+    bootstrap --include=dnf5,rpm unstable
+  else
+    # Debian declares a conflict between dnf's plugins and zypper, so versionlock is only unpacked.
+    apt-get -qq -o APT::Sandbox::User=root download dnf-plugins-core
+    bootstrap --include=dnf,rpm,zypper,python3-dateutil,python3-dbus,python3-distro "$(. /etc/os-release && echo "$VERSION_CODENAME")"
+    dpkg-deb --fsys-tarfile dnf-plugins-core_*.deb | tar -x -C "$tree" --keep-directory-symlink
+  fi
   rm -rf "$tree"/{var/lib/dpkg,etc/apt,etc/debian_version,usr/bin/dpkg*}
   mkdir -p "$tree/etc/rpm"
   echo '%_dbpath /var/lib/rpm' >"$tree/etc/rpm/macros"
@@ -84,15 +92,38 @@ for v in 1 2; do
     $'/opt/a\n/opt/z\n/opt/m\n/opt/link\n%ghost /opt/ghost'
   payload=w0.ufdio build altered $v '' "mkdir srv; for f in patched gone private strict; do echo \$f $v >srv/\$f; done" \
     $'/srv/patched\n/srv/gone\n/srv/private\n%config /srv/strict\n'$'%posttrans\ncat /srv/patched >>/srv/seen'
-  build kernel $v $'Provides: installonlypkg(kernel)\nProvides: multiversion(kernel)' "mkdir boot; echo $v >boot/vmlinuz-$v; touch boot/initramfs-$v.img" \
-    "/boot/vmlinuz-$v
-%ghost /boot/initramfs-$v.img
-$(lua posttrans "$(append /boot/initramfs-$v.img "io.open('/etc/hostname'):read('*a')")
-$(append /boot/loader/entries/$v.conf "'linux /vmlinuz-$v\\ninitrd /initramfs-$v.img\\n'")")
-$(lua postun "os.remove('/boot/loader/entries/$v.conf')")"
   build needy $v "Requires: lib = $v"
 done
-build kernel 0 $'Provides: installonlypkg(kernel)\nProvides: multiversion(kernel)'
+for v in 0 1 2; do
+  build kernel $v $'Provides: installonlypkg(kernel)\nProvides: multiversion(kernel)' \
+    "mkdir -p boot usr/lib/modules/$v.x; echo $v >usr/lib/modules/$v.x/vmlinuz; touch boot/vmlinuz-$v.x boot/initramfs-$v.x.img" \
+    "/usr/lib/modules/$v.x
+%ghost /boot/vmlinuz-$v.x
+%ghost /boot/initramfs-$v.x.img
+%posttrans
+kernel-install add $v.x
+%preun
+kernel-install remove $v.x"
+done
+# Behaves like Fedora's kernel-install with its plugins for GRUB and dracut. Like them, it hides errors.
+cat >rpms/kernel-install <<'END'
+#!/bin/sh
+id=$(grep -xE '[0-9a-f]{32}' /etc/machine-id) || exit 0
+entry=/boot/loader/entries/$id-$2.conf
+if [ "$1" = add ]; then
+  hostonly=yes
+  for each in /etc/dracut.conf.d/*.conf; do [ ! -f "$each" ] || . "$each"; done
+  cp /usr/lib/modules/$2/vmlinuz /boot/vmlinuz-$2
+  [ -e /etc/break-dracut ] || echo "$(cat /etc/hostname) hostonly=$hostonly" >/boot/initramfs-$2.img
+  printf '%s\n' "linux /boot/vmlinuz-$2" "initrd /boot/initramfs-$2.img" "options ${options:-$(cat /proc/cmdline)}" >$entry
+else
+  rm -f $entry /boot/vmlinuz-$2 /boot/initramfs-$2.img
+fi
+exit 0
+END
+printf '%s system_u:object_r:%s:s0\n' '/.*' default_t '/etc(/.*)?' etc_t '/boot(/.*)?' boot_t '/usr(/.*)?' usr_t \
+  /etc/resolv.conf net_conf_t >rpms/file_contexts
+builder=11111111111111111111111111111111
 for name in old needed former unwanted; do build $name 1; done
 build new 1 '' 'mkdir dev sys' $'%dir /dev\n%dir %attr(555,root,root) /sys'
 build renamed 1 'Obsoletes: former < 2'
@@ -113,23 +144,29 @@ tar -cf rpms/own.tar own
 truncate -s 600M empty
 mke2fs -q -t ext4 -d "$tree" empty
 for front_end; do
-  if [ "$front_end" = dnf ]; then
-    like=fedora repositories=/etc/yum.repos.d
-    lock='echo "locked-0:1-1.*" >/etc/dnf/plugins/versionlock.list; echo exclude=unwanted >>/etc/dnf/dnf.conf'
-  else
-    like=suse repositories=/etc/zypp/repos.d
-    lock='printf "type: package\nmatch_type: glob\nsolvable_name: %s\n\n" locked unwanted >/etc/zypp/locks'
-  fi
+  like=fedora repositories=/etc/yum.repos.d
+  case $front_end in
+    dnf) lock='echo "locked-0:1-1.*" >/etc/dnf/plugins/versionlock.list; echo exclude=unwanted >>/etc/dnf/dnf.conf' ;;
+    dnf5) lock='dnf5 -q --releasever=9 versionlock add locked >&2; echo exclude=unwanted >>/etc/dnf/dnf.conf' ;;
+    yum) lock='echo "0:locked-1-1.*" >/etc/yum/pluginconf.d/versionlock.list; echo exclude=unwanted >>/etc/yum.conf' ;;
+    zypper)
+      like=suse repositories=/etc/zypp/repos.d
+      lock='printf "type: package\nmatch_type: glob\nsolvable_name: %s\n\n" locked unwanted >/etc/zypp/locks'
+      ;;
+  esac
   base=$front_end-base
   cp empty one
-  # SUSE and Fedora keep the database in /usr.
-  [ "$front_end" = dnf ] || inside one 'mkdir -p /usr/lib/sysimage/rpm; rm -rf /var/lib/rpm; ln -s ../../usr/lib/sysimage/rpm /var/lib/rpm
+  # SUSE keeps the database in /usr.
+  [ "$front_end" != zypper ] || inside one 'mkdir -p /usr/lib/sysimage/rpm; rm -rf /var/lib/rpm; ln -s ../../usr/lib/sysimage/rpm /var/lib/rpm
     printf "[main]\nmultiversion = provides:multiversion(kernel)\n" >/etc/zypp/zypp.conf'
   inside one "printf 'ID=example\nID_LIKE=$like\nVERSION_ID=9\n' >/usr/lib/os-release; echo base >/etc/hostname
-    mkdir -p /boot/loader/entries /etc/dracut.conf.d
+    mkdir -p /boot/loader/entries /etc/dracut.conf.d /etc/selinux/example/contexts/files
+    install kernel-install /usr/bin; echo $builder >/etc/machine-id; echo >/etc/resolv.conf
+    printf 'SELINUX=enforcing\nSELINUXTYPE=example\n' >/etc/selinux/config; cp file_contexts /etc/selinux/example/contexts/files
+    export options='root=LABEL=guest ro'
     rpm -i kernel-0-* \$(for each in lib locked shared linked altered kernel old needed former; do echo \$each-1-*; done)"
   cp one two
-  inside two 'rpm --import key; rpm -U lib-2-* locked-2-* shared-2-* linked-2-* altered-2-* new-1-* renamed-1-* unwanted-1-* pre-1-* post-1-* posttrans-1-*
+  inside two 'export options=base; rpm --import key; rpm -U lib-2-* locked-2-* shared-2-* linked-2-* altered-2-* new-1-* renamed-1-* unwanted-1-* pre-1-* post-1-* posttrans-1-*
     rpm -i kernel-2-*; rpm -e old needed kernel-0
     echo patched in the base >/srv/patched; rm /srv/gone; chmod 600 /srv/private; echo base >/opt/ghost
     for each in /etc/shared.conf /etc/altered.conf /srv/strict; do echo base >$each; done'
@@ -137,7 +174,8 @@ for front_end; do
   i checkin two $base
   derive() { cp one image; inside image "$2"; i checkin image "$front_end-$1" --derived-from $base@1; image=$front_end-$1; }
 
-  derive web "rpm -i app-1-*; $lock; for each in /etc/hostname /etc/lib.conf /etc/shared.conf /srv/strict; do echo web >\$each; done"
+  derive web "rpm -i app-1-*; $lock; : >/etc/machine-id; rm /etc/linked.conf
+    for each in /etc/hostname /etc/lib.conf /etc/old.conf /etc/shared.conf /opt/m /srv/strict; do echo web >\$each; done"
   rebase 1 "$image" --onto $base --dry-run
   says 'lib 1-1 -> 2-1'
   grep '^    [a-z]' output >planned
@@ -146,9 +184,11 @@ for front_end; do
   is 'only files that both sides edited conflict' '/etc/shared.conf /srv/strict' "$(grep -o '^    /[^ ]*' output | xargs)"
   says 'kept back these packages of the base image: locked, unwanted'
   says 'restore the files: altered'
+  says 'as .rpmsave or .rpmorig: /etc/old.conf$'
+  says 'the previous version has them: /opt/m$'
   i checkout "$image@2" result
   is 'packages' 'altered-2 app-1 kernel-1 kernel-2 lib-2 linked-2 locked-1 needed-1 new-1 post-1 posttrans-1 pre-1 renamed-1 shared-2' "$(packages)"
-  is 'rpm -Va finds only what was edited' '/etc/altered.conf /etc/lib.conf /etc/shared.conf /srv/gone /srv/patched /srv/private /srv/strict' \
+  is 'rpm -Va finds only what was edited' '/etc/altered.conf /etc/lib.conf /etc/linked.conf /etc/shared.conf /srv/gone /srv/patched /srv/private /srv/strict' \
     "$(words 'rpm -Va | sed "s/.* //" | LC_ALL=C sort')"
   is 'configuration files' 'web default 2 web web base default 1' \
     "$(words 'cat /etc/lib.conf /etc/lib.conf.rpmnew /etc/shared.conf /srv/strict /etc/altered.conf /etc/locked.conf')"
@@ -156,10 +196,14 @@ for front_end; do
   is 'the changes in the base' 'patched in the base 600 base' "$(words 'cat /srv/patched; stat -c %a /srv/private; cat /opt/ghost')"
   is 'scriptlets ran once, and saw the files of the base' 'post 1 post 2 patched in the base' "$(words 'cat /etc/lib.log; tail -n 1 /srv/seen')"
   is 'hard links' '2 2' "$(words 'test /opt/a -ef /opt/z; stat -c %h /opt/a; cat /opt/link')"
-  is 'the image has its own initramfs' 'web 1.conf 2.conf' "$(words 'cat /boot/initramfs-2.img; ls /boot/loader/entries')"
+  is 'the image has its own generic initramfs' 'web hostonly=no' "$(words 'cat /boot/initramfs-2.x.img')"
+  is 'boot loader entries, without a machine ID' "$builder-1.x.conf $builder-2.x.conf options root=LABEL=guest ro" \
+    "$(words 'cd /boot/loader/entries; ls; grep options *-2.x.conf; cat /etc/machine-id')"
+  is 'SELinux labels' 'usr_t boot_t etc_t net_conf_t' \
+    "$(words 'test ! -e /.autorelabel; stat -c %C /usr/share/lib-2/data /boot/initramfs-2.x.img /etc/new.conf /etc/resolv.conf | cut -d: -f3')"
   signature='rpm -q lib gpg-pubkey --qf "%{version} %{sha256header} %{rsaheader:pgpsig}\n"'
   is 'the signature and its key' "$(inside two "$signature" | xargs)" "$(words "$signature")"
-  is 'no setting is left' '' "$(words 'grep -rlE "pkgverify|nocrypto|nofiledigest|hostonly|intarsia-base" /etc /root || true')"
+  is 'no setting is left' '' "$(words 'grep -rlE "pkgverify|nocrypto|nofiledigest|hostonly|intarsia-base|run/packages" /etc /root || true')"
   rm result
 
   for scriptlet in pre post posttrans; do
@@ -169,7 +213,12 @@ for front_end; do
     is "a failed %$scriptlet creates no version" no "$(i show "$image@2" 2>/dev/null && echo yes || echo no)"
   done
 
-  derive needy "rpm -i needy-1-*; tar -xf own.tar -C /var; cp key /var/own; mkdir -p $repositories
+  derive dracut 'touch /etc/break-dracut'
+  rebase 1 "$image" --onto $base
+  says 'did not create /boot/initramfs-2.x.img'
+
+  own=${builder//1/2}
+  derive needy "echo $own >/etc/machine-id; rpm -i needy-1-*; tar -xf own.tar -C /var; cp key /var/own; mkdir -p $repositories
     printf '[own]\nbaseurl=file:///var/own\ngpgcheck=1\nrepo_gpgcheck=0\ngpgkey=file:///var/own/key\n' >$repositories/own.repo"
   rebase 1 "$image" --onto $base
   says 'would remove needy,'
@@ -178,5 +227,8 @@ for front_end; do
   says "^$image@2"
   rebase 0 "$image@1" --onto $base --allow-removals
   says 'needy 1-1 removed'
+  i checkout "$image@3" result
+  is 'boot loader entries, with a machine ID' "$builder-1.x.conf $own-2.x.conf $own" "$(words 'ls /boot/loader/entries; cat /etc/machine-id')"
+  rm result
 done
 exit $failed

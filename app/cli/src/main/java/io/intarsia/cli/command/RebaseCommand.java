@@ -59,7 +59,7 @@ final class RebaseCommand extends DiskServingCommand {
         program,
         "rebase",
         "Apply a base image's updates to a derived image.",
-        "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf or zypper inside"
+        "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
             + " the image. The updated packages come from the base image, not from the network. The image keeps its"
             + " host name, keys and logs. The command requires root, except with --dry-run.",
         "A conflict occurs when a file has changed in both images. By default, the derived image's copy is kept and"

@@ -3,6 +3,7 @@ package io.intarsia.library.compare;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.manifest.DirectoryEntry;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,16 +11,29 @@ import org.jspecify.annotations.Nullable;
 
 /** The differences between two entries with the same path. */
 public final class EntryDifference {
+  private static final byte[] LABEL = "security.selinux".getBytes(StandardCharsets.US_ASCII);
+
   private EntryDifference() {}
 
-  /** Whether both are missing, or they are equal apart from timestamps and descendants. */
+  /**
+   * Whether both are missing, or they are equal apart from timestamps and descendants. A file that
+   * has yet to get its SELinux label equals one that has it.
+   */
   public static boolean equalsIgnoringTimes(
       @Nullable DirectoryEntry a, @Nullable DirectoryEntry b) {
     if (a == null || b == null) {
       return a == null && b == null;
     }
     List<String> changed = between(a, b);
-    return changed.isEmpty() || changed.equals(List.of("mtime"));
+    changed.remove("mtime");
+    if (sameXattrs(unlabelled(a), b.xattrs()) || sameXattrs(a.xattrs(), unlabelled(b))) {
+      changed.remove("xattrs");
+    }
+    return changed.isEmpty();
+  }
+
+  private static List<Xattr> unlabelled(DirectoryEntry entry) {
+    return entry.xattrs().stream().filter(each -> !Arrays.equals(each.name(), LABEL)).toList();
   }
 
   /** The names of {@link Comparison.Modified#changed}. */

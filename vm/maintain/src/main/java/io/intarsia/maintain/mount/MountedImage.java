@@ -238,6 +238,21 @@ public final class MountedImage implements AutoCloseable {
     menu.requireStillBootable(BootMenu.of(root()));
   }
 
+  /**
+   * Gives new files their SELinux labels now, since an enforcing system may not boot far enough to
+   * relabel them. Returns false if that has to be left to the guest.
+   */
+  public boolean relabel() throws IOException {
+    removeTemporaryFiles(); // labels depend on the final names
+    return system.relabel();
+  }
+
+  private void removeTemporaryFiles() throws IOException {
+    while (!temporary.isEmpty()) {
+      temporary.removeLast().close();
+    }
+  }
+
   /** Waits until the file systems are unmounted by anyone. */
   public void awaitEnd() throws InterruptedException {
     usage.awaitClosed();
@@ -254,9 +269,7 @@ public final class MountedImage implements AutoCloseable {
   public void close() throws IOException {
     boolean interrupted = Thread.interrupted(); // a pending interrupt would abort the cleanup
     try {
-      while (!temporary.isEmpty()) {
-        temporary.removeLast().close();
-      }
+      removeTemporaryFiles();
       system.unmount();
       if (!HostUser.isRoot()) {
         usage.awaitClosed(); // FUSE helpers keep writing after the unmount

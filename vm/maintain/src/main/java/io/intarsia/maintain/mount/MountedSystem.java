@@ -211,6 +211,12 @@ final class MountedSystem {
     HostProgram.run(command);
   }
 
+  /** Corrects the SELinux labels if any may be wrong; returns false if that is not possible. */
+  boolean relabel() throws IOException {
+    return !SelinuxLabels.mayBeWrong(root, files.resolveSibling(WorkDirectory.LOCK))
+        || SelinuxLabels.apply(root);
+  }
+
   /** Unmounts everything on the parts; throws {@link LibraryException} if they are busy. */
   void unmount() throws IOException {
     try {

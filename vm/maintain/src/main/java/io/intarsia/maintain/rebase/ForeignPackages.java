@@ -30,7 +30,7 @@ final class ForeignPackages {
         throw new LibraryException(
             "the package database '"
                 + path
-                + "' was changed in both the image and its base image; packages can be merged only in images that use apt, dnf 4 or zypper. Update the image with 'edit --chroot' instead");
+                + "' was changed in both the image and its base image; packages can be merged only in images that use apt, dnf, yum or zypper. Update the image with 'edit --chroot' instead");
       }
     }
   }

@@ -35,11 +35,10 @@ import org.tukaani.xz.XZOutputStream;
  * restore.sh} replaces it as soon as it is installed, and {@link RpmCorrections} does the rest.
  */
 final class RpmArchive {
-  /** The cpio variant without size limits, whose members refer to the header by index. */
-  private static final String MEMBER = "07070X%08x\0\0";
+  /** A cpio header without a size limit, which names a file by its index. Needs rpm 4.12. */
+  private static final String LARGE_MEMBER = "07070X%08x\0\0";
 
-  private static final String TRAILER =
-      "070701" + "0".repeat(88) + "0000000b00000000TRAILER!!!\0\0\0\0";
+  private static final long MAX_MEMBER_BYTES = 0xffffffffL;
 
   private final RpmSystem theirs;
   private final RpmPackage pkg;
@@ -133,11 +132,37 @@ final class RpmArchive {
     }
     for (List<Integer> links : inodes.values()) {
       for (int index : links) {
-        out.write(SystemFiles.bytes(MEMBER.formatted(index)));
+        out.write(SystemFiles.bytes(member(index, links)));
       }
       writeContent(links, out);
     }
-    out.write(SystemFiles.bytes(TRAILER));
+    out.write(SystemFiles.bytes(cpioHeader("TRAILER!!!", 0, 0, 1, 0)));
+  }
+
+  private String member(int index, List<Integer> links) {
+    RpmFile file = files.get(index);
+    if (file.sizeBytes() >= MAX_MEMBER_BYTES) {
+      return LARGE_MEMBER.formatted(index);
+    }
+    boolean hasContent = index == links.getLast() && (file.isRegular() || file.isSymbolicLink());
+    return cpioHeader(
+        "." + file.path(),
+        links.getFirst() + 1,
+        file.mode(),
+        links.size(),
+        hasContent ? file.sizeBytes() : 0);
+  }
+
+  /** The "new ASCII" format. rpm takes owners, times and devices from the package's header. */
+  private static String cpioHeader(String path, int inode, int mode, int links, long sizeBytes) {
+    String header =
+        "070701"
+            + "%08x"
+                .repeat(13)
+                .formatted(inode, mode, 0, 0, links, 0, sizeBytes, 0, 0, 0, 0, path.length() + 1, 0)
+            + path
+            + "\0";
+    return header + "\0".repeat(-header.length() & 3);
   }
 
   private void writeContent(List<Integer> links, OutputStream out) throws IOException {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to request from dnf or zypper. A system may have several versions of a package, as with
- * kernels, and several architectures.
+ * What to request from the package manager. A system may have several versions of a package, as
+ * with kernels, and several architectures.
  */
 final class RpmChoice {
   private static final Comparator<RpmPackage> BY_VERSION =
@@ -133,6 +133,16 @@ final class RpmChoice {
       changes.add(new PackageChange(key(each), our == null ? null : our.version(), each.version()));
     }
     return changes;
+  }
+
+  /** The image's packages that the changes upgrade or remove. */
+  List<RpmPackage> replacedBy(List<PackageChange> changes) {
+    return ours.packages().values().stream()
+        .filter(pkg ->
+            changes.stream()
+                .anyMatch(
+                    each -> each.name().equals(key(pkg)) && pkg.version().equals(each.from())))
+        .toList();
   }
 
   /** Whether the changes install this package. */

@@ -4,6 +4,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.mount.GuestPath;
 import io.intarsia.packages.rpm.RpmFile;
+import io.intarsia.packages.rpm.RpmPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class RpmCorrections {
   private final SortedMap<String, Change> changes = new TreeMap<>();
   private final SortedSet<String> incomplete = new TreeSet<>();
   private final SortedSet<String> replaced = new TreeSet<>();
+  private final SortedSet<String> overwritten = new TreeSet<>();
 
   RpmCorrections(RpmChoice choice, RpmFiles files, MergePlan merge) throws IOException {
     this.theirs = choice.theirs();
@@ -58,6 +60,8 @@ final class RpmCorrections {
         if (isAltered && their == null && ours.find(path) == null && file.isRegular()) {
           removals.add(new Change.Removal(path));
         }
+      } else if (file.isConfiguration() && files.isDeletedInImage(path)) {
+        removals.add(new Change.Removal(path));
       } else if (file.isConfiguration() && files.isEditedInImage(path)) {
         keepEdited(file, path, isAltered, root);
       } else if (their == null || file.isDirectory() != (their.type() == FileType.DIRECTORY)) {
@@ -69,6 +73,25 @@ final class RpmCorrections {
         }
       } else if ((isAltered && !isGenerated(file, their)) || hasOtherAttributes(file, their)) {
         changes.put(path, new Change.Copy(path, accounts.renumber(their)));
+      }
+    }
+  }
+
+  /**
+   * Notes the image's edits that rpm has discarded in upgrading or removing one of its packages.
+   */
+  void noteLostEdits(RpmPackage former, Path root) throws IOException {
+    for (RpmFile file : former.files()) {
+      String path = ours.resolveParent(SystemFiles.normalize(file.path()));
+      if (!file.isRegular() || file.isGhost() || !files.hasOwnContent(file, path)) {
+        continue;
+      }
+      if (file.isConfiguration()) {
+        if (path.matches("[ -~]*") && GuestPath.file(root, path) == null) {
+          replaced.add(path);
+        }
+      } else if (file.isVerified()) {
+        overwritten.add(path);
       }
     }
   }
@@ -147,8 +170,13 @@ final class RpmCorrections {
     }
     if (!replaced.isEmpty()) {
       warnings.add(
-          "rpm replaced these modified configuration files, and saved the image's copies as .rpmsave or .rpmorig: "
+          "rpm replaced or removed these modified configuration files, and saved the image's copies as .rpmsave or .rpmorig: "
               + String.join(", ", replaced));
+    }
+    if (!overwritten.isEmpty()) {
+      warnings.add(
+          "rpm discarded the image's changes to these files, because they are not configuration files; the previous version has them: "
+              + String.join(", ", overwritten));
     }
     return warnings;
   }

@@ -19,8 +19,8 @@ final class RpmFiles implements PackageFiles {
   /** The databases and caches of the package managers, and rpm's copies of configuration files. */
   private static final Pattern STATE =
       Pattern.compile(
-          "(/var/lib/(rpm|rpm-state|dnf|yum|zypp)|/var/cache/(dnf|yum|zypp)"
-              + "|/usr/lib/sysimage/(rpm|dnf)|/usr/share/rpm)(/.*)?|.*\\.rpm(new|save|orig)",
+          "(/var/lib/(rpm|rpm-state|dnf|yum|zypp)|/var/cache/(dnf|libdnf5|yum|zypp)"
+              + "|/usr/lib/sysimage/(rpm|dnf|libdnf5)|/usr/share/rpm)(/.*)?|.*\\.rpm(new|save|orig)",
           Pattern.DOTALL);
 
   private final RpmChoice choice;
@@ -101,6 +101,22 @@ final class RpmFiles implements PackageFiles {
     return our != null
         && !equalsIgnoringTimes(choice.common().files().stored(path), our)
         && (shipped == null || !choice.ours().isPristine(shipped));
+  }
+
+  /** Whether the image deleted a configuration file that it had inherited, and kept its package. */
+  boolean isDeletedInImage(String path) throws IOException {
+    return ourConfiguration.containsKey(path)
+        && choice.ours().files().find(path) == null
+        && choice.common().files().find(path) != null;
+  }
+
+  /** Whether the image edited a packaged file in a way that the new base does not share. */
+  boolean hasOwnContent(RpmFile file, String path) throws IOException {
+    DirectoryEntry our = choice.ours().files().stored(path);
+    return our != null
+        && !equalsIgnoringTimes(choice.common().files().stored(path), our)
+        && !equalsIgnoringTimes(choice.theirs().files().stored(path), our)
+        && !choice.ours().isPristine(file);
   }
 
   @Override

@@ -1,10 +1,14 @@
 package io.intarsia.maintain.rebase;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.mount.GuestPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +31,8 @@ final class RpmKernels {
       Pattern.compile("/boot/(.*/(grub\\.cfg|grubenv)|vmlinuz|Image|initrd|\\.vmlinuz\\.hmac)");
 
   private static final String ENTRIES = "/boot/loader/entries";
+  private static final String EFI = "/boot/efi/EFI";
+  private static final int MAX_MENU_BYTES = 1 << 20;
 
   private final Set<String> releases = new TreeSet<>();
 
@@ -59,16 +65,43 @@ final class RpmKernels {
           && fileNames(root, ENTRIES).stream().noneMatch(name -> name.endsWith(suffix))) {
         throw missing("an entry for " + release + " in " + ENTRIES);
       }
+      requireGrubEntry(release, theirs, root);
     }
   }
 
+  /** RHEL 7 and SUSE list their kernels in GRUB's menu. */
+  private static void requireGrubEntry(String release, SystemFiles theirs, Path root)
+      throws IOException {
+    List<String> menus = new ArrayList<>(List.of("/boot/grub2/grub.cfg"));
+    theirs.children(EFI).keySet().stream()
+        .filter(vendor -> vendor.matches("\\w+"))
+        .forEach(vendor -> menus.add(EFI + "/" + vendor + "/grub.cfg"));
+    String kernel = "/vmlinuz-" + release;
+    for (String menu : menus) {
+      Path file = GuestPath.file(root, menu);
+      if (theirs.read(menu).contains(kernel)
+          && file != null
+          && Files.size(file) <= MAX_MENU_BYTES
+          && !SystemFiles.text(Files.readAllBytes(file)).contains(kernel)) {
+        throw missing("an entry for " + release + " in " + menu);
+      }
+    }
+  }
+
+  /** Leaves out empty files, which a full disk leaves behind. */
   private static List<String> fileNames(Path root, String guestDirectory) throws IOException {
     Path directory = GuestPath.directory(root, guestDirectory);
     if (directory == null) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(directory)) {
-      return files.map(file -> String.valueOf(file.getFileName())).toList();
+      List<String> names = new ArrayList<>();
+      for (Path file : files.toList()) {
+        if (Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS).size() > 0) {
+          names.add(String.valueOf(file.getFileName()));
+        }
+      }
+      return names;
     }
   }
 

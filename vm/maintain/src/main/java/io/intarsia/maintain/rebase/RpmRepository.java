@@ -3,49 +3,92 @@ package io.intarsia.maintain.rebase;
 import io.intarsia.packages.rpm.RpmDependency;
 import io.intarsia.packages.rpm.RpmFile;
 import io.intarsia.packages.rpm.RpmPackage;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes the rpm-md index that dnf and zypper read. It has no weak dependencies: the base has
+ * Writes the rpm-md index that dnf, yum and zypper read. It has no weak dependencies: the base has
  * already decided on them, and they must not bring back what the image removed.
  */
 final class RpmRepository {
   private RpmRepository() {}
 
   static void writeIndex(PackageDirectory directory, List<RpmArchive> archives) throws IOException {
-    Path primary =
-        Files.createDirectory(directory.path().resolve("repodata")).resolve("primary.xml");
-    try (Writer out = Files.newBufferedWriter(primary)) {
-      out.write(
+    Path index = Files.createDirectory(directory.path().resolve("repodata"));
+    Path primary = index.resolve("primary.xml.gz");
+    Path fileLists = index.resolve("filelists.xml.gz");
+    try (Writer packages = open(primary);
+        Writer files = open(fileLists)) {
+      packages.write(
           """
           <?xml version="1.0" encoding="UTF-8"?>
           <metadata xmlns="http://linux.duke.edu/metadata/common" \
           xmlns:rpm="http://linux.duke.edu/metadata/rpm" packages="%d">
           """
               .formatted(archives.size()));
+      files.write(
+          """
+          <?xml version="1.0" encoding="UTF-8"?>
+          <filelists xmlns="http://linux.duke.edu/metadata/filelists" packages="%d">
+          """
+              .formatted(archives.size()));
       for (RpmArchive each : archives) {
-        writePackage(each.pkg(), each.path(), out);
+        String id = PackageDirectory.sha256(each.path());
+        writePackage(each.pkg(), id, each.path(), packages);
+        writeFileList(each.pkg(), id, files);
       }
-      out.write("</metadata>\n");
+      packages.write("</metadata>\n");
+      files.write("</filelists>\n");
     }
     directory.write(
         "repodata/repomd.xml",
         """
         <?xml version="1.0" encoding="UTF-8"?>
-        <repomd xmlns="http://linux.duke.edu/metadata/repo"><data type="primary">
-        <checksum type="sha256">%s</checksum><location href="repodata/primary.xml"/>
-        </data></repomd>
+        <repomd xmlns="http://linux.duke.edu/metadata/repo">
+        %s%s</repomd>
         """
-            .formatted(PackageDirectory.sha256(primary)));
+            .formatted(reference("primary", primary), reference("filelists", fileLists)));
   }
 
-  private static void writePackage(RpmPackage pkg, Path file, Writer out) throws IOException {
+  private static Writer open(Path file) throws IOException {
+    return new BufferedWriter(
+        new OutputStreamWriter(
+            new GZIPOutputStream(Files.newOutputStream(file)), StandardCharsets.UTF_8));
+  }
+
+  private static String reference(String type, Path file) throws IOException {
+    return """
+    <data type="%s"><checksum type="sha256">%s</checksum><location href="repodata/%s"/>
+    <timestamp>1</timestamp><size>%d</size></data>
+    """
+        .formatted(type, PackageDirectory.sha256(file), file.getFileName(), Files.size(file));
+  }
+
+  /** yum looks for most required files only here, and zypper only in the primary index. */
+  private static void writeFileList(RpmPackage pkg, String id, Writer out) throws IOException {
+    out.write(
+        "<package pkgid=\"%s\" name=\"%s\" arch=\"%s\"><version %s/>\n"
+            .formatted(id, escape(pkg.name()), escape(pkg.architecture()), version(pkg.version())));
+    writeFiles(pkg, out);
+    out.write("</package>\n");
+  }
+
+  private static void writeFiles(RpmPackage pkg, Writer out) throws IOException {
+    for (RpmFile each : pkg.files()) {
+      out.write("<file>" + escape(decode(each.path())) + "</file>\n");
+    }
+  }
+
+  private static void writePackage(RpmPackage pkg, String id, Path file, Writer out)
+      throws IOException {
     out.write(
         """
         <package type="rpm"><name>%s</name><arch>%s</arch><version %s/>
@@ -56,7 +99,7 @@ final class RpmRepository {
                 escape(pkg.name()),
                 escape(pkg.architecture()),
                 version(pkg.version()),
-                PackageDirectory.sha256(file),
+                id,
                 Files.size(file),
                 file.getFileName(),
                 escape(pkg.vendor()),
@@ -69,9 +112,7 @@ final class RpmRepository {
       }
       out.write("</" + element + ">\n");
     }
-    for (RpmFile each : pkg.files()) {
-      out.write("<file>" + escape(decode(each.path())) + "</file>\n");
-    }
+    writeFiles(pkg, out);
     out.write("</format></package>\n");
   }
 

@@ -10,11 +10,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
-/** Runs dnf or zypper in a mounted system to upgrade it from the new base's rebuilt packages. */
+/** Upgrades a mounted RPM system from the new base's rebuilt packages. */
 final class RpmUpgrade implements PackageUpgrade {
-  private static final String VERSION_LOCKS = "/etc/dnf/plugins/versionlock.list";
+  private static final List<String> SCRIPTS =
+      List.of(
+          "restore.sh", "rpm-boot.sh", "dnf-transaction.py", "yum-transaction.py", "zypper-rpm.sh");
 
   private final RpmChoice choice;
   private final RpmFiles files;
@@ -65,7 +66,7 @@ final class RpmUpgrade implements PackageUpgrade {
       List<PackageChange> changes = changes(directory.output(), request);
       if (!request.dryRun()) {
         archives.removeIf(each -> !choice.isInstalledBy(changes, each.pkg()));
-        finish(archives, mounted, merged, progress);
+        finish(archives, choice.replacedBy(changes), mounted, merged, progress);
       }
       return changes;
     }
@@ -84,8 +85,9 @@ final class RpmUpgrade implements PackageUpgrade {
     for (int i = 0; i < keys.size(); i++) {
       directory.write(i + ".key", keys.get(i).description());
     }
-    directory.add("restore.sh");
-    directory.add(frontEnd == RpmFrontEnd.DNF ? "dnf-transaction.py" : "zypper-rpm.sh");
+    for (String script : SCRIPTS) {
+      directory.add(script);
+    }
     return archives;
   }
 
@@ -113,17 +115,15 @@ final class RpmUpgrade implements PackageUpgrade {
     return pkg.name() + " " + pkg.architecture() + " " + pkg.version();
   }
 
-  /** dnf's version locks do not prevent a removal, so locked packages are left out here. */
+  /** Version locks do not prevent a removal, so locked packages are left out here. */
   private List<String> dropped() throws IOException {
-    String locks = choice.ours().files().read(VERSION_LOCKS);
+    VersionLocks locks = VersionLocks.of(choice.ours().files());
     List<String> lines = new ArrayList<>();
     for (RpmPackage each : choice.dropped()) {
       RpmPackage successor = choice.successor(each);
       if (successor != null) {
         lines.add(fields(each) + " " + successor.nevra());
-      } else if (!Pattern.compile("(?m)^(\\d+:)?" + Pattern.quote(each.name()) + "-\\d")
-          .matcher(locks)
-          .find()) {
+      } else if (!locks.contains(each.name())) {
         lines.add(fields(each));
       }
     }
@@ -162,13 +162,20 @@ final class RpmUpgrade implements PackageUpgrade {
   }
 
   private void finish(
-      List<RpmArchive> installed, MountedImage mounted, MergePlan merged, Progress progress)
+      List<RpmArchive> installed,
+      List<RpmPackage> replaced,
+      MountedImage mounted,
+      MergePlan merged,
+      Progress progress)
       throws IOException {
     RpmCorrections corrections = new RpmCorrections(choice, files, merged);
     RpmKernels kernels = new RpmKernels();
     for (RpmArchive each : installed) {
       corrections.add(each, mounted.root());
       each.pkg().files().forEach(file -> kernels.notice(file.path()));
+    }
+    for (RpmPackage each : replaced) {
+      corrections.noteLostEdits(each, mounted.root());
     }
     corrections.undoRepeatedAppends(mounted.root());
     new MergeApplier(choice.theirs().files()).run(corrections.plan(), mounted.root(), progress);

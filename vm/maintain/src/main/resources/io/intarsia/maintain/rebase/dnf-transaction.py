@@ -60,6 +60,7 @@ def configure(base):
     rpm.addMacro('_pkgverify_level', 'none')
     rpm.addMacro('_pkgverify_flags', str(rpm.RPMVSF_NOPAYLOAD))
     rpm.addMacro('_netsharedpath', os.environ['skipped_paths'])
+    rpm.addMacro('__transaction_unshare', '%{nil}')  # the chroot may not create namespaces
     flags = ['nocrypto']
     flags += ['nodocs'] if os.environ['docs'] == 'nodocs' else []
     flags += ['justdb', 'noscripts', 'notriggers'] if os.environ['task'] == 'plan' else []

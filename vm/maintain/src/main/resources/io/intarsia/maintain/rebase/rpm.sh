@@ -1,10 +1,11 @@
-# Upgrades the packages of a system with its own dnf or zypper, from a repository in /run/packages.
-# Prints the installed packages before and after, separated by an empty line; other output is shown
-# only on failure. All temporary settings are in /run, which is not part of the image.
+# Upgrades the packages of a system with its own package manager, from a repository in
+# /run/packages. Prints the installed packages before and after, separated by an empty line; other
+# output is shown only on failure. Except for those of rpm-boot.sh, all temporary settings are in
+# /run, which is not part of the image.
 #
 # $1         upgrade, or plan to change only the database
 # $2         online to satisfy dependencies from the system's own repositories too, or offline
-# $3         dnf or zypper
+# $3         dnf, dnf5, yum or zypper
 # $4         docs, or nodocs to leave out documentation
 #
 # Lists of packages have one per line: NAME ARCH VERSION
@@ -23,8 +24,7 @@ epoch='%|EPOCH?{%{EPOCH}:}:{}|'
 skipped_paths=$(rpm --eval '%{?_netsharedpath:%{_netsharedpath}:}/dev:/proc:/sys')
 export skipped_paths
 
-# A host-only initramfs would suit this host's hardware instead of the guest's.
-dracut_settings=/etc/dracut.conf.d/zzzz-intarsia.conf
+. $from/rpm-boot.sh
 
 query() {
   rpm -qa --qf "$1\n" | grep -v '^gpg-pubkey[ -]'
@@ -40,10 +40,103 @@ format() {
   sed -E "s/^([^ ]*) ([^ ]*) ([^ ]*)$/$1/"
 }
 
-# dnf_action install|removable|remove LIST
+# Each package manager has two functions: NAME_prepare, and NAME_action install|removable|remove LIST.
+# removable prints the packages of LIST that are neither locked nor protected.
+
+run_python() {
+  read -r interpreter </usr/bin/$front_end
+  ${interpreter#??} -B $from/$front_end-transaction.py "$@"
+}
+
+# Writes macros that rpm reads if HOME is /run/home. It expands _install_script_path before each
+# scriptlet that is not in Lua, which is the only chance to replace placeholders in time. Its unshare
+# plugin would fail every scriptlet, because the chroot may not create namespaces.
+write_macros() {
+  mkdir /run/home
+  test ! -f /root/.rpmmacros || cp /root/.rpmmacros /run/home
+  cat >>/run/home/.rpmmacros <<END
+
+%_pkgverify_level none
+%__transaction_unshare %{nil}
+%_netsharedpath $skipped_paths
+%_install_script_path %(/bin/sh $from/restore.sh)$(rpm --eval '%{_install_script_path}')
+END
+}
+
+dnf_prepare() { :; }
+
 dnf_action() {
-  read -r interpreter </usr/bin/dnf
-  ${interpreter#??} -B $from/dnf-transaction.py "$@"
+  run_python "$@"
+}
+
+yum_prepare() {
+  write_macros
+}
+
+yum_action() {
+  HOME=/run/home run_python "$@" && sh $from/restore.sh
+}
+
+dnf5_prepare() {
+  write_macros
+  dnf5_flags=nocrypto
+  test "$docs" = docs || dnf5_flags=$dnf5_flags,nodocs
+  test "$task" = upgrade || dnf5_flags=$dnf5_flags,justdb,noscripts,notriggers
+}
+
+# dnf5_run test|run ARGUMENT... <LIST
+dnf5_run() {
+  flags=$dnf5_flags
+  test "$1" = run || flags=$flags,test
+  logs=/run/dnf5-$1
+  shift
+  rm -rf $logs
+  # The local plugin would keep the rebuilt packages in the image. The running kernel is the host's.
+  HOME=/run/home dnf5 --assumeyes --disable-plugin=local,systemd-inhibit --setopt=tsflags=$flags \
+    --setopt=cachedir=/run/dnf-cache --setopt=system_cachedir=/run/dnf-cache --setopt=logdir=$logs \
+    --setopt=log_size=0 --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
+    --setopt=protect_running_kernel=0 "$@" $(format '\1-\3.\2') </dev/null >&2
+}
+
+# Prints the warnings and errors of dnf 5 itself. Those of rpm and others start with a bracket.
+dnf5_problems() { # test|run
+  sed -nE 's/^[^ ]+ \[[0-9]+\] (WARNING|ERROR|CRITICAL) ([^[])/\2/p' /run/dnf5-$1/dnf5.log
+}
+
+# Runs the transaction that was just tested. Before rpm 6, dnf 5 exits with status 0 after a failed
+# %post scriptlet, so any problem that it did not log during the test counts as a failure.
+dnf5_commit() { # ARGUMENT... <LIST
+  dnf5_problems test >/run/known-problems && dnf5_run run "$@" && sh $from/restore.sh &&
+    ! dnf5_problems run | grep -vxFf /run/known-problems
+}
+
+dnf5_install() { # LIST
+  packages=$1
+  set -- install --skip-unavailable --repofrompath=intarsia-base,$from
+  for each in gpgcheck=0 repo_gpgcheck=0 priority=1 skip_if_unavailable=0 module_hotfixes=1; do
+    set -- "$@" --setopt=intarsia-base.$each
+  done
+  test "$network" = online || set -- "$@" --repo=intarsia-base --disable-plugin=rhsm
+  # If not all packages can be installed, as with a locked dependency, skip some.
+  if dnf5_run test "$@" --allowerasing --downloadonly <"$packages"; then
+    set -- "$@" --allowerasing
+  else
+    set -- "$@" --skip-broken
+  fi
+  dnf5_run test "$@" <"$packages" && dnf5_commit "$@" <"$packages"
+}
+
+dnf5_action() {
+  case $1 in
+    install) dnf5_install "$2" ;;
+    removable)
+      dnf5_run test remove <"$2" && cat "$2" && return
+      while read -r package; do
+        ! echo "$package" | dnf5_run test remove || echo "$package"
+      done <"$2"
+      ;;
+    remove) dnf5_run test remove <"$2" && dnf5_commit remove <"$2" ;;
+  esac
 }
 
 zypper_run() {
@@ -70,21 +163,19 @@ zypper_apply() {
   zypper_run --no-refresh "$1" $options -- $(format '\1.\2=\3')
 }
 
-# Prints the packages of LIST to which zypper can apply COMMAND. It cannot for locked ones.
+# Prints the packages of LIST to which zypper can apply COMMAND. For locked ones, it exits with
+# status 4; any other error is a failure.
 zypper_allowed() { # COMMAND LIST
-  if zypper_apply --dry-run "$1" <"$2" >&2; then
-    cat "$2"
-  else
-    while read -r package; do
-      ! echo "$package" | zypper_apply --dry-run "$1" >&2 || echo "$package"
-    done <"$2"
-  fi
+  zypper_apply --dry-run "$1" <"$2" >&2 && cat "$2" && return
+  while read -r package; do
+    echo "$package" | zypper_apply --dry-run "$1" >&2 && echo "$package" || test $? = 4 || return
+  done <"$2"
 }
 
 zypper_action() {
   case $1 in
     install)
-      zypper_allowed install "$2" >/run/allowed
+      zypper_allowed install "$2" >/run/allowed || return
       test ! -s /run/allowed || zypper_apply install </run/allowed
       ;;
     removable) zypper_allowed remove "$2" ;;
@@ -129,6 +220,15 @@ find_unneeded() {
   done
 }
 
+remove_leftovers() {
+  leftovers >/run/leftovers
+  test -s /run/leftovers || return 0
+  "${front_end}_action" removable /run/leftovers >/run/answer || return
+  grep -xFf /run/leftovers /run/answer >/run/removable || return 0 # plugins may print too
+  find_unneeded /run/removable
+  test ! -s /run/unneeded || "${front_end}_action" remove /run/unneeded
+}
+
 upgrade() {
   if test "$(query "%{NAME}-$epoch%{VERSION}-%{RELEASE}.%{ARCH}" | sort -u)" != "$(sort $from/installed)"; then
     echo "rpm lists other packages than Intarsia found; look for an outdated copy of its database"
@@ -137,25 +237,19 @@ upgrade() {
   for key in "$from"/*.key; do
     test ! -f "$key" || rpm --import "$key" || return
   done
-  test "$front_end" = dnf || zypper_prepare || return
+  "${front_end}_prepare" || return
   test ! -s $from/wanted || "${front_end}_action" install $from/wanted || return
+  remove_leftovers || return
   if test "$task" = upgrade && test -e /run/posttrans.failed; then
     echo "a %posttrans scriptlet failed" $(cat /run/posttrans.failed)
     return 1
   fi
-  leftovers >/run/leftovers
-  test -s /run/leftovers || return 0
-  "${front_end}_action" removable /run/leftovers >/run/removable || return
-  find_unneeded /run/removable
-  test ! -s /run/unneeded || "${front_end}_action" remove /run/unneeded
 }
 
 list
 echo
-test ! -d ${dracut_settings%/*} || echo 'hostonly="no"' >$dracut_settings
-upgrade >$log 2>&1 </dev/null || {
+{ before_scriptlets && upgrade && after_scriptlets; } >$log 2>&1 </dev/null || {
   tail -n 30 $log >&2
   exit 1
 }
-rm -f $dracut_settings
 list

@@ -3,6 +3,11 @@
 # rpm.sh are in the environment. Creates /run/posttrans.failed if a %posttrans scriptlet fails.
 PATH=${PATH#/run/bin:}
 
+# The unshare plugin would fail every scriptlet, because the chroot may not create namespaces.
+run_rpm() {
+  rpm --define '__transaction_unshare %{nil}' "$@"
+}
+
 # zypper saves %posttrans scriptlets to run them at the end, and only warns if they fail.
 watch_posttrans() {
   for script in /var/adm/update-scripts/posttrans*/*.rpm*; do
@@ -10,6 +15,7 @@ watch_posttrans() {
     if test -f "$script" && test ! -e "$copy"; then
       cp "$script" "$copy" || exit
       echo '/bin/sh "/run/posttrans/${0##*/}" "$@" || echo "${0##*/}" >>/run/posttrans.failed' >"$script"
+      test "$task" = upgrade || : >"$script"
     fi
   done
 }
@@ -18,9 +24,9 @@ options=
 test "$task" = upgrade || options='--justdb --noscripts --notriggers'
 case " $* " in
   *" -U "* | *" -i "*) ;;
-  *" -e "*) exec rpm $options "$@" ;;
+  *" -e "*) run_rpm $options "$@"; exit ;;
   *" --runposttrans "*) # newer versions of zypper leave the scriptlets to rpm
-    rpm "$@" || : >/run/posttrans.failed
+    test "$task" = plan || run_rpm "$@" || : >/run/posttrans.failed
     exit
     ;;
   *) exec rpm "$@" ;;
@@ -32,4 +38,4 @@ case $package in
   /run/packages/* | */intarsia-base/*) options="$options --nodigest --nofiledigest" ;;
 esac
 test "$docs" = docs || options="$options --excludedocs"
-rpm --define "_netsharedpath $skipped_paths" $options "$@" && sh /run/packages/restore.sh "$package"
+run_rpm --define "_netsharedpath $skipped_paths" $options "$@" && sh /run/packages/restore.sh "$package"

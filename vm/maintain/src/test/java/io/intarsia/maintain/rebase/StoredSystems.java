@@ -77,6 +77,10 @@ final class StoredSystems implements AutoCloseable {
     return ImageReference.parse(side + "@1");
   }
 
+  SystemFiles theirFiles() {
+    return trees.theirFiles();
+  }
+
   PackageChoice choice() throws IOException {
     return PackageChoice.of(trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
   }
