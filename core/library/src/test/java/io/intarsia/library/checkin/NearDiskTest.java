@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** After many changes, unchanged data is read from a near disk instead of the store. */
 class NearDiskTest {
@@ -60,13 +62,14 @@ class NearDiskTest {
     }
   }
 
+  /** Without flex_bg, the file is a single extent. */
   @BeforeEach
   void storeFirstVersion() throws IOException {
     Shell.run(
         directory,
         """
         mkdir tree; { echo start of file; seq 1 200000; } > tree/file
-        mke2fs -q -t ext4 -b 4096 -O ^has_journal -d tree disk 8M
+        mke2fs -q -t ext4 -b 4096 -O ^has_journal,^flex_bg -d tree disk 8M
         """);
     disk = Files.readAllBytes(directory.resolve("disk"));
     file = new String(disk, StandardCharsets.ISO_8859_1).indexOf("start of file");
@@ -107,15 +110,18 @@ class NearDiskTest {
     }
   }
 
-  @Test
-  void sha256MatchesTheStoredFileEvenIfAWriteWasMissed() throws Exception {
+  /** With 32 changed pages, too much of the file is unchanged to hash it. */
+  @ParameterizedTest
+  @CsvSource({"32, false", "40, true"})
+  void sha256MatchesTheStoredFileEvenIfAWriteWasMissed(int pages, boolean isHashed)
+      throws Exception {
     disk[file + 250 * PAGE]++;
-    backUp(40);
+    backUp(pages);
     ByteArrayOutputStream stored = new ByteArrayOutputStream();
     library.cat(PathReference.parse("vm:/file"), stored);
     List<String> listed = new ArrayList<>();
     library.ls(PathReference.parse("vm:/file"), false, each -> listed.add(each.sha256()));
     byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(stored.toByteArray());
-    assertThat(listed).containsExactly(HexFormat.of().formatHex(sha256));
+    assertThat(listed).containsExactly(isHashed ? HexFormat.of().formatHex(sha256) : null);
   }
 }

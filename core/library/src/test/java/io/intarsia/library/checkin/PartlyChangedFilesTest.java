@@ -22,13 +22,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The SHA-256 of files that an incremental check-in does not read in full. */
 class PartlyChangedFilesTest {
   @TempDir private Path directory;
 
+  @ParameterizedTest
+  @CsvSource({"65, 1, true", "66, 1, false", "180, 20, true", "181, 20, false"})
+  void aFileKeepsItsSha256OnlyIfLittleOfItIsUnchanged(int blocks, int changed, boolean keeps)
+      throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir tree; seq 1 200000 | dd status=none iflag=fullblock bs=4096 count=%d of=tree/file
+        truncate -s 8M before; mke2fs -q -t ext4 -b 4096 -d tree before; cp before after
+        for i in $(seq %d); do
+          block=$(debugfs -R "bmap file $i" before 2> /dev/null)
+          echo changed | dd status=none conv=notrunc bs=4096 of=after seek=$block
+          echo changed | dd status=none conv=notrunc bs=4096 of=tree/file seek=$i
+        done
+        openssl sha256 -r < tree/file | cut -c 1-64 > sum
+        """
+            .formatted(blocks, changed));
+    String sha256 = Files.readString(directory.resolve("sum")).strip();
+    try (Library library = Libraries.create(directory.resolve("store"), 64 << 10)) {
+      checkInBoth(library);
+
+      assertThat(listedSha256(library, "file")).isEqualTo(keeps ? sha256 : null);
+      assertThat(paths(search(library, new SearchQuery(null, sha256, null, false))))
+          .containsExactly("/file");
+      assertThat(listedSha256(library, "file")).isEqualTo(sha256);
+    }
+  }
+
   @Test
-  void smallFilesKeepTheirSha256AndASearchComputesThatOfLargeOnes() throws IOException {
+  void aSearchLimitsTheHashingOfLargeFiles() throws IOException {
     Shell.run(
         directory,
         """
@@ -48,7 +78,6 @@ class PartlyChangedFilesTest {
     Path store = directory.resolve("store");
     try (Library library = Libraries.create(store, 64 << 10)) {
       checkInBoth(library);
-      assertThat(listedSha256(library, "small")).isEqualTo(small);
       assertThat(listedSha256(library, "large")).isNull();
       assertThat(paths(UnhashedFiles.after(query, library::search)))
           .containsExactly("/large", "/sparse");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The chunks of one content in order, as its object lists them. Immutable. */
 public final class ContentList {
-  /** From this size on, a content that changed in part is stored without its SHA-256. */
+  /** From this size on, a content gets small frames, and searches limit the work of hashing it. */
   public static final long LARGE_BYTES = 32L << 20;
 
   private static final int SHA256_BYTES = 32;

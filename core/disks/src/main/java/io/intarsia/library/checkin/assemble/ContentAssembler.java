@@ -103,7 +103,7 @@ final class ContentAssembler {
         digest.hole(piece.offset(), piece.length());
       } else if (!piece.isRead()) {
         current.chunk(chunk);
-        digest.skipped(piece.length());
+        digest.skipped();
       } else {
         boolean isNew = put(content, chunk, piece, buffer);
         current.chunk(chunk);

@@ -2,7 +2,6 @@ package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.checkin.plan.Contents;
-import io.intarsia.library.manifest.ContentList;
 import java.io.IOException;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +15,6 @@ final class ContentDigest {
   private static final long HOLE_BUDGET_PER_CONTENT = 1L << 30;
   private static final long HOLE_BUDGET = 8L << 30;
 
-  /**
-   * The limit on unchanged data that is read only to hash a large file. Without it, one changed
-   * block in a database would cost a read of the whole file.
-   */
-  private static final long MAX_UNREAD_BYTES = 1L << 20;
-
   private static final int STEP_BYTES = 1 << 18;
 
   private final Contents contents;
@@ -29,7 +22,6 @@ final class ContentDigest {
   private MessageDigest digest;
   private byte[] buffer = new byte[0];
   private long budget = HOLE_BUDGET;
-  private long unread;
   private int content;
   private long digested;
   private boolean caughtUp;
@@ -48,7 +40,6 @@ final class ContentDigest {
 
   void begin(int newContent) {
     content = newContent;
-    unread = 0;
     digest.reset();
     digested = 0;
     caughtUp = rereads;
@@ -75,12 +66,10 @@ final class ContentDigest {
     }
   }
 
-  /** Skips a chunk that was not read because it is already stored. */
-  void skipped(long length) {
+  /** Gives up on the content, because one of its chunks was reused without being read. */
+  void skipped() {
     caughtUp = false;
-    unread += length;
-    abandoned |=
-        rereads || (unread > MAX_UNREAD_BYTES && contents.size(content) >= ContentList.LARGE_BYTES);
+    abandoned = true;
   }
 
   /** Adds the next hole. */
@@ -95,7 +84,10 @@ final class ContentDigest {
     }
   }
 
-  /** The digest of the complete content; null if its holes or unread data exceed their limits. */
+  /**
+   * The digest of the complete content; null if a chunk was skipped or its holes exceed their
+   * budget.
+   */
   byte @Nullable [] finish(long size) throws IOException {
     if (abandoned) {
       return null;

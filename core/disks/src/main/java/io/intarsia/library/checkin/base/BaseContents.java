@@ -25,6 +25,23 @@ record BaseContents(
     BasePieces pieces,
     ChunkReader reader,
     FileGuide files) {
+  /** Unchanged bytes of a file that may always be read for the sake of its SHA-256. */
+  private static final long MIN_HASH_BUDGET_BYTES = 256 << 10;
+
+  private static final int HASH_BUDGET_PER_CHANGED_BYTE = 8;
+
+  /**
+   * Whether the unchanged part of a content is cheap enough to read for its SHA-256. Without a
+   * limit, one line appended to a log would cost a read of the whole file.
+   */
+  boolean isWorthHashing(int content) throws IOException {
+    long[] changed = {0};
+    contents.visitClaims(
+        content, (_, disk, length) -> changed[0] += ranges.changedBytes(disk, disk + length));
+    return contents.size(content) - changed[0]
+        <= Math.max(MIN_HASH_BUDGET_BYTES, HASH_BUDGET_PER_CHANGED_BYTE * changed[0]);
+  }
+
   /** The id of a content, or null if it must be read. */
   @Nullable ContentId find(int content) throws IOException {
     if (contents.isIndirect(content)) {

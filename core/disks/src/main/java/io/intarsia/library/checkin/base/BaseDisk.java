@@ -84,6 +84,11 @@ public final class BaseDisk {
     }
   }
 
+  /** Whether to read all of a content, so that it gets a SHA-256 even if parts are unchanged. */
+  public boolean isWorthHashing(int content) throws IOException {
+    return contents.isWorthHashing(content);
+  }
+
   /** Whether the blocks of an unchanged range can be reused. */
   public boolean hasBlocks(long from, long to) throws IOException {
     boolean[] allKnown = {true};

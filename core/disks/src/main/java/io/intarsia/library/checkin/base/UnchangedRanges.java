@@ -37,6 +37,17 @@ public final class UnchangedRanges {
     return nextChanged(start) >= stop;
   }
 
+  /** The number of bytes in a range that may differ. */
+  long changedBytes(long start, long stop) throws IOException {
+    long bytes = 0;
+    for (long pos = nextChanged(start); pos < stop; ) {
+      long changedEnd = Math.clamp(nextSame(pos), pos + 1, stop);
+      bytes += changedEnd - pos;
+      pos = changedEnd == stop ? stop : nextChanged(changedEnd);
+    }
+    return bytes;
+  }
+
   /** The first offset at or after this one whose byte may differ, or the size of the disk. */
   public long nextChanged(long offset) throws IOException {
     if (offset >= end) {

@@ -8,7 +8,6 @@ import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.OwnedRanges;
 import io.intarsia.library.checkin.plan.RemappedRanges;
 import io.intarsia.library.manifest.ContentId;
-import io.intarsia.library.manifest.ContentList;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -100,8 +99,8 @@ public final class BatchPlanner {
     long size = plan.contents().size(content);
     if (base == null
         || size <= chunkSize
-        || (base.rereads() && size < ContentList.LARGE_BYTES) // its SHA-256 needs every byte
-        || plan.contents().isIndirect(content)) {
+        || plan.contents().isIndirect(content)
+        || base.isWorthHashing(content)) {
       read(content, 0, size);
       return;
     }
