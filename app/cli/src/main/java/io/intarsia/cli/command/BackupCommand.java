@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.BackupResult;
@@ -177,6 +178,7 @@ final class BackupCommand extends LibraryCommand {
     chosen =
         candidates.stream().filter(each -> exclude.get().stream().noneMatch(each::is)).toList();
     Threads.ahead("hostname", hostname);
+    Threads.ahead("load-xml", Xml::warmUp);
     return program.stores().openOrCreateDefault();
   }
 

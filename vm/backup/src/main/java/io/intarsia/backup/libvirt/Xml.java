@@ -4,6 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,15 @@ public final class Xml {
       return new Xml(builder().parse(new InputSource(new StringReader(text))).getDocumentElement());
     } catch (SAXException e) {
       throw new LibraryException("the VM's definition is not valid XML: " + e.getMessage(), e);
+    }
+  }
+
+  /** Initializes the JDK's parser and serializer, which are slow on first use. */
+  public static void warmUp() {
+    try {
+      parse(create("domain").toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest.Tracking;
@@ -26,6 +27,7 @@ final class ChangeTracking {
   private final Policy policy;
   private final Consumer<String> warnings;
   private final Checkpoints checkpoints;
+  private final Batch.Reply<DirtyBitmaps> query;
   private final String newCheckpoint;
   private final String newBitmap;
   private final Map<VmDisk, DiskPlan> plans = new HashMap<>();
@@ -35,6 +37,7 @@ final class ChangeTracking {
   private List<VmDisk> inNewCheckpoint;
   private List<VmDisk> withNewBitmap = List.of();
   private DirtyBitmaps bitmaps;
+  private Set<String> existing = Set.of();
 
   /**
    * What a backup may do to a VM's checkpoints.
@@ -46,7 +49,7 @@ final class ChangeTracking {
   record Policy(
       Tracking tracking,
       BitmapNames names,
-      Set<String> existing,
+      Batch.Reply<Set<String>> existing,
       boolean mayWrite,
       boolean mayCreate) {
     Policy readOnly() {
@@ -54,7 +57,15 @@ final class ChangeTracking {
     }
   }
 
-  ChangeTracking(LockedVm vm, @Nullable LastBackup last, Policy policy, Consumer<String> warnings) {
+  /**
+   * @param batch takes the monitor queries of a running VM
+   */
+  ChangeTracking(
+      LockedVm vm,
+      @Nullable LastBackup last,
+      Policy policy,
+      Batch batch,
+      Consumer<String> warnings) {
     this.vm = vm;
     this.last = last;
     this.policy = policy;
@@ -67,15 +78,21 @@ final class ChangeTracking {
             .filter(each -> policy.mayCreate() && each.supportsCheckpoints())
             .toList();
     this.bitmaps = DirtyBitmaps.none(vm);
+    // A stopped VM's plan depends on the bitmaps of checkpoints, which start() may first delete.
+    this.query =
+        needsMonitor()
+            ? DirtyBitmaps.query(vm, vm.isRunning() ? batch : new Batch(vm.virsh()))
+            : () -> DirtyBitmaps.none(vm);
   }
 
   /** Must precede the job: the new bitmaps then cover slightly too much, never too little. */
   void start() throws IOException {
+    existing = policy.existing().get();
     if (policy.mayWrite()) {
-      checkpoints.keepOnly(oldCheckpoint(), policy.existing());
+      checkpoints.keepOnly(oldCheckpoint(), existing);
     }
     try {
-      bitmaps = needsMonitor() ? DirtyBitmaps.query(vm) : bitmaps;
+      bitmaps = query.get();
       planAll();
       List<VmDisk> tracked =
           vm.disks().stream().filter(d -> wantsBitmap(d) && bitmaps.canTrack(d)).toList();
@@ -133,7 +150,7 @@ final class ChangeTracking {
             fingerprint(disk),
             backing.getOrDefault(disk, ""),
             ours,
-            policy.existing()));
+            existing));
   }
 
   private String fingerprint(VmDisk disk) {
@@ -241,7 +258,7 @@ final class ChangeTracking {
   /** Removes the previous backup's bitmaps and checkpoint, after {@link #commit} and the job. */
   void removeOld() throws IOException {
     bitmaps.remove(oldBitmaps);
-    if (policy.mayWrite() && policy.existing().contains(oldCheckpoint())) {
+    if (policy.mayWrite() && existing.contains(oldCheckpoint())) {
       checkpoints.delete(oldCheckpoint());
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
@@ -28,10 +29,9 @@ final class Checkpoints {
   }
 
   /** The store's checkpoints that libvirt has a record of. */
-  static Set<String> list(Virsh virsh, Vm vm, BitmapNames names) throws IOException {
-    Set<String> known = new TreeSet<>(virsh.lines("checkpoint-list", vm.uuid(), "--name"));
-    known.removeIf(name -> !names.isCheckpoint(name));
-    return known;
+  static Batch.Reply<Set<String>> list(Batch batch, Vm vm, BitmapNames names) {
+    Batch.Reply<String> listed = batch.add("checkpoint-list", vm.uuid(), "--name");
+    return () -> new TreeSet<>(listed.get().lines().filter(names::isCheckpoint).toList());
   }
 
   /**

@@ -22,11 +22,10 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
   /** Larger disks get a coarser granularity, which limits a bitmap to 32 MiB. */
   private static final long MAX_BITS = 1L << 28;
 
-  static DirtyBitmaps query(LockedVm vm) throws IOException {
-    Batch batch = new Batch(vm.virsh());
+  static Batch.Reply<DirtyBitmaps> query(LockedVm vm, Batch batch) {
     Batch.Reply<Json> devices = vm.monitor().add(batch, "query-block", "");
     Batch.Reply<Json> nodes = vm.monitor().nodes(batch);
-    return new DirtyBitmaps(vm, devices.get().elements(), nodes.get().elements());
+    return () -> new DirtyBitmaps(vm, devices.get().elements(), nodes.get().elements());
   }
 
   /** For a backup that does not use the monitor: no disk is known. */

@@ -38,7 +38,7 @@ final class Guard implements AutoCloseable {
   }
 
   /**
-   * Locks a VM, and ends any job that an earlier backup left behind.
+   * Locks a VM. If an earlier backup left its socket behind, this also ends its job.
    *
    * @param directory libvirt's private directory for the running VM
    * @throws LibraryException if another backup holds the lock
@@ -52,7 +52,7 @@ final class Guard implements AutoCloseable {
         List.of(virsh.uri(), uuid, directory.toString(), "" + ProcessHandle.current().pid()));
     Guard guard = new Guard(Virsh.start(command));
     try {
-      guard.endJob();
+      guard.endJob("end-leftover-job");
       return guard;
     } catch (IOException e) {
       guard.close();
@@ -83,7 +83,11 @@ final class Guard implements AutoCloseable {
 
   /** Ends the VM's backup job if Intarsia started it. Other tools' jobs are left alone. */
   void endJob() throws IOException {
-    send("end-job");
+    endJob("end-job");
+  }
+
+  private void endJob(String command) throws IOException {
+    send(command);
     String reply = replies.readLine();
     for (; reply != null && reply.startsWith(FULL); reply = replies.readLine()) {
       fullDirectory = reply.substring(FULL.length());

@@ -17,6 +17,7 @@ public final class Leftovers {
         Xml state = Xml.parse(virsh.run("dumpxml", domain.uuid()));
         if (!state.get("id").isEmpty()) {
           try (LockedVm locked = LockedVm.running(virsh, domain, state, List.of())) {
+            locked.guard().endJob();
             if (isTransient) {
               locked.guard().destroyOnExit();
             }

@@ -128,7 +128,11 @@ record LockedVm(
   /** Fails early, or the guest would stay frozen while libvirt waits for the other job. */
   void requireNoJob(Batch batch) throws IOException {
     try {
-      if (!batch.add("domjobinfo", "--rawstats", uuid()).get().matches("(?s)\\D*0\\b.*")) {
+      if (!hasJob(batch)) {
+        return;
+      }
+      guard.endJob(); // it may be an earlier backup's job that has lost its socket
+      if (hasJob(new Batch(virsh))) {
         throw new LibraryException(
             "another libvirt job is active on the VM, such as a migration or another tool's backup; run 'virsh"
                 + " domjobinfo' for details");
@@ -140,6 +144,10 @@ record LockedVm(
               + " VM, restart the daemon, and start the VM again",
           e);
     }
+  }
+
+  private boolean hasJob(Batch batch) throws IOException {
+    return !batch.add("domjobinfo", "--rawstats", uuid()).get().matches("(?s)\\D*0\\b.*");
   }
 
   /**

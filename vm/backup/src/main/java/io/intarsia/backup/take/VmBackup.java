@@ -46,7 +46,8 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     if (!state.get("id").isEmpty()) {
       try (LockedVm locked = LockedVm.running(virsh, vm, state, disks)) {
         LastBackup last = LastBackup.find(library, request.image(), vm);
-        return store(locked, state, last, policy(true), Consistency.CRASH);
+        Batch before = new Batch(virsh);
+        return store(locked, state, last, policy(true, before), before, Consistency.CRASH);
       }
     }
     String warning = OtherHost.warning(library, request);
@@ -99,22 +100,25 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     }
     List<VmDisk> qcow2 = disks.stream().filter(VmDisk::supportsCheckpoints).toList();
     boolean safe = !saved && qcow2.stream().allMatch(VmDisk::isLocalAndWritable);
-    ChangeTracking.Policy policy = policy(safe && request.tracking() != Tracking.BITMAPS);
-    if (!policy.mayCreate() && policy.existing().isEmpty()) {
+    ChangeTracking.Policy policy =
+        policy(safe && request.tracking() != Tracking.BITMAPS, new Batch(virsh));
+    boolean hasCheckpoints = !policy.existing().get().isEmpty();
+    if (!policy.mayCreate() && !hasCheckpoints) {
       policy = policy.readOnly();
     }
-    if (!policy.mayWrite() && request.tracking() == Tracking.NONE && !policy.existing().isEmpty()) {
+    if (!policy.mayWrite() && request.tracking() == Tracking.NONE && hasCheckpoints) {
       progress.note("cannot delete the libvirt checkpoint while the VM is off");
     }
     List<VmDisk> writable = policy.mayWrite() ? qcow2 : List.of();
     try (LockedVm locked = LockedVm.stopped(virsh, request.vm(), state, disks, writable)) {
-      return store(locked, state, last, policy, saved ? Consistency.SAVED : Consistency.OFF);
+      Consistency consistency = saved ? Consistency.SAVED : Consistency.OFF;
+      return store(locked, state, last, policy, new Batch(virsh), consistency);
     }
   }
 
-  private ChangeTracking.Policy policy(boolean mayWrite) throws IOException {
+  private ChangeTracking.Policy policy(boolean mayWrite, Batch batch) throws IOException {
     BitmapNames names = new BitmapNames(library.backups().storeId());
-    Set<String> existing = Checkpoints.list(virsh, request.vm(), names);
+    Batch.Reply<Set<String>> existing = Checkpoints.list(batch, request.vm(), names);
     boolean mayCreate = mayWrite && request.tracking() == Tracking.CHECKPOINT;
     if (mayCreate
         && !virsh.lines("snapshot-list", request.vm().uuid(), "--internal", "--name").isEmpty()) {
@@ -127,6 +131,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
   }
 
   /**
+   * @param before collects the queries that precede the job
    * @param unfrozen the consistency of the backup without a freeze
    */
   private BackupResult store(
@@ -134,16 +139,16 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       Xml state,
       @Nullable LastBackup last,
       ChangeTracking.Policy policy,
+      Batch before,
       Consistency unfrozen)
       throws IOException {
     long logBytes = vm.logBytes();
-    Batch before = new Batch(virsh);
     Batch afterBegin = new Batch(virsh);
     Batch.Reply<String> definition =
         afterBegin.add("dumpxml", "--inactive", "--security-info", request.vm().uuid());
     Batch.Reply<String> autostarted = afterBegin.add("list", "--all", "--autostart", "--uuid");
     ScratchSpace scratch = new ScratchSpace(vm, request.scratch(), before);
-    ChangeTracking tracking = new ChangeTracking(vm, last, policy, progress::note);
+    ChangeTracking tracking = new ChangeTracking(vm, last, policy, before, progress::note);
     BackupResult result = null;
     try {
       vm.requireNoJob(before);

@@ -75,6 +75,7 @@ while read -r command value; do
     watch "${value%% *}" "${value#* }" </dev/null &
     watchers="$watchers $!"
     ;;
+  end-leftover-job) if [ ! -e "$directory/intarsia.sock" ] || end_job; then echo ended; else echo failed; fi ;;
   end-job) if end_job; then stop_watchers && echo ended; else echo failed; fi ;;
   esac
 done
