@@ -7,6 +7,7 @@ import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.OpenDisk;
+import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** Presents a VM as an image with complete disks, filling in incremental disks from the store. */
@@ -29,7 +31,10 @@ final class MachineImage implements DiskImage {
   /** For all disks together; enough for the metadata of about 70,000 files. */
   private static final int CACHE_BYTES = Budget.scaled(48 << 20);
 
+  private static final int PREFETCHERS = 4;
+
   private final GivenMachine machine;
+  private final ExecutorService prefetchers = Threads.start("prefetch", PREFETCHERS);
   private boolean isDirect;
   private boolean rereads;
   private volatile boolean isPlanned;
@@ -99,6 +104,7 @@ final class MachineImage implements DiskImage {
     if (given instanceof NearDisk near && areScattered(changes.ranges(), given.size())) {
       rereads = true;
       disks.add(direct(near));
+      prefetch(disks.getLast(), changes.ranges());
     } else {
       disks.add(new PatchedDisk(stored, given, changes.ranges()));
     }
@@ -107,6 +113,15 @@ final class MachineImage implements DiskImage {
   private ByteSource direct(NearDisk disk) {
     isDirect = true;
     return disk.direct(() -> isPlanned ? 0 : CACHE_BYTES / machine.disks().size());
+  }
+
+  /** Leaves half of the disk's cache for unchanged metadata. */
+  private void prefetch(ByteSource disk, ChangedRanges changes) {
+    int budgetBytes = CACHE_BYTES / machine.disks().size() / 2;
+    ChangePrefetch prefetch = new ChangePrefetch(disk, changes, budgetBytes, () -> isPlanned);
+    for (int i = 0; i < PREFETCHERS; i++) {
+      prefetchers.execute(prefetch);
+    }
   }
 
   private static boolean areScattered(ChangedRanges changes, long diskBytes) throws IOException {
@@ -164,6 +179,8 @@ final class MachineImage implements DiskImage {
   /** The given disks stay open. */
   @Override
   public void close() throws IOException {
+    planned();
+    prefetchers.close();
     for (ByteSource stored : opened) {
       stored.close();
     }
