@@ -2,49 +2,46 @@ package io.intarsia.formats.filesystem.ext4;
 
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
-import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import java.io.IOException;
 
-/** Tells whether changed blocks can belong to an inode that did not change. */
+/** Finds the changed blocks that can belong to an inode. */
 final class ChangedBlocks {
   private final Volume volume;
-  private final RangeList changed;
-  private final RangeCollector explained;
   private final GroupChecksum checksum;
   private long group = -1;
   private byte[] bitmap = {};
 
-  /** Adds the file system's metadata to {@code explained}, the ranges of the changed inodes. */
-  ChangedBlocks(Volume volume, RangeList changed, RangeCollector explained) {
+  ChangedBlocks(Volume volume) {
     this.volume = volume;
-    this.changed = changed;
-    this.explained = explained;
     this.checksum = new GroupChecksum(volume.superblock());
   }
 
-  /** Whether all other changed blocks are free, according to trustworthy bitmaps. */
-  boolean areExplained() throws IOException {
+  /** Removes the metadata and the free blocks from byte ranges, if the bitmaps are trustworthy. */
+  RangeList withoutUnowned(RangeList changed) throws IOException {
     Superblock superblock = volume.superblock();
     if ((superblock.state() & (STATE_VALID | STATE_ERRORS)) != STATE_VALID
         || !superblock.features().onlyKnownRoCompat()
         || superblock.groups() > MetadataScan.MAX_GROUPS) {
-      return false;
+      return changed;
     }
     int blockSize = volume.blockSize();
-    RangeList metadata = volume.metadata().ranges();
-    metadata.visit(
-        0, Long.MAX_VALUE, (from, to) -> explained.add(from * blockSize, to * blockSize));
-    RangeList rest = changed.without(explained.list());
+    RangeList metadata = new RangeList();
+    volume
+        .metadata()
+        .ranges()
+        .visit(0, Long.MAX_VALUE, (from, to) -> metadata.add(from * blockSize, to * blockSize));
     long end = superblock.blocksCount() * blockSize;
+    RangeList rest = changed.slice(0, end).without(metadata);
+    RangeList free = new RangeList();
     for (long pos = rest.next(0, end); pos < end; ) {
       long block = pos / blockSize;
-      if (!isFree(block)) {
-        return false;
+      if (isFree(block)) {
+        free.add(block * blockSize, (block + 1) * blockSize);
       }
       pos = rest.next((block + 1) * blockSize, end);
     }
-    return true;
+    return rest.without(free);
   }
 
   private boolean isFree(long block) throws IOException {

@@ -11,6 +11,7 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
@@ -221,24 +222,23 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   @Override
   public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
       throws IOException {
-    if (!(earlier instanceof Ext4FileSystem before)) {
+    if (!(earlier instanceof Ext4FileSystem before)
+        || !Ext4InodeTable.isComparable(volume, before.volume)) {
       return null;
     }
     RangeCollector all = new RangeCollector();
     all.add(changed);
     addReplayed(all);
     before.addReplayed(all);
-    return Ext4Changes.find(volume, before.volume, all.list());
+    RangeList ranges = all.list();
+    Ext4InodeTable table = new Ext4InodeTable(volume, before.volume, ranges);
+    return ChangeSearch.find(table, this, before, ranges);
   }
 
   private void addReplayed(RangeCollector ranges) {
     Overlay overlay = replay.overlay();
     if (overlay != null) {
-      for (long block = overlay.nextReplaced(0);
-          block != Long.MAX_VALUE;
-          block = overlay.nextReplaced(block + 1)) {
-        ranges.add(block * blockSize(), (block + 1) * blockSize());
-      }
+      overlay.addReplaced(ranges);
     }
   }
 
