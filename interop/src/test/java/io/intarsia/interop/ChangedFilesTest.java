@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChangedFilesTest {
   private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final int ROUNDS = Boolean.getBoolean("intarsia.long") ? 24 : 4;
+  private static final int BLOCK = 4096;
 
   @TempDir Path directory = Path.of("");
   private Path store = Path.of("");
@@ -70,6 +74,8 @@ class ChangedFilesTest {
           """
           xfs  | mkfs.xfs -q --unsupported -m rmapbt=1
           xfs  | mkfs.xfs -q --unsupported -b size=1024 -n size=8192 -m rmapbt=0 -i sparse=0
+          ext4 | mke2fs -q -t ext4 -b 1024 -g 2048 -N 4096
+          ntfs | mkntfs -q -F -Q
           """)
   void keepsUnchangedFilesAndStoresTheSameTree(String type, String format) throws IOException {
     random = new Random(SEED + format.hashCode());
@@ -91,22 +97,78 @@ class ChangedFilesTest {
     Stored.assertIs(store, "image", before);
   }
 
-  /** Returns a copy of the changed disk. A dirty one is taken while it is mounted. */
+  /** The log is not replayed, so any subset of the blocks may have reached the disk. */
+  @Test
+  void halfWrittenNtfsGivesTheSameTree() throws IOException {
+    Path disk = Ntfs.make(directory.resolve("disk"), "-Q", "16M");
+    Path before = change("ntfs", disk, 0, false);
+    String base = Stored.checkIn(store, before, "image").id();
+    Ntfs.work(disk, "", "mv work/0/0/* work/2/5; ln work/1/1/* work/2/2; rm work/1/4/*");
+    byte[] written = Files.readAllBytes(disk);
+    for (int round = 0; round < ROUNDS; round++) {
+      Path after = directory.resolve("torn");
+      Tool.script(directory, "cp " + before + " torn; ntfsfix torn >/dev/null");
+      try (RandomAccessFile file = new RandomAccessFile(after.toFile(), "rw")) {
+        // The first blocks of the MFT hold the dirty flag.
+        for (int at = 8 * BLOCK; at < written.length; at += BLOCK) {
+          boolean isIndex = written[at] == 'I';
+          if (round < 2 ? isIndex == (round == 0) : random.nextBoolean()) {
+            file.seek(at);
+            file.write(written, at, BLOCK);
+          }
+        }
+      }
+      FileChanges changes = FileChanges.between(before, after, BLOCK, random);
+      assertKeepsMostFiles(before, after, changes, "round " + round);
+      assertSameTree(checkIn(store, base, after, changes, "torn"), after, "round " + round);
+    }
+  }
+
+  @Test
+  void movedMftExtentCausesAFullListing() throws IOException {
+    Path disk = Ntfs.make(directory.resolve("disk"), "-Q", "16M");
+    Ntfs.work(disk, "", "echo first > file");
+    Path before = Files.copy(disk, directory.resolve("before"));
+    String base = Stored.checkIn(store, before, "image").id();
+    Ntfs.work(disk, "", "echo second > file");
+    // The MFT is one run at cluster 4. Its clusters from the fifth on move to cluster 0xF00.
+    byte[] bytes = Files.readAllBytes(disk);
+    int runs = 4 * BLOCK + 0x140;
+    int clusters = bytes[runs + 1];
+    assertThat(Arrays.copyOfRange(bytes, runs, runs + 4)).containsExactly(0x11, clusters, 4, 0);
+    byte[] split = {0x11, 4, 4, 0x21, (byte) (clusters - 4), (byte) 0xFC, 0x0E, 0};
+    System.arraycopy(split, 0, bytes, runs, split.length);
+    System.arraycopy(bytes, 8 * BLOCK, bytes, 0xF00 * BLOCK, (clusters - 4) * BLOCK);
+    Files.write(disk, bytes);
+
+    FileChanges changes = FileChanges.between(before, disk, BLOCK, random);
+    assertSameTree(base, disk, changes, "moved MFT");
+    try (ByteSource old = FileSource.open(before);
+        ByteSource now = FileSource.open(disk)) {
+      assertThat(list(open(now))).containsKey("/file");
+      assertThat(open(now).changesSince(open(old), new RangeList())).isNull();
+    }
+  }
+
+  /** Returns a copy of the changed disk. A dirty one has a log to replay, or is marked dirty. */
   private Path change(String type, Path disk, int steps, boolean dirty) throws IOException {
     Path copy = Files.createTempFile(directory, "version", ".raw");
     String command =
         "python3 %s/changes.py %s %d %d".formatted(directory, type, random.nextInt(), steps);
     Kernel.mounted(
         disk,
-        "loop,noatime",
+        type.equals("ntfs") ? "loop,streams_interface=xattr" : "loop,noatime",
         point -> {
           Tool.script(point, command);
-          if (dirty) {
+          if (dirty && !type.equals("ntfs")) {
             Tool.script(point, "sync -f .; cp --sparse=always " + disk + " " + copy);
           }
         });
-    if (!dirty) {
+    if (!dirty || type.equals("ntfs")) {
       Tool.run("cp", "--sparse=always", disk, copy);
+    }
+    if (dirty && type.equals("ntfs")) {
+      Tool.run("ntfsfix", copy);
     }
     return copy;
   }
@@ -204,15 +266,18 @@ class ChangedFilesTest {
   private static void list(FileSystem fs, String path, Inode inode, Map<String, Inode> inodes)
       throws IOException {
     inodes.put(path, inode);
-    if (inode.type() == FileType.DIRECTORY) {
+    if (inode.type() != FileType.DIRECTORY) {
+      return;
+    }
+    try {
       fs.list(
           inode,
-          (name, number) ->
-              list(
-                  fs,
-                  path + "/" + new String(name, StandardCharsets.UTF_8),
-                  fs.inode(number),
-                  inodes));
+          (name, number) -> {
+            String child = path + "/" + new String(name, StandardCharsets.UTF_8);
+            list(fs, child, fs.inode(number), inodes);
+          });
+    } catch (MalformedException e) {
+      // A half-written volume has damaged directories.
     }
   }
 }

@@ -73,13 +73,17 @@ final class ClusterBitmap {
 
   /** Visits the runs of clusters that are not in use, in bytes. */
   void visitFree(RangeVisitor visitor) throws IOException {
-    long clusters = volume.boot().clusters();
+    visitFree(0, volume.boot().clusters(), visitor);
+  }
+
+  /** Likewise, for the clusters {@code [first, limit)} of the volume. */
+  void visitFree(long first, long limit, RangeVisitor visitor) throws IOException {
     long clusterSize = volume.clusterSize();
-    long at = nextFree(0, clusters);
-    while (at < clusters) {
-      long end = next(at, clusters, true);
+    long at = nextFree(first, limit);
+    while (at < limit) {
+      long end = next(at, limit, true);
       visitor.range(at * clusterSize, (end - at) * clusterSize);
-      at = nextFree(end, clusters);
+      at = nextFree(end, limit);
     }
   }
 }

@@ -8,24 +8,41 @@ import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The index of a directory's names ($I30): a B-tree with its root in the directory's record. */
+/**
+ * The index of a directory's names ($I30): a B-tree with its root in the directory's record. The
+ * index of reparse points ($R) has the same structure.
+ */
 final class DirectoryIndex {
   private static final byte[] I30 = Names.utf16("$I30");
+  private static final byte[] R = Names.utf16("$R");
   private static final int MAX_DEPTH = 32;
 
   private final FileRecord directory;
+  private final boolean hasNames;
+  private final byte[] indexName;
   private final byte[] root;
   private final int blockSize;
   private final @Nullable ByteSource blocks;
 
   interface Visitor {
-    /** The $FILE_NAME lies within {@code key}, starting at {@code at}. */
+    /** The key, usually a $FILE_NAME, lies within {@code key}, starting at {@code at}. */
     void entry(long reference, byte[] key, int at) throws IOException;
   }
 
   DirectoryIndex(FileRecord directory) throws IOException {
+    this(directory, true);
+  }
+
+  /** The index in $Extend/$Reparse, which can only be listed. */
+  static DirectoryIndex ofReparsePoints(FileRecord file) throws IOException {
+    return new DirectoryIndex(file, false);
+  }
+
+  private DirectoryIndex(FileRecord directory, boolean hasNames) throws IOException {
     this.directory = directory;
-    Attribute first = directory.first(TYPE_INDEX_ROOT, I30);
+    this.hasNames = hasNames;
+    this.indexName = hasNames ? I30 : R;
+    Attribute first = directory.first(TYPE_INDEX_ROOT, indexName);
     if (first == null || !first.isResident()) {
       throw directory.malformed("directory has no index");
     }
@@ -36,12 +53,12 @@ final class DirectoryIndex {
         Long.bitCount(size) == 1
             && size >= FIXUP_STRIDE
             && size <= MAX_BLOCK_SIZE
-            && LittleEndian.i32(root, ROOT_INDEXED_TYPE) == TYPE_FILE_NAME;
+            && LittleEndian.i32(root, ROOT_INDEXED_TYPE) == (hasNames ? TYPE_FILE_NAME : 0);
     if (!isValid) {
       throw directory.malformed("invalid index root");
     }
     this.blockSize = (int) size;
-    Stream stream = directory.stream(TYPE_INDEX_ALLOCATION, I30);
+    Stream stream = directory.stream(TYPE_INDEX_ALLOCATION, indexName);
     Volume volume = directory.volume();
     this.blocks =
         stream == null
@@ -57,7 +74,7 @@ final class DirectoryIndex {
     } catch (MalformedException e) {
       damage = e;
     }
-    Stream bitmap = directory.stream(TYPE_BITMAP, I30);
+    Stream bitmap = directory.stream(TYPE_BITMAP, indexName);
     if (blocks != null && bitmap != null) {
       Volume volume = directory.volume();
       ByteSource bits = bitmap.open(volume, volume.pages(), "index bitmap");
@@ -145,8 +162,10 @@ final class DirectoryIndex {
       return true;
     }
     boolean fits =
-        available >= ENTRY_KEY + NAME_CHARS
-            && available >= ENTRY_KEY + NAME_CHARS + 2 * nameLength(node, at + ENTRY_KEY);
+        hasNames
+            ? available >= ENTRY_KEY + NAME_CHARS
+                && available >= ENTRY_KEY + NAME_CHARS + 2 * nameLength(node, at + ENTRY_KEY)
+            : available >= ENTRY_KEY + REPARSE_KEY_SIZE;
     if (!fits) {
       throw directory.malformed("invalid name length in an index entry");
     }

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PageCache;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -123,6 +124,42 @@ final class Mft {
     return content.size() / recordSize;
   }
 
+  /** The bytes of the MFT that are read from the disk; later records are blank. */
+  long initializedBytes() throws IOException {
+    return content.nextHole(0);
+  }
+
+  /** Whether the records of an earlier state are still in the same clusters. */
+  boolean continues(Mft earlier) throws IOException {
+    int last = earlier.runs.count() - 1;
+    boolean continues =
+        last >= 0
+            && runs.count() > last
+            && runs.allocated() == runs.end()
+            && runs.end(last) >= earlier.runs.end(last)
+            && initializedBytes() >= earlier.initializedBytes();
+    for (int run = 0; continues && run <= last; run++) {
+      continues =
+          runs.lcn(run) == earlier.runs.lcn(run) && runs.start(run) == earlier.runs.start(run);
+    }
+    return continues;
+  }
+
+  /** The parts of the MFT that lie in some ranges of the volume, as byte offsets in the MFT. */
+  RangeList offsetsOf(RangeList ranges) throws IOException {
+    RangeList offsets = new RangeList();
+    long clusterSize = volume.clusterSize();
+    for (int run = 0; run < runs.count(); run++) {
+      long start = runs.lcn(run) * clusterSize;
+      long shift = runs.start(run) * clusterSize - start;
+      ranges.visit(
+          start,
+          start + runs.length(run) * clusterSize,
+          (from, to) -> offsets.add(from + shift, to + shift));
+    }
+    return offsets;
+  }
+
   /** Whether the first record was damaged, so that its copy was taken. */
   boolean mirrorUsed() {
     return mirrorUsed;
@@ -149,7 +186,8 @@ final class Mft {
     return LittleEndian.i32(raw(number), RECORD_MAGIC) == 0;
   }
 
-  private byte[] raw(long number) throws IOException {
+  /** A record that exists, as it is on disk, in a new array. */
+  byte[] raw(long number) throws IOException {
     long offset = number * recordSize;
     long group = offset / groupBytes;
     long start = group * groupBytes;

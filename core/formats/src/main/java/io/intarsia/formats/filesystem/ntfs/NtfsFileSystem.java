@@ -5,11 +5,15 @@ import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
@@ -26,6 +30,7 @@ public final class NtfsFileSystem extends AbstractFileSystem {
       new FileSystemReader("ntfs/2", NtfsFileSystem::recognises, NtfsFileSystem::open);
 
   private static final int MAX_OPEN_FILES = 8;
+  private static final long MAX_COMPARED_RECORDS = 1 << 26;
   private static final byte[] WOF_STREAM = Names.utf16("WofCompressedData");
 
   private final Volume volume;
@@ -211,6 +216,22 @@ public final class NtfsFileSystem extends AbstractFileSystem {
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
     AllocationMap.freeSpace(mft, state, visitor);
+  }
+
+  @Override
+  public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+      throws IOException {
+    if (!(earlier instanceof NtfsFileSystem before)
+        || !volume.boot().equals(before.volume.boot())
+        || !volume.isWhole()
+        || mft.count() > MAX_COMPARED_RECORDS
+        || !mft.continues(before.mft)) {
+      return null;
+    }
+    boolean isClean = state.problems().isEmpty() && before.state.problems().isEmpty();
+    ChangedLinks links = new ChangedLinks(mft, before.mft);
+    NtfsInodeTable table = new NtfsInodeTable(mft, before.mft, changed, links, isClean);
+    return ChangeSearch.find(table, this, before, changed);
   }
 
   /**

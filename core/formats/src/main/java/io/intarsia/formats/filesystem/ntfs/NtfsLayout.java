@@ -156,6 +156,11 @@ final class NtfsLayout {
 
   static final int REPARSE_LENGTH = 0x04;
   static final int REPARSE_DATA = 0x08;
+
+  /** A key of the index of reparse points is a tag, followed by a file reference. */
+  static final int REPARSE_KEY_REFERENCE = 0x04;
+
+  static final int REPARSE_KEY_SIZE = 0x0C;
   static final int MAX_REPARSE_POINT = 16 << 10;
   static final int TAG_MOUNT_POINT = 0xA0000003;
   static final int TAG_SYMLINK = 0xA000000C;
@@ -182,5 +187,6 @@ final class NtfsLayout {
   static final long RECORD_ROOT = 5;
   static final long RECORD_BITMAP = 6;
   static final long RECORD_UPCASE = 10;
+  static final long RECORD_EXTEND = 11;
   static final long FIRST_USER_RECORD = 16;
 }

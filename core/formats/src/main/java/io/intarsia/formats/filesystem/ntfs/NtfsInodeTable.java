@@ -1,0 +1,166 @@
+package io.intarsia.formats.filesystem.ntfs;
+
+import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.RangeCollector;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
+import io.intarsia.formats.filesystem.InodeTable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The MFT records of two states of a volume. An extension record counts as part of its base record.
+ * The current MFT must {@linkplain Mft#continues continue} the earlier one.
+ *
+ * @param isConsistent false if either volume is dirty, since the log is not replayed
+ */
+record NtfsInodeTable(
+    Mft now, Mft before, RangeList changed, ChangedLinks links, boolean isConsistent)
+    implements InodeTable {
+  private static final int RECORDS_PER_GROUP = 64;
+  private static final long UNUSED = -1;
+
+  @Override
+  public int groups() {
+    return (int) Math.ceilDiv(before.count(), RECORDS_PER_GROUP);
+  }
+
+  @Override
+  public int group(long inode) {
+    return (int) Math.min(groups() - 1, inode / RECORDS_PER_GROUP);
+  }
+
+  @Override
+  public void differing(InodeVisitor visitor) throws IOException {
+    int size = now.volume().boot().recordSize();
+    RangeCollector inMft = new RangeCollector();
+    inMft.add(now.offsetsOf(changed));
+    inMft.add(before.initializedBytes(), now.initializedBytes());
+    inMft
+        .list()
+        .widened(size)
+        .visit(
+            0,
+            now.count() * size,
+            (from, to) -> {
+              for (long number = from / size; number < to / size; number++) {
+                compare(number, visitor);
+              }
+            });
+    if (isConsistent) {
+      links.visitIndexed(visitor);
+    }
+  }
+
+  private void compare(long number, InodeVisitor visitor) throws IOException {
+    byte[] record = now.raw(number);
+    byte[] old = number < before.count() ? before.raw(number) : new byte[record.length];
+    if (!Arrays.equals(record, old)) {
+      for (long owner : new long[] {owner(number, record), owner(number, old)}) {
+        if (owner != UNUSED) {
+          visitor.inode(owner);
+        }
+      }
+    }
+  }
+
+  /** The base record of the file that uses a record. */
+  private static long owner(long number, byte[] record) {
+    if (LittleEndian.i32(record, RECORD_MAGIC) != MAGIC_FILE
+        || (LittleEndian.u16(record, FILE_FLAGS) & FILE_IN_USE) == 0) {
+      return UNUSED;
+    }
+    long base = LittleEndian.i64(record, FILE_BASE_REFERENCE);
+    return base == 0 ? number : base & REFERENCE_MASK;
+  }
+
+  @Override
+  public void exclusiveRanges(long inode, RangeList.Visitor visitor) throws IOException {
+    for (Attribute attribute : attributes(now, inode)) {
+      visitRanges(now.volume(), attribute, visitor);
+    }
+  }
+
+  /** None if the file does not exist, or is damaged. */
+  private static List<Attribute> attributes(Mft mft, long number) throws IOException {
+    try {
+      return FileRecord.read(mft, number).attributes();
+    } catch (MalformedException e) {
+      return List.of();
+    }
+  }
+
+  private static void visitRanges(Volume volume, Attribute attribute, RangeList.Visitor visitor)
+      throws IOException {
+    if (attribute.isResident()) {
+      return;
+    }
+    Runs runs = Runs.ofPiece(volume, attribute);
+    for (int run = 0; run < runs.count(); run++) {
+      if (runs.lcn(run) != Runs.SPARSE) {
+        long start = runs.lcn(run) * volume.clusterSize();
+        visitor.range(start, start + runs.length(run) * volume.clusterSize());
+      }
+    }
+  }
+
+  /** The volume's own structures are files, which the search finds in the first group. */
+  @Override
+  public RangeList withoutUnowned(RangeList ranges) throws IOException {
+    long clusterSize = now.volume().clusterSize();
+    long end = now.volume().boot().clusters() * clusterSize;
+    ClusterBitmap bitmap = ClusterBitmap.read(now);
+    RangeList free = new RangeList();
+    ranges
+        .widened(clusterSize)
+        .visit(
+            0,
+            end,
+            (from, to) ->
+                bitmap.visitFree(
+                    from / clusterSize, to / clusterSize, (at, bytes) -> free.add(at, at + bytes)));
+    return ranges.slice(0, end).without(free);
+  }
+
+  @Override
+  public void scan(int group, Scanner scanner) throws IOException {
+    long first = (long) group * RECORDS_PER_GROUP;
+    long end = Math.min(before.count(), first + RECORDS_PER_GROUP);
+    for (long number = first; number < end; number++) {
+      byte[] record = before.raw(number);
+      long owner = owner(number, record);
+      // A torn record belongs to no listed file, because the earlier listing had no problems.
+      if (owner == UNUSED || Fixups.apply(record, MAGIC_FILE) != null) {
+        continue;
+      }
+      for (Attribute attribute : FileRecord.attributesOf(before.volume(), record, number)) {
+        visitRanges(before.volume(), attribute, (from, to) -> scanner.range(owner, from, to));
+        if (!isConsistent && ChangedLinks.mayBeLink(attribute) && links.differs(owner)) {
+          scanner.suspect(owner);
+        }
+      }
+      if (owner == number && (LittleEndian.u16(record, FILE_FLAGS) & FILE_IS_DIRECTORY) != 0) {
+        scanner.directory(number);
+      }
+    }
+  }
+
+  /** Includes the earlier parents, which may still refer to a record that was destroyed. */
+  @Override
+  public long parents(long inode, InodeVisitor visitor) throws IOException {
+    for (Mft mft : List.of(now, before)) {
+      for (Attribute attribute : attributes(mft, inode)) {
+        if (attribute.type() == TYPE_FILE_NAME
+            && attribute.isResident()
+            && attribute.valueLength() >= NAME_CHARS) {
+          visitor.inode(LittleEndian.i64(attribute.value(), NAME_PARENT) & REFERENCE_MASK);
+        }
+      }
+    }
+    return 0;
+  }
+}
