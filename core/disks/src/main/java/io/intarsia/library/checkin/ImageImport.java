@@ -76,7 +76,7 @@ final class ImageImport {
       ReadProgress progress)
       throws IOException {
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
-    ImageAssembler assembler = new ImageAssembler(inserter, plan, guides, base, chunkSize);
+    ImageAssembler assembler = new ImageAssembler(inserter, plan, guides, base, chunkSize, threads);
     ByteSource disk = base == null ? plan.bytes() : new DenseSource(plan.bytes());
     Cutter cutter =
         new Cutter(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints());

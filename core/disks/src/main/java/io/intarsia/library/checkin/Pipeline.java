@@ -1,24 +1,41 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.cut.Batch;
 import io.intarsia.library.checkin.cut.CutBatch;
 import io.intarsia.library.checkin.cut.Cutter;
 import io.intarsia.library.workspace.OrderedWork;
+import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 
 /**
- * Reads and chunks batches on several threads and passes them to the assembler in order. Only a few
- * batches are in flight, and their buffers are reused.
+ * Reads and chunks batches on several threads and passes them to the assembler in order. A batch's
+ * buffer is reused once its files are hashed. Both stages share a limited number of buffers.
  */
 final class Pipeline implements AutoCloseable {
   private final Cutter cutter;
   private final ImageAssembler assembler;
   private final int batchBytes;
   private final OrderedWork<CutBatch> ahead;
+  private final ArrayDeque<Hashing> hashing = new ArrayDeque<>();
   private final ArrayDeque<byte[]> freeBuffers = new ArrayDeque<>();
+
+  /** An assembled batch's buffer, and the work that still reads it. */
+  private record Hashing(byte[] buffer, List<Future<?>> work) {
+    boolean isDone() {
+      for (Future<?> each : work) {
+        if (!each.isDone()) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
 
   Pipeline(Cutter cutter, ImageAssembler assembler, ExecutorService threads, int batchBytes) {
     this.cutter = cutter;
@@ -26,7 +43,11 @@ final class Pipeline implements AutoCloseable {
     this.batchBytes = batchBytes;
     this.ahead =
         new OrderedWork<>(
-            threads, count -> OrderedWork.withBuffers(4 * count + 4, batchBytes), this::take);
+            threads, count -> Math.max(1, maxBuffers(count) - hashing.size()), this::take);
+  }
+
+  private int maxBuffers(int threads) {
+    return OrderedWork.withBuffers(4 * threads + 4, batchBytes);
   }
 
   /** Submits a batch, first consuming finished batches as needed to stay within the limit. */
@@ -38,17 +59,33 @@ final class Pipeline implements AutoCloseable {
 
   void drain() throws IOException {
     ahead.drain();
+    while (!hashing.isEmpty()) {
+      release(hashing.remove());
+    }
+    assembler.flush();
   }
 
   private void take(CutBatch cut) throws IOException {
-    assembler.take(cut);
-    if (freeBuffers.size() < ahead.capacity()) {
-      freeBuffers.push(cut.buffer());
+    hashing.add(new Hashing(cut.buffer(), assembler.take(cut)));
+    // One thread hashes a large file. It may fall far behind, but must leave buffers for reading.
+    int maxHashing = maxBuffers(Budget.threads()) * 2 / 3;
+    while (!hashing.isEmpty() && (hashing.size() > maxHashing || hashing.element().isDone())) {
+      release(hashing.remove());
+    }
+  }
+
+  private void release(Hashing batch) throws IOException {
+    for (Future<?> each : batch.work) {
+      Threads.await(each);
+    }
+    if (freeBuffers.size() + hashing.size() < maxBuffers(Budget.threads())) {
+      freeBuffers.push(batch.buffer);
     }
   }
 
   @Override
   public void close() {
     ahead.close();
+    hashing.forEach(batch -> batch.work.forEach(each -> each.cancel(false)));
   }
 }

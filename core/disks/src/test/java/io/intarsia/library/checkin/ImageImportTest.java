@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
@@ -17,6 +18,7 @@ import io.intarsia.library.checkin.plan.TestPlans;
 import io.intarsia.library.fixture.FakeFileSystem;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.DiskManifest;
@@ -237,6 +239,39 @@ class ImageImportTest {
     assertThat(plan.contents().count()).isEqualTo(1);
     assertThat(plan.places().getFirst().problem()).isNull();
     assertThat(files(store(plan), 0).get("copy19")).isEqualTo(part(50_000, 200_000));
+  }
+
+  @Test
+  void everyContentGetsItsSha256() throws IOException {
+    int large = 20 << 20; // more than the pipeline's buffers on two processors
+    byte[] data = Seeded.bytes(Seeded.random(), large + 30 * CHUNK);
+    System.arraycopy(data, 0, data, large, 5 * CHUNK);
+    ByteSource source = new MemorySource("disk", data);
+    FakeFileSystem fs = new FakeFileSystem(source);
+    fs.file("large", large, List.of(FakeFileSystem.plain(0, large, 0)));
+    fs.file("known start", 9 * CHUNK, List.of(FakeFileSystem.plain(0, 9 * CHUNK, large)));
+    fs.file("known chunks", 3 * CHUNK, List.of(FakeFileSystem.plain(0, 3 * CHUNK, CHUNK)));
+    fs.file(
+        "holes",
+        40 * CHUNK + 1,
+        List.of(FakeFileSystem.plain(7 * CHUNK, 9 * CHUNK, large + 10 * CHUNK)));
+    fs.indirect("indirect", Arrays.copyOfRange(data, large - 3 * CHUNK, large + 3 * CHUNK + 1));
+
+    run(TestPlans.whole(source, fs));
+
+    ObjectSource objects = store.reader()::readObject;
+    DiskManifest stored = DiskManifest.get(objects, image.disks().getFirst());
+    Map<String, byte[]> files = files(stored, 0);
+    assertThat(files).hasSize(5);
+    DirectoryObject.read(
+        objects,
+        fileSystem(stored, 0).root().requireDirectory(),
+        entry -> {
+          String name = new String(entry.name(), StandardCharsets.UTF_8);
+          assertThat(ContentList.open(objects, entry.content().requireFingerprint()).sha256())
+              .as(name)
+              .isEqualTo(MessageDigests.sha256().digest(files.get(name)));
+        });
   }
 
   @Test

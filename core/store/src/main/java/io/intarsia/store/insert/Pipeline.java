@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes chunks and objects into packs. One thread calls; compression runs on an executor, sealing
  * on threads of its own. The number of frames in flight is bounded, and a caller that has to wait
- * compresses meanwhile, so that it advances even if the executor never runs anything.
+ * compresses if no worker does, so that it advances even if the executor never runs anything.
  */
 public final class Pipeline {
   /** Frames of objects are smaller, since single objects are read. */
@@ -76,6 +77,7 @@ public final class Pipeline {
   private final int permitsPerFrame;
   private final Permits permits = new Permits();
   private final Semaphore sealings = new Semaphore(MAX_SEALINGS);
+  private final AtomicInteger runningTasks = new AtomicInteger();
   private final AtomicLong storedBytes = new AtomicLong();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -296,12 +298,14 @@ public final class Pipeline {
   private void acquire(int count) throws IOException {
     try {
       while (!permits.tryAcquire(count)) {
-        if (!compressUnclaimed(chunks)
-            && !compressUnclaimed(dependents)
-            && !compressUnclaimed(objects)) {
-          if (permits.tryAcquire(count, WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-            return;
-          }
+        // A writer that is busy with a frame cannot feed the workers when they finish theirs.
+        boolean hasCompressed =
+            runningTasks.get() == 0
+                && (compressUnclaimed(chunks)
+                    || compressUnclaimed(dependents)
+                    || compressUnclaimed(objects));
+        if (!hasCompressed && permits.tryAcquire(count, WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+          return;
         }
       }
     } catch (InterruptedException e) {
@@ -319,7 +323,15 @@ public final class Pipeline {
   }
 
   void execute(PackLane lane, List<FrameJob> jobs) {
-    Runnable task = () -> jobs.forEach(job -> run(lane, job));
+    Runnable task =
+        () -> {
+          runningTasks.incrementAndGet();
+          try {
+            jobs.forEach(job -> run(lane, job));
+          } finally {
+            runningTasks.decrementAndGet();
+          }
+        };
     try {
       compressors.execute(task);
     } catch (RejectedExecutionException e) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockMapAssembler {
   private final Inserter inserter;
+  private final ObjectQueue objects;
   private final OwnedRanges owned;
   private final ContentIds ids;
   private final List<ImagePlan.Disk> disks;
@@ -33,8 +34,10 @@ final class BlockMapAssembler {
   private long newBytes;
   private long mappedBytes;
 
-  BlockMapAssembler(Inserter inserter, ImagePlan plan, Guide guide, ContentIds ids) {
+  BlockMapAssembler(
+      Inserter inserter, ObjectQueue objects, ImagePlan plan, Guide guide, ContentIds ids) {
     this.inserter = inserter;
+    this.objects = objects;
     this.owned = plan.owned();
     this.disks = plan.disks();
     this.ids = ids;
@@ -127,7 +130,7 @@ final class BlockMapAssembler {
   }
 
   private BlockMapWriter newMap(int disk) {
-    return new BlockMapWriter(inserter::putObject, disks.get(disk).size());
+    return new BlockMapWriter(objects::put, disks.get(disk).size());
   }
 
   /** The offset of the next piece in the address space of all disks. */

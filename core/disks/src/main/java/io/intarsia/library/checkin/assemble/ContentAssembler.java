@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores the chunks of contents and creates their objects, one whole content at a time. */
 final class ContentAssembler {
   private final Inserter inserter;
+  private final ObjectQueue objects;
   private final Contents contents;
   private final FileGuide guide;
   private final int chunkSize;
@@ -31,8 +32,14 @@ final class ContentAssembler {
   private long newBytes;
 
   ContentAssembler(
-      Inserter inserter, Contents contents, FileGuide guide, int chunkSize, ContentDigest digest) {
+      Inserter inserter,
+      ObjectQueue objects,
+      Contents contents,
+      FileGuide guide,
+      int chunkSize,
+      ContentDigest digest) {
     this.inserter = inserter;
+    this.objects = objects;
     this.contents = contents;
     this.guide = guide;
     this.chunkSize = chunkSize;
@@ -93,7 +100,7 @@ final class ContentAssembler {
     }
     ContentWriter current = writer;
     if (current == null) {
-      current = new ContentWriter(inserter::putObject, chunkSize, size);
+      current = new ContentWriter(objects::put, chunkSize, size);
       digest.begin(content);
     }
     for (Piece piece : pieces) {
@@ -148,10 +155,10 @@ final class ContentAssembler {
 
   private ContentId finish(ContentWriter content, long size) throws IOException {
     StoredObject object = content.finish();
-    if (!inserter.known(inserter.fingerprint(object))) {
-      byte[] sha256 = digest.finish(size);
-      object = sha256 == null ? object : object.withAttributes(sha256);
+    Fingerprint fingerprint = inserter.fingerprint(object);
+    if (!objects.reference(fingerprint)) {
+      objects.add(fingerprint, object, digest.finish(size));
     }
-    return ContentId.ofList(inserter.putObject(object));
+    return ContentId.ofList(fingerprint);
   }
 }

@@ -1,26 +1,37 @@
 package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the SHA-256 of new contents only. Hashing is deferred until the first chunk that is not
  * already stored, and then catches up by rereading the source. Holes count against a budget, so
  * that huge sparse files cannot take hours.
+ *
+ * <p>One thread decides what to hash. Workers do the hashing, of several contents at once.
  */
 final class ContentDigest {
   private static final long HOLE_BUDGET_PER_CONTENT = 1L << 30;
   private static final long HOLE_BUDGET = 8L << 30;
 
   private static final int STEP_BYTES = 1 << 18;
+  private static final byte[] ZEROS = new byte[1 << 14];
 
   private final Contents contents;
   private final boolean rereads;
-  private MessageDigest digest;
-  private byte[] buffer = new byte[0];
+  private final Executor threads;
+  private final ThreadBuffer buffers = new ThreadBuffer();
+  private List<Future<?>> started = new ArrayList<>();
+  private BackgroundDigest digest;
   private long budget = HOLE_BUDGET;
   private int content;
   private long digested;
@@ -32,15 +43,16 @@ final class ContentDigest {
    * @param rereads see {@link io.intarsia.library.checkin.base.BaseDisk#rereads}. Only changed
    *     files are read then, so hashing is not deferred
    */
-  ContentDigest(Contents contents, boolean rereads) {
+  ContentDigest(Contents contents, boolean rereads, Executor threads) {
     this.rereads = rereads;
     this.contents = contents;
-    this.digest = MessageDigests.sha256();
+    this.threads = threads;
+    this.digest = new BackgroundDigest(MessageDigests.sha256(), threads);
   }
 
   void begin(int newContent) {
     content = newContent;
-    digest.reset();
+    digest = new BackgroundDigest(MessageDigests.sha256(), threads);
     digested = 0;
     caughtUp = rereads;
     abandoned = false;
@@ -49,19 +61,19 @@ final class ContentDigest {
 
   /** Adopts the digest state that was computed for the first chunk. */
   void first(MessageDigest partial, int length, boolean isNew) {
-    digest = partial;
+    digest = new BackgroundDigest(partial, threads);
     digested = length;
     caughtUp = isNew || rereads;
   }
 
-  /** Adds the next chunk. */
+  /** Adds the next chunk. Its bytes stay in use; see {@link #takeStarted}. */
   void chunk(long offset, byte[] bytes, int at, int length, boolean isNew) throws IOException {
     if (isNew && !caughtUp && !abandoned) {
       catchUp(offset);
       caughtUp = true;
     }
     if (caughtUp) {
-      digest.update(bytes, at, length);
+      update(sha256 -> sha256.update(bytes, at, length));
       digested = offset + length;
     }
   }
@@ -79,40 +91,60 @@ final class ContentDigest {
       caughtUp = false;
       abandoned = true;
     } else if (caughtUp) {
-      zeros(length);
+      update(sha256 -> hashZeros(sha256, length));
       digested = offset + length;
     }
   }
 
-  /**
-   * The digest of the complete content; null if a chunk was skipped or its holes exceed their
-   * budget.
-   */
-  byte @Nullable [] finish(long size) throws IOException {
+  /** The complete content's digest; null if a chunk was skipped or holes exceed their budget. */
+  @Nullable Future<MessageDigest> finish(long size) throws IOException {
     if (abandoned) {
       return null;
     }
     budget -= holes;
     catchUp(size);
-    return digest.digest();
+    return digest.state();
+  }
+
+  /** The work that was started since the last call. It reads the arrays that were passed in. */
+  List<Future<?>> takeStarted() {
+    List<Future<?>> taken = started;
+    started = new ArrayList<>();
+    return taken;
+  }
+
+  private void update(BackgroundDigest.Update update) {
+    digest.add(update);
+    started.add(digest.state());
   }
 
   private void catchUp(long to) throws IOException {
-    if (buffer.length == 0 && digested < to) {
-      buffer = new byte[STEP_BYTES];
+    int number = content;
+    long from = digested;
+    if (from >= to) {
+      return;
     }
-    while (digested < to) {
-      int length = (int) Math.min(buffer.length, to - digested);
-      contents.read(content, digested, buffer, 0, length);
-      digest.update(buffer, 0, length);
-      digested += length;
+    if (contents.isIndirect(number)) {
+      // A read error changes the content's ID, so the caller must get it now.
+      hashSource(Threads.await(digest.state()), number, from, to);
+    } else {
+      update(sha256 -> hashSource(sha256, number, from, to));
+    }
+    digested = to;
+  }
+
+  private void hashSource(MessageDigest sha256, int number, long from, long to) throws IOException {
+    byte[] buffer = buffers.atLeast(STEP_BYTES);
+    for (long at = from; at < to; at += STEP_BYTES) {
+      int length = (int) Math.min(STEP_BYTES, to - at);
+      contents.read(number, at, buffer, 0, length);
+      sha256.update(buffer, 0, length);
     }
   }
 
-  private void zeros(long length) {
-    byte[] zeros = new byte[(int) Math.min(STEP_BYTES, length)];
-    for (long left = length; left > 0; left -= zeros.length) {
-      digest.update(zeros, 0, (int) Math.min(zeros.length, left));
+  private static void hashZeros(MessageDigest sha256, long length) {
+    for (long left = length; left > 0; left -= ZEROS.length) {
+      sha256.update(ZEROS, 0, (int) Math.min(ZEROS.length, left));
     }
   }
 }

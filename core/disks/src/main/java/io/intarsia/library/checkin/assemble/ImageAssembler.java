@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,8 @@ public final class ImageAssembler {
   private final Inserter inserter;
   private final ImagePlan plan;
   private final @Nullable BaseDisk base;
+  private final ObjectQueue objects;
+  private final ContentDigest digest;
   private final ContentAssembler contents;
   private final BlockMapAssembler map;
   private final AttachmentTree attachments;
@@ -44,18 +48,25 @@ public final class ImageAssembler {
 
   /** The base supplies unchanged data; it is null if no batch refers to any. */
   public ImageAssembler(
-      Inserter inserter, ImagePlan plan, Guides guides, @Nullable BaseDisk base, int chunkSize) {
+      Inserter inserter,
+      ImagePlan plan,
+      Guides guides,
+      @Nullable BaseDisk base,
+      int chunkSize,
+      Executor threads) {
     this.base = base;
     this.inserter = inserter;
     this.plan = plan;
-    ContentDigest digest = new ContentDigest(plan.contents(), base != null && base.rereads());
+    this.objects = new ObjectQueue(inserter);
+    this.digest = new ContentDigest(plan.contents(), base != null && base.rereads(), threads);
     this.contents =
-        new ContentAssembler(inserter, plan.contents(), guides.files(), chunkSize, digest);
-    this.map = new BlockMapAssembler(inserter, plan, guides.blocks(), contents.ids());
+        new ContentAssembler(inserter, objects, plan.contents(), guides.files(), chunkSize, digest);
+    this.map = new BlockMapAssembler(inserter, objects, plan, guides.blocks(), contents.ids());
     this.attachments = new AttachmentTree(inserter, chunkSize);
   }
 
-  public void take(CutBatch cut) throws IOException {
+  /** Adds the next batch, and returns the hashing work that still reads its buffer. */
+  public List<Future<?>> take(CutBatch cut) throws IOException {
     for (int i = 0; i < cut.pieces().size(); i++) {
       List<Piece> pieces = cut.pieces().get(i);
       switch (cut.batch().runs().get(i)) {
@@ -72,6 +83,12 @@ public final class ImageAssembler {
         case Run.GapHole hole -> map.pieces(pieces, cut.buffer(), hole.disk());
       }
     }
+    return digest.takeStarted();
+  }
+
+  /** Stores the objects that were waiting for a digest. Must follow the last batch. */
+  public void flush() throws IOException {
+    objects.flush();
   }
 
   public void attach(List<Attachment> files) throws IOException {
