@@ -128,6 +128,19 @@ class VerifyResumeTest {
     assertThat(damagedThemselves(verify(ALL.resuming()))).hasSize(1);
   }
 
+  @Test
+  void severalReadersFindWhatOneFinds() throws IOException {
+    Path first = packs().getFirst();
+    byte[] bytes = Files.readAllBytes(first);
+    bytes[100] ^= 1;
+    Files.write(first, bytes);
+    VerifyResult alone = verify(ALL);
+    VerifyResult together = verify(new VerifyOptions(100, 16));
+    assertThat(damagedThemselves(together)).containsExactly("packs/" + name(first));
+    assertThat(together.checkedChunks()).isEqualTo(alone.checkedChunks());
+    assertThat(together.readFrameBytes()).isEqualTo(alone.readFrameBytes());
+  }
+
   private static String name(Path pack) {
     return pack.getName(pack.getNameCount() - 2) + "/" + pack.getFileName();
   }

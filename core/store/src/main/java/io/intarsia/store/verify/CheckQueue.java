@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A bounded work queue with pooled buffers and one producer. With one thread, work runs inline. */
+/** A bounded work queue with pooled buffers. With one thread, work runs inline. */
 final class CheckQueue implements AutoCloseable {
   /** 64 MB at 4 MB each, enough to absorb short stalls of the disk or the workers. */
   private static final int MIN_IN_FLIGHT = 16;

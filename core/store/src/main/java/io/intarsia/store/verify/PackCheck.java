@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Checks packs. One thread reads them sequentially in large batches while others check the frames.
+ * Checks packs. They are read one at a time in large steps, while other threads check the frames.
  */
 final class PackCheck implements AutoCloseable {
   private static final int STEP_BYTES = 4 << 20;
@@ -41,6 +41,7 @@ final class PackCheck implements AutoCloseable {
   private final LongConsumer progress;
   private final FrameCheck frames;
   private final CheckQueue queue;
+  private final Readers readers;
   private long frameBytes;
   private long readBytes;
   private long skippedBytes;
@@ -67,6 +68,7 @@ final class PackCheck implements AutoCloseable {
     this.progress = progress;
     this.frames = new FrameCheck(reader, index, condemned, fingerprints, damagedFrames);
     this.queue = new CheckQueue(threads, STEP_BYTES);
+    this.readers = new Readers(threads);
   }
 
   long checkedChunks() {
@@ -149,6 +151,7 @@ final class PackCheck implements AutoCloseable {
     int count = pack.frames().size();
     long at = PackLayout.HEADER_LENGTH;
     int first = 0;
+    List<Readers.Read> reads = new ArrayList<>();
     while (first < count) {
       if (!choice.takes(pack.id(), first)) {
         findings.markSkipped();
@@ -164,10 +167,13 @@ final class PackCheck implements AutoCloseable {
         length += storedLength(pack, end, end + 1);
         end++;
       }
-      read(pack, blob, new Step(first, end, at, (int) length), findings);
+      Step step = new Step(first, end, at, (int) length);
+      reads.add(() -> read(pack, blob, step, findings));
+      readBytes += length;
       at += length;
       first = end;
     }
+    readers.runAll(reads);
     frameBytes += at - PackLayout.HEADER_LENGTH;
     finishPart(pack, findings);
   }
@@ -186,7 +192,6 @@ final class PackCheck implements AutoCloseable {
   private void read(PackFile pack, Blob blob, Step step, PackFindings findings) throws IOException {
     byte[] buffer = queue.takeBuffer(step.length);
     findings.begin();
-    readBytes += step.length;
     try {
       blob.read(step.at, buffer, 0, step.length);
     } catch (ClosedChannelException | KeyException e) {
@@ -274,6 +279,7 @@ final class PackCheck implements AutoCloseable {
 
   @Override
   public void close() {
+    readers.close();
     queue.close();
   }
 }
