@@ -88,6 +88,12 @@ final class FoundPackages {
     return software;
   }
 
+  /** Whether a file's packages are cached, so that it will not be read. */
+  boolean isCached(SystemFile file) throws IOException {
+    String id = file.id();
+    return id != null && facts.find(id) != null;
+  }
+
   int count() {
     return packages.size();
   }

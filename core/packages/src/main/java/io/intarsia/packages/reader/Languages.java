@@ -29,6 +29,13 @@ record Languages(FoundPackages found) {
 
   /** Looks at all files below a directory. */
   void read(SystemFile root) throws IOException {
+    try (PrefetchQueue files = new PrefetchQueue(found)) {
+      walk(root, files);
+      files.flush();
+    }
+  }
+
+  private void walk(SystemFile root, PrefetchQueue files) throws IOException {
     ArrayDeque<Location> todo = new ArrayDeque<>();
     todo.push(new Location(root, "", 0, "", "", ""));
     while (!todo.isEmpty()) {
@@ -40,11 +47,12 @@ record Languages(FoundPackages found) {
           } else if (each.kind() == SystemFile.Kind.FILE && each.size() > 0) {
             PackageFormat format = format(location, each);
             if (format != null) {
-              found.read(each, location.path + "/" + each.name(), format);
+              files.add(each, location.path + "/" + each.name(), format);
             }
           }
         }
       } catch (LostFileException e) {
+        files.flush(); // keeps the notes in order
         found.lost(location.path, e);
       }
     }
