@@ -276,7 +276,7 @@ class ReceiverRightsTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     DataOutputStream data = new DataOutputStream(out);
     try (FrameCodec codec = new FrameCodec(1)) {
-      Parcel.pack(group, _ -> bytes, codec).write(data);
+      new Parcel.Packer(codec).pack(group, _ -> bytes).write(data);
     }
     Group.writeEnd(data);
     return out.toByteArray();

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;
@@ -36,16 +37,52 @@ public final class Parcel {
     return group;
   }
 
-  static Parcel pack(Group group, Bytes bytes, FrameCodec codec) throws IOException {
-    byte[] plain = join(group.items().stream().map(Group.Item::name).toList(), false, bytes);
-    byte[] into = new byte[bound(plain.length)];
-    int length =
-        group.bases().isEmpty()
-            ? codec.compress(plain, plain.length, into)
-            : codec.compress(join(group.bases(), true, bytes), plain, plain.length, into, 0);
-    return length < 0
-        ? new Parcel(new Group(group.kind(), List.of(), group.items()), false, plain)
-        : new Parcel(group, true, Arrays.copyOf(into, length));
+  /** Compresses groups, reusing two buffers for each thread. Thread-safe. */
+  static final class Packer {
+    private final FrameCodec codec;
+    private final ThreadBuffer plains = new ThreadBuffer();
+    private final ThreadBuffer compressed = new ThreadBuffer();
+
+    Packer(FrameCodec codec) {
+      this.codec = codec;
+    }
+
+    Parcel pack(Group group, Bytes bytes) throws IOException {
+      int length = (int) group.bytes();
+      byte[] plain;
+      byte[] into;
+      if (group.items().size() == 1) { // it may be too large for a buffer that is kept
+        plain = data(group.items().getFirst(), bytes);
+        into = new byte[bound(length)];
+      } else {
+        int capacity = Math.max(length, Group.MAX_BYTES);
+        plain = plains.atLeast(capacity);
+        into = compressed.atLeast(bound(capacity));
+        int at = 0;
+        for (Group.Item item : group.items()) {
+          System.arraycopy(data(item, bytes), 0, plain, at, item.length());
+          at += item.length();
+        }
+      }
+      int stored =
+          group.bases().isEmpty()
+              ? codec.compress(plain, length, into)
+              : codec.compress(prefix(group.bases(), bytes), plain, length, into, 0);
+      return stored < 0
+          ? new Parcel(
+              new Group(group.kind(), List.of(), group.items()),
+              false,
+              Arrays.copyOf(plain, length))
+          : new Parcel(group, true, Arrays.copyOf(into, stored));
+    }
+
+    private static byte[] data(Group.Item item, Bytes bytes) throws IOException {
+      byte[] data = bytes.of(item.name());
+      if (data.length != item.length()) {
+        throw Group.malformed();
+      }
+      return data;
+    }
   }
 
   /** An upper bound for the compressed size. */
@@ -60,6 +97,11 @@ public final class Parcel {
    * @throws io.intarsia.library.error.LibraryException if the length does not match the items
    */
   public byte[] unpack(Bytes bytes, FrameCodec codec) throws IOException {
+    return unpack(bytes, codec, new byte[0]);
+  }
+
+  /** The same, but may return {@code buffer} with the data at its start. */
+  byte[] unpack(Bytes bytes, FrameCodec codec, byte[] buffer) throws IOException {
     int length = (int) group.bytes();
     if (!isCompressed) {
       if (stored.length != length) {
@@ -67,25 +109,22 @@ public final class Parcel {
       }
       return stored;
     }
-    byte[] plain = new byte[length];
+    byte[] plain = length <= buffer.length ? buffer : new byte[length];
     int found =
         group.bases().isEmpty()
             ? codec.decompress(stored, 0, stored.length, plain, length)
             : codec.decompress(
-                join(group.bases(), true, bytes), stored, 0, stored.length, plain, length);
+                prefix(group.bases(), bytes), stored, 0, stored.length, plain, length);
     if (found != length) {
       throw Group.malformed();
     }
     return plain;
   }
 
-  /** Concatenates chunks or objects; a compression prefix starts with a zero. */
-  private static byte[] join(List<Fingerprint> names, boolean isPrefix, Bytes bytes)
-      throws IOException {
+  /** Concatenates delta bases into a compression prefix, which starts with a zero. */
+  private static byte[] prefix(List<Fingerprint> names, Bytes bytes) throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream(Group.MAX_BYTES);
-    if (isPrefix) {
-      all.write(0);
-    }
+    all.write(0);
     for (Fingerprint name : names) {
       all.writeBytes(bytes.of(name));
       if (all.size() > StoredObject.MAX_LENGTH + Group.MAX_BASE_BYTES) {

@@ -11,6 +11,7 @@ import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,9 +30,10 @@ final class Receiving {
   private final boolean keepsAttributes;
   private final List<SentNames.Entry> entries = new ArrayList<>();
   private final NameSet arrived = new NameSet();
+  private final ArrayDeque<byte[]> freeBuffers = new ArrayDeque<>();
 
-  /** A decompressed group whose chunks have been verified. */
-  private record Unpacked(Group group, byte[] plain) {}
+  /** A decompressed group whose chunks have been verified, and the buffer that it borrowed. */
+  private record Unpacked(Group group, byte[] plain, byte[] buffer) {}
 
   /** The sender may refer to {@code reach}; kept attributes are trusted without verification. */
   Receiving(SharedNames names, Reach reach, Inserter inserter, boolean keepsAttributes) {
@@ -53,7 +55,9 @@ final class Receiving {
         for (Parcel next = Parcel.read(in); next != null; next = Parcel.read(in)) {
           Parcel parcel = next;
           requireAll(parcel.group().bases());
-          work.submit(() -> open(parcel, codec));
+          work.awaitCapacity();
+          byte[] buffer = freeBuffers.isEmpty() ? new byte[Group.MAX_BYTES] : freeBuffers.pop();
+          work.submit(() -> open(parcel, codec, buffer));
         }
       } catch (LibraryException | StoreException e) {
         throw e;
@@ -69,11 +73,11 @@ final class Receiving {
     return entries;
   }
 
-  private Unpacked open(Parcel parcel, FrameCodec codec) throws IOException {
+  private Unpacked open(Parcel parcel, FrameCodec codec, byte[] buffer) throws IOException {
     Group group = parcel.group();
     boolean areObjects = group.kind() == Group.Kind.OBJECTS;
     byte[] plain =
-        parcel.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec);
+        parcel.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec, buffer);
     int at = 0;
     for (Group.Item item : group.items()) {
       if (!areObjects && !Fingerprint.ofChunk(plain, at, item.length()).equals(item.name())) {
@@ -81,42 +85,45 @@ final class Receiving {
       }
       at += item.length();
     }
-    return new Unpacked(group, plain);
+    return new Unpacked(group, plain, buffer);
   }
 
   private void store(Unpacked unpacked) throws IOException {
     Group group = unpacked.group;
+    long bytes = group.bytes();
     int at = 0;
     for (int i = 0; i < group.items().size(); i++) {
       Group.Item item = group.items().get(i);
       if (group.kind() == Group.Kind.OBJECTS) {
         storeObject(item.name(), Arrays.copyOfRange(unpacked.plain, at, at + item.length()));
       } else {
-        storeChunk(group, i, unpacked.plain, at);
+        storeChunk(group, i, unpacked.plain, at, bytes - at);
       }
       at += item.length();
     }
+    freeBuffers.push(unpacked.buffer);
   }
 
-  private void storeChunk(Group group, int number, byte[] plain, int at) throws IOException {
+  private void storeChunk(Group group, int number, byte[] plain, int at, long run)
+      throws IOException {
     Group.Item item = group.items().get(number);
     Fingerprint local = names.localChunk(item.name());
     if (group.kind() == Group.Kind.BLOCKS) {
       inserter.putBlocks(local, plain, at, item.length());
     } else {
-      inserter.putChunk(local, plain, at, item.length(), () -> resembled(group, number, plain, at));
+      inserter.putChunk(local, plain, at, item.length(), () -> resembled(group, number, run));
     }
     arrived(item.name(), item.name());
   }
 
   /** Bases are listed in the order of the items that resemble them. */
-  private @Nullable SimilarChunk resembled(Group group, int number, byte[] plain, int at) {
+  private @Nullable SimilarChunk resembled(Group group, int number, long run) {
     int count = group.bases().size();
     if (count == 0) {
       return null;
     }
     Fingerprint base = group.bases().get((int) ((long) number * count / group.items().size()));
-    return new SimilarChunk(names.localChunk(base), plain.length - at);
+    return new SimilarChunk(names.localChunk(base), run);
   }
 
   private void storeObject(Fingerprint name, byte[] encoded) throws IOException {

@@ -35,9 +35,10 @@ public final class Sending {
                 Budget.STREAM_BYTES,
                 Sending::groupsInFlight,
                 parcel -> parcel.write(out))) {
+      Parcel.Packer packer = new Parcel.Packer(codec);
       for (Group group : groups) {
         Parcel.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
-        work.submit(() -> Parcel.pack(group, bytes, codec));
+        work.submit(() -> packer.pack(group, bytes));
       }
       work.drain();
       Group.writeEnd(out);
