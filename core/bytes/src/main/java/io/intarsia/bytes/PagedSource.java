@@ -28,6 +28,8 @@ public final class PagedSource extends ForwardingSource {
   /** For each page, one byte that counts the blocks loaded from it. */
   private final PageCache blockLoads;
 
+  private volatile boolean onlyBlocks;
+
   /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
   public PagedSource(ByteSource source, int maxBytes) {
     super(source);
@@ -35,6 +37,14 @@ public final class PagedSource extends ForwardingSource {
     this.cache = new PageCache(maxBytes >> PAGE_BITS);
     this.blocks = new PageCache(maxBytes >> (PAGE_BITS - BLOCKS_PER_PAGE_BITS));
     this.blockLoads = new PageCache(maxBytes >> (PAGE_BITS - BLOCKS_PER_PAGE_BITS));
+  }
+
+  /**
+   * From now on, a read within a block never loads the rest of its page. In a stored disk, the file
+   * data next to a block of metadata would cost the decompression of further frames.
+   */
+  public void loadOnlyBlocks() {
+    onlyBlocks = true;
   }
 
   @Override
@@ -69,7 +79,7 @@ public final class PagedSource extends ForwardingSource {
     byte[] block = blocks.get(number);
     byte[] loads = block == null ? blockLoads.get(page) : null;
     int count = loads == null ? 0 : loads[0];
-    if (block == null && count < MAX_SINGLE_BLOCKS) {
+    if (block == null && (onlyBlocks || count < MAX_SINGLE_BLOCKS)) {
       block = load(number, BLOCK_BITS);
       blocks.put(number, block);
       blockLoads.put(page, new byte[] {(byte) (count + 1)});

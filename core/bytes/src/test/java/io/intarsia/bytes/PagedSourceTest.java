@@ -31,6 +31,18 @@ class PagedSourceTest extends ByteSourceContract {
   }
 
   @Test
+  void loadsEachBlockAloneOnRequest() throws IOException {
+    CountingSource counting = new CountingSource(new byte[PAGE]);
+    try (PagedSource paged = new PagedSource(counting, 8 * PAGE)) {
+      paged.loadOnlyBlocks();
+      for (int i = 0; i < PAGE; i += 128) {
+        paged.read(i, 128);
+      }
+      assertThat(counting.reads.get()).isEqualTo(PAGE / 4096);
+    }
+  }
+
+  @Test
   void largeReadsLeaveThePagesAlone() throws IOException {
     CountingSource counting = new CountingSource(new byte[20 * PAGE]);
     try (PagedSource paged = new PagedSource(counting, 4 * PAGE)) {

@@ -226,6 +226,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
         || !Ext4InodeTable.isComparable(volume, before.volume)) {
       return null;
     }
+    before.volume.loadOnlyBlocks();
     RangeCollector all = new RangeCollector();
     all.add(changed);
     addReplayed(all);

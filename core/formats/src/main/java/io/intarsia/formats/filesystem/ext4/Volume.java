@@ -16,7 +16,7 @@ final class Volume extends AbstractVolume {
 
   private final Superblock superblock;
   private final GroupLayout layout;
-  private final ByteSource pages;
+  private final PagedSource pages;
   private final MetadataChecksums checksums;
   private final WrongChecksums wrongChecksums = new WrongChecksums();
 
@@ -44,6 +44,11 @@ final class Volume extends AbstractVolume {
     this.verifiedInodes = new InodeSet(superblock.inodesCount());
     this.verifiedDirectories = new InodeSet(superblock.inodesCount());
     this.inodeTables = new long[Math.min(superblock.groups(), MAX_INODE_TABLES)];
+  }
+
+  /** See {@link PagedSource#loadOnlyBlocks}. */
+  void loadOnlyBlocks() {
+    pages.loadOnlyBlocks();
   }
 
   Superblock superblock() {

@@ -19,7 +19,7 @@ final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 
   private final Superblock superblock;
-  private final ByteSource pages;
+  private final PagedSource pages;
   private final boolean replayed;
 
   /** Cached because callers make several calls in a row for one inode. */
@@ -35,6 +35,11 @@ final class Volume extends AbstractVolume {
     this.replayed = replayed;
     this.superblock = superblock;
     this.pages = new PagedSource(source, MAX_CACHE_BYTES);
+  }
+
+  /** See {@link PagedSource#loadOnlyBlocks}. */
+  void loadOnlyBlocks() {
+    pages.loadOnlyBlocks();
   }
 
   Superblock superblock() {

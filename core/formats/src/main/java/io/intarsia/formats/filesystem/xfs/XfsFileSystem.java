@@ -164,6 +164,7 @@ public final class XfsFileSystem extends AbstractFileSystem {
         || !volume.superblock().hasSameLayout(before.volume.superblock())) {
       return null;
     }
+    before.volume.loadOnlyBlocks();
     RangeCollector all = new RangeCollector();
     all.add(changed);
     addReplayed(all);
