@@ -88,7 +88,7 @@ final class SeededStore implements AutoCloseable {
   }
 
   /** An object that differs from the real one in the result of one method. */
-  private static <T> T replace(Class<T> type, T real, String name, Supplier<Object> result) {
+  static <T> T replace(Class<T> type, T real, String name, Supplier<Object> result) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),

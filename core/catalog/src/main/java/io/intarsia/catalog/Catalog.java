@@ -71,6 +71,12 @@ public interface Catalog extends AutoCloseable {
   /** The versions of an image by number; none if no image has the id. */
   List<Version> versions(long imageId, boolean includeRemoved) throws CatalogException;
 
+  /** Up to {@code limit} present versions of an image, newest first. */
+  List<Version> newestVersions(long imageId, long limit) throws CatalogException;
+
+  /** The versions with this manifest, removed ones included, by image id and number. */
+  List<Version> versionsWithManifest(byte[] manifest) throws CatalogException;
+
   /** The present versions of all images, by image id and number; much faster than per image. */
   List<Version> presentVersions(boolean defaultOnly) throws CatalogException;
 
@@ -80,7 +86,10 @@ public interface Catalog extends AutoCloseable {
   /** The file systems of a version, by disk and partition. */
   List<VersionFileSystem> fileSystems(VersionId id) throws CatalogException;
 
-  /** Up to {@code limit} present versions with this file system UUID, newest first. */
+  /**
+   * Up to {@code limit} present versions with this file system UUID, newest first. Only the 1,000
+   * that were added or reindexed last are searched, including removed ones.
+   */
   List<Version> newestVersionsWithFileSystem(String uuid, long limit) throws CatalogException;
 
   /** The versions derived from a version, removed ones included, in the order they were added. */
@@ -97,6 +106,12 @@ public interface Catalog extends AutoCloseable {
    * only live images need.
    */
   List<Root> roots() throws CatalogException;
+
+  /**
+   * A value that almost certainly changes when the {@link #roots} do. Its cost depends only on the
+   * number of images.
+   */
+  long rootsStamp() throws CatalogException;
 
   /** Sums over the present versions. */
   CatalogTotals totals() throws CatalogException;

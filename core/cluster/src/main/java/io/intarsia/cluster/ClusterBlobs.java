@@ -149,6 +149,11 @@ record ClusterBlobs(
   }
 
   @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    return values.last(prefix);
+  }
+
+  @Override
   public void delete(String key) throws IOException {
     if (BlobStore.isBlob(key)) {
       rows.delete(sessionId(), key);

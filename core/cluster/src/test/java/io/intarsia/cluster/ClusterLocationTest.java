@@ -156,6 +156,26 @@ class ClusterLocationTest {
   }
 
   @Test
+  void anAbandonedSessionIsDeadUntilItIsSwept() throws Exception {
+    one.coordination().begin().close();
+    Session session = one.coordination().begin();
+    assertThat(other.coordination().hasDeadSessions()).isFalse();
+    session.abandon();
+    assertThat(other.coordination().hasDeadSessions()).isTrue();
+    assertThat(other.coordination().sweep()).isEmpty();
+    assertThat(other.coordination().hasDeadSessions()).isFalse();
+  }
+
+  @Test
+  void theLastRecordIsFoundWithoutListingTheOthers() throws Exception {
+    for (String key :
+        new String[] {"records/1.rec", "records/9.rec", "records/2.rec", "service/a.json"}) {
+      one.blobs().replace(key, BlobStore.ABSENT, new byte[1]);
+    }
+    assertThat(other.blobs().listEnd("records/")).containsExactly("records/9.rec");
+  }
+
+  @Test
   void whatIsDeletedStaysInTheBucketWhileASessionMayReadIt() throws Exception {
     one.keepDeleted(0);
     BlobStore mine = one.blobs();

@@ -44,6 +44,7 @@ import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.Lineage;
 import io.intarsia.library.history.LogEntry;
+import io.intarsia.library.history.NewestVersions;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.Provenance;
@@ -157,6 +158,7 @@ final class LocalLibrary
         StableFiles.Provider,
         LocalPublications.LocalProvider,
         RecoveryService.Provider,
+        NewestVersions,
         UsageHistory.Recorder,
         VersionNotes {
   private final Workspaces workspaces;
@@ -210,6 +212,12 @@ final class LocalLibrary
   Map<String, Image> images() throws IOException {
     return workspaces.call(workspace ->
         workspace.read(catalog -> VersionLists.readable(workspace.rights(), catalog.images())));
+  }
+
+  @Override
+  public List<VersionSummary> newestVersions(String name, int limit) throws IOException {
+    return workspaces.call(
+        workspace -> VersionLists.read(workspace, lists -> lists.newest(name, limit)));
   }
 
   Principal principal() {
@@ -286,7 +294,7 @@ final class LocalLibrary
     for (String note : AutomaticRepair.run(workspace, manifest)) {
       noted = noted.withNote(note);
     }
-    UsageHistory.record(workspace);
+    UsageHistory.recordIfSmall(workspace);
     return noted;
   }
 

@@ -21,11 +21,9 @@ final class OrphanPacks {
 
   private OrphanPacks() {}
 
+  /** Lists all packs, and cleans up after dead sessions. */
   static void publish(StoreParts parts) throws IOException {
-    List<PackId> uncovered = uncovered(parts, parts.index().view());
-    if (uncovered.isEmpty()) {
-      return;
-    }
+    List<PackId> uncovered = uncovered(parts, parts.index().refresh());
     Set<Long> live = parts.coordination().sweep().keySet();
     uncovered.removeIf(id -> live.contains(id.session()) || !isPackOfChunks(parts, id));
     if (uncovered.isEmpty()) {
@@ -47,6 +45,22 @@ final class OrphanPacks {
       write(parts, found);
     }
     parts.index().refresh();
+  }
+
+  /** Whether this session has sealed a pack that it has not published; true if that is unknown. */
+  static boolean areLeftBy(StoreParts parts) {
+    try {
+      Set<PackId> covered = Index.covered(parts.index().view());
+      for (int number = 0; number < parts.packNumbers().get(); number++) {
+        PackId id = new PackId(parts.sessionId(), number);
+        if (!covered.contains(id) && parts.blobs().exists(PackLayout.key(id))) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   private static void write(StoreParts parts, PendingIndex found) throws IOException {

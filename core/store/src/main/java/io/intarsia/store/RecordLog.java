@@ -31,7 +31,7 @@ public interface RecordLog {
   /** The format of records that protect a version, which older releases might remove. */
   int PROTECT_VERSION = 8;
 
-  /** Number of the newest record; 0 if there is none. Lists the directory of records. */
+  /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;
 
   /**

@@ -10,6 +10,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.ScratchCipher;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.KeyException;
@@ -17,6 +18,7 @@ import io.intarsia.store.error.NoSuchStoreException;
 import io.intarsia.store.error.ReadOnlyStoreException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.StoreExistsException;
+import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.heal.ParityBlobs;
@@ -69,6 +71,7 @@ public final class Store implements AutoCloseable {
   private final List<DamagedException> damages = new ArrayList<>();
 
   private volatile Predicate<Fingerprint> elsewhere = _ -> false;
+  private volatile boolean hasFailedInserter;
 
   Store(
       StoreLocation location,
@@ -351,6 +354,25 @@ public final class Store implements AutoCloseable {
 
   void forget(Inserter inserter) {
     inserters.remove(inserter);
+    if (!inserter.isSealed() && inserter.counts().newChunks() > 0) {
+      hasFailedInserter = true;
+    }
+  }
+
+  /**
+   * Publishes the chunk packs that no index segment covers and no live session owns. This lists all
+   * packs, so opening a store does it only after a session has died. It does nothing if the store
+   * is read-only or full, or its database is down.
+   */
+  public void publishOrphans() throws IOException {
+    if (access != Access.WRITE) {
+      return;
+    }
+    try {
+      OrphanPacks.publish(parts);
+    } catch (StoreFullException | ClusterException e) {
+      parts.index().refresh();
+    }
   }
 
   /**
@@ -450,7 +472,12 @@ public final class Store implements AutoCloseable {
     parts.packs().close();
     parts.codec().close();
     files.await();
-    if (session != null) {
+    if (session == null) {
+      return;
+    }
+    if (hasFailedInserter && OrphanPacks.areLeftBy(parts)) {
+      session.abandon();
+    } else {
       session.close();
     }
   }

@@ -31,7 +31,7 @@ final class StoreOpening {
         session.saw(epoch);
       }
       if (access == Access.WRITE) {
-        complete(location, parts, raw);
+        complete(store, raw);
       }
       return store;
     } catch (IOException | RuntimeException | Error e) {
@@ -57,12 +57,14 @@ final class StoreOpening {
    * Completes the work of dead processes. Postponed if the disk is full (gc must be able to open
    * the store) or a cluster's database is down (nodes keep reading).
    */
-  private static void complete(StoreLocation location, StoreParts parts, BlobStore raw)
-      throws IOException {
+  private static void complete(Store store, BlobStore raw) throws IOException {
+    StoreParts parts = store.parts();
     try {
-      location.upgrade();
+      store.location().upgrade();
       parts.keys().completeChange(raw, parts.coordination());
-      OrphanPacks.publish(parts);
+      if (parts.coordination().hasDeadSessions()) {
+        store.publishOrphans();
+      }
     } catch (StoreFullException | ClusterException e) {
       parts.index().refresh();
     }

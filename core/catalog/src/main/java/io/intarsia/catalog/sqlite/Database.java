@@ -56,8 +56,7 @@ final class Database implements AutoCloseable {
   /** Parameters are {@link Long}, Boolean, String, {@link Sealed}, {@code byte[]} or null. */
   Rows query(String sql, @Nullable Object... parameters) throws CatalogException {
     try {
-      PreparedStatement known = idle.remove(sql);
-      PreparedStatement statement = known == null ? connection.prepareStatement(sql) : known;
+      PreparedStatement statement = prepare(sql);
       try {
         bind(statement, parameters);
         return new Rows(this, sql, statement, statement.executeQuery());
@@ -70,9 +69,16 @@ final class Database implements AutoCloseable {
     }
   }
 
+  private PreparedStatement prepare(String sql) throws SQLException {
+    PreparedStatement known = idle.remove(sql);
+    return known == null ? connection.prepareStatement(sql) : known;
+  }
+
   /** Returns a statement whose results are closed to the pool. */
   void giveBack(String sql, PreparedStatement statement) throws SQLException {
-    if (!sql.startsWith("SELECT") || idle.putIfAbsent(sql, statement) != null) {
+    boolean isFrequent =
+        sql.startsWith("SELECT") || sql.startsWith("INSERT") || sql.startsWith("UPDATE");
+    if (!isFrequent || idle.putIfAbsent(sql, statement) != null) {
       statement.close();
     }
   }
@@ -114,9 +120,17 @@ final class Database implements AutoCloseable {
 
   /** Returns the number of rows changed. */
   int update(String sql, @Nullable Object... parameters) throws CatalogException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, parameters);
-      return statement.executeUpdate();
+    try {
+      PreparedStatement statement = prepare(sql);
+      try {
+        bind(statement, parameters);
+        int changed = statement.executeUpdate();
+        giveBack(sql, statement);
+        return changed;
+      } catch (SQLException e) {
+        statement.close();
+        throw e;
+      }
     } catch (SQLException e) {
       throw failure(e);
     }

@@ -23,8 +23,8 @@ final class Images {
   private static final String SELECT =
       """
       SELECT i.id, i.name, i.owner, i.created_millis, i.locked, i.row_check, d.number, d.row_check,
-        (SELECT COUNT(*) FROM version v WHERE v.image_id = i.id AND v.removed_millis IS NULL),
-        (SELECT MAX(v.number) FROM version v WHERE v.image_id = i.id AND v.removed_millis IS NULL)
+        (SELECT MAX(v.number) FROM version v WHERE v.image_id = i.id AND v.removed_millis IS NULL),
+        COALESCE(s.versions, 0), COALESCE(s.stamp, 0), COALESCE(s.row_check, 0)
       FROM image i LEFT JOIN chosen_default d ON d.image_id = i.id
       """;
 
@@ -33,7 +33,8 @@ final class Images {
   /** Appends {@code rest} to the query, in which {@code image} has the alias {@code i}. */
   static List<Image> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
-    List<Image> images = database.list(Images::read, SELECT + rest, parameters);
+    String join = "LEFT JOIN " + VersionSummaries.source(database) + " s ON s.image_id = i.id ";
+    List<Image> images = database.list(Images::read, SELECT + join + rest, parameters);
     if (images.isEmpty()) {
       return images;
     }
@@ -55,6 +56,11 @@ final class Images {
     if (number != null) {
       rows.requireCheck(8, CanonicalRow.chosenDefault(Versions.id(rows, row.id(), number)));
     }
+    Long newest = rows.integerOrNull(9);
+    long versions = VersionSummaries.read(rows, row.id(), 10).versions();
+    if ((newest == null) != (versions == 0)) {
+      throw rows.damaged("the version count of image " + row.id() + " is wrong");
+    }
     return new Image(
         row.id(),
         row.name(),
@@ -62,8 +68,8 @@ final class Images {
         row.created(),
         number,
         row.locked(),
-        rows.integer(9),
-        rows.integerOrNull(10),
+        versions,
+        newest,
         ImageDetails.NONE);
   }
 

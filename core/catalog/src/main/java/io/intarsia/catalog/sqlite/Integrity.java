@@ -21,11 +21,26 @@ final class Integrity {
         throw database.damaged("foreign key violation in table " + rows.text(1));
       }
     }
+    // A schema number that is too low would hide tables from the dump, and from all queries.
+    requireAbsentBefore(database, Schema.LIVE_IMAGES, "live_image");
+    requireAbsentBefore(database, Schema.DETAILS, "image_detail");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.
       }
     }
     Digests.verify(database);
+    VersionSummaries.verify(database);
+  }
+
+  private static void requireAbsentBefore(Database database, int schema, String table)
+      throws CatalogException {
+    if (database.inSnapshot(
+        () ->
+            Schema.CURRENT.number(database) < schema
+                && database.number("SELECT COUNT(*) FROM sqlite_master WHERE name = ?", table)
+                    > 0)) {
+      throw database.damaged("the schema version is older than the table " + table);
+    }
   }
 }

@@ -21,8 +21,9 @@ final class Records {
     }
   }
 
+  /** Rows are never deleted singly, so the last row ID is their number, found without a scan. */
   static long count(Database database) throws CatalogException {
-    return database.number("SELECT COUNT(*) FROM record");
+    return database.number("SELECT COALESCE(MAX(rowid), 0) FROM record");
   }
 
   static void insert(Database database, long number, byte[] payload) throws CatalogException {

@@ -50,7 +50,9 @@ final class Replacement {
           target.execute("DELETE FROM main." + table);
         }
         for (String table : tables(target, "rebuilt")) {
-          target.execute("INSERT INTO main." + table + " SELECT * FROM rebuilt." + table);
+          if (!table.equals(VersionSummaries.TABLE)) { // triggers fill it
+            target.execute("INSERT INTO main." + table + " SELECT * FROM rebuilt." + table);
+          }
         }
         return true;
       });

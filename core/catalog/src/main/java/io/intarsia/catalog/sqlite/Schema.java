@@ -107,7 +107,7 @@ record Schema(String folder, List<String> migrations, int required) {
     }
   }
 
-  private String script(String migration) {
+  String script(String migration) {
     String resource = folder + "/" + migration;
     try (@Nullable InputStream in = Schema.class.getClassLoader().getResourceAsStream(resource)) {
       if (in == null) {

@@ -31,7 +31,7 @@ final class SqliteCatalog implements Catalog {
   private final Database database;
   private final ChangeApplier applier;
 
-  private SqliteCatalog(Database database) {
+  SqliteCatalog(Database database) {
     this.database = database;
     this.applier = new ChangeApplier(database);
   }
@@ -40,8 +40,14 @@ final class SqliteCatalog implements Catalog {
   static SqliteCatalog open(Path file, Catalogs.Mode mode, CatalogCipher cipher)
       throws CatalogException {
     Opening opening = new Opening(file, Schema.CURRENT, cipher);
-    return new SqliteCatalog(
-        mode == Catalogs.Mode.READ_WRITE ? opening.forWriting() : opening.forReading());
+    return mode == Catalogs.Mode.READ_WRITE
+        ? writable(opening.forWriting())
+        : new SqliteCatalog(opening.forReading());
+  }
+
+  private static SqliteCatalog writable(Database database) {
+    VersionSummaries.create(database);
+    return new SqliteCatalog(database);
   }
 
   /** Opens for exclusive reading, which works even on a full disk. Others wait. */
@@ -51,7 +57,7 @@ final class SqliteCatalog implements Catalog {
 
   /** A new, empty catalog in memory, gone when closed: for comparing a catalog with its records. */
   static SqliteCatalog openInMemory(CatalogCipher cipher) throws CatalogException {
-    return new SqliteCatalog(Opening.inMemory(Schema.CURRENT, cipher));
+    return writable(Opening.inMemory(Schema.CURRENT, cipher));
   }
 
   /**
@@ -179,6 +185,22 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
+  public synchronized List<Version> newestVersions(long imageId, long limit)
+      throws CatalogException {
+    return Versions.select(
+        database,
+        "WHERE v.image_id = ? AND v.removed_millis IS NULL ORDER BY v.number DESC LIMIT ?",
+        imageId,
+        limit);
+  }
+
+  @Override
+  public synchronized List<Version> versionsWithManifest(byte[] manifest) throws CatalogException {
+    return Versions.select(
+        database, "WHERE v.manifest = ? ORDER BY v.image_id, v.number", manifest);
+  }
+
+  @Override
   public synchronized List<Version> presentVersions(boolean defaultOnly) throws CatalogException {
     return defaultOnly
         ? Versions.defaults(database)
@@ -245,6 +267,26 @@ final class SqliteCatalog implements Catalog {
       }
     }
     return roots;
+  }
+
+  @Override
+  public synchronized long rootsStamp() throws CatalogException {
+    long stamp = 0;
+    for (VersionSummaries.Summary each : VersionSummaries.all(database)) {
+      stamp = mix(mix(mix(stamp, each.imageId()), each.versions()), each.stamp());
+    }
+    for (LiveEntry live : LiveRows.select(database, "ORDER BY id")) {
+      LiveBase base = live.base();
+      if (base != null
+          && versionsWithManifest(base.manifest()).stream().noneMatch(Version::present)) {
+        stamp = mix(stamp, ByteBuffer.wrap(base.manifest()).getLong());
+      }
+    }
+    return stamp;
+  }
+
+  private static long mix(long stamp, long value) {
+    return (Long.rotateLeft(stamp, 31) ^ value) * 0x9E37_79B9_7F4A_7C15L;
   }
 
   @Override

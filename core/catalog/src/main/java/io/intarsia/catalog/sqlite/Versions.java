@@ -25,6 +25,9 @@ final class Versions {
   private static final String FORMAT = "version.source_format";
   private static final int SIZES = 6;
 
+  /** Every backup of a VM and every clone of an image has the same file system UUID. */
+  private static final long MAX_SEARCHED = 1000;
+
   private Versions() {}
 
   /** The values for the size columns. */
@@ -79,10 +82,12 @@ final class Versions {
         database,
         """
         WHERE (v.image_id, v.number) IN
-          (SELECT f.image_id, f.number FROM file_system f WHERE f.uuid = ?)
+          (SELECT f.image_id, f.number FROM file_system f WHERE f.uuid = ?
+            ORDER BY f.rowid DESC LIMIT ?)
           AND v.removed_millis IS NULL ORDER BY v.record_number DESC LIMIT ?\
         """,
         Sealed.lookUp(FileSystems.UUID, uuid),
+        Math.max(limit, MAX_SEARCHED),
         limit);
   }
 

@@ -181,6 +181,12 @@ public final class ClusterCoordination implements Coordination {
     }
 
     @Override
+    public void abandon() throws IOException {
+      leases.removeSession(id);
+      database.update("update intarsia_session set until = 'epoch' where id = ?", id);
+    }
+
+    @Override
     public void close() throws IOException {
       leases.removeSession(id);
       database.update("delete from intarsia_session where id = ?", id);
@@ -203,6 +209,12 @@ public final class ClusterCoordination implements Coordination {
             row -> Map.entry(row.getLong(1), row.getLong(2)))
         .forEach(session -> live.put(session.getKey(), session.getValue()));
     return live;
+  }
+
+  @Override
+  public boolean hasDeadSessions() throws IOException {
+    String sql = "select 1 from intarsia_session where " + Leases.SESSION_IS_DEAD + " limit 1";
+    return !database.query(sql, _ -> true).isEmpty();
   }
 
   /** The database's clock, which also times the leases. */

@@ -124,6 +124,15 @@ public final class Values {
         after(prefix));
   }
 
+  /** The last key that begins with a prefix; an empty list if there is none. */
+  public List<String> last(String prefix) throws IOException {
+    return database.query(
+        "select key from intarsia_value where key >= ? and key < ? order by key desc limit 1",
+        row -> row.getString(1),
+        prefix,
+        after(prefix));
+  }
+
   /** Length of a value; null if there is none. */
   public @Nullable Long size(String key) throws IOException {
     return database.first("select length(bytes) from intarsia_value where key = ?", NUMBER, key);

@@ -119,6 +119,11 @@ record NodeBlobs(
   }
 
   @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    return reachability.read(() -> cluster.listEnd(prefix), () -> mirror.keys(prefix));
+  }
+
+  @Override
   public BlobWriter create(String key) throws IOException {
     return reachability.write(() -> cluster.create(key));
   }

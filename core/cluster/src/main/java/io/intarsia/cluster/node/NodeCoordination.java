@@ -52,6 +52,11 @@ final class NodeCoordination implements Coordination {
     return reachability.read(database::sweep, Map::of);
   }
 
+  @Override
+  public boolean hasDeadSessions() throws IOException {
+    return reachability.read(database::hasDeadSessions, () -> false);
+  }
+
   /** Only writers call this, and they need the database anyway. */
   @Override
   public Instant now() throws IOException {

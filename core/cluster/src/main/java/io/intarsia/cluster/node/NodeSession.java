@@ -84,16 +84,27 @@ final class NodeSession implements Session {
   }
 
   @Override
-  public void close() throws IOException {
-    all.remove(this);
-    Session now;
-    synchronized (this) {
-      closed = true;
-      now = row;
-      row = null;
+  public void abandon() throws IOException {
+    Session now = end();
+    if (now != null) {
+      reachability.ifUp(now::abandon);
     }
+  }
+
+  @Override
+  public void close() throws IOException {
+    Session now = end();
     if (now != null) {
       reachability.ifUp(now::close); // otherwise the row expires
     }
+  }
+
+  /** Stops re-registering, and returns the session in the database, if any. */
+  private synchronized @Nullable Session end() {
+    all.remove(this);
+    closed = true;
+    Session now = row;
+    row = null;
+    return now;
   }
 }

@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
@@ -31,7 +30,6 @@ import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -156,13 +154,10 @@ final class ChangedBase {
       return version;
     }
     Version found = null;
-    for (Image image : catalog.images()) {
-      for (Version each : catalog.versions(image.id(), true)) {
-        if (workspace.rights().mayRead(image)
-            && Arrays.equals(each.manifest(), manifest.toBytes())
-            && (found == null || each.present() || !found.present())) {
-          found = each;
-        }
+    for (Version each : catalog.versionsWithManifest(manifest.toBytes())) {
+      if (workspace.rights().mayRead(catalog, each.id())
+          && (found == null || each.present() || !found.present())) {
+        found = each;
       }
     }
     return found == null ? null : found.id();

@@ -3,7 +3,6 @@ package io.intarsia.library.checkin;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
@@ -22,7 +21,8 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -116,15 +116,11 @@ record VersionCommit(
   /** An existing version with the given manifest, or null. */
   private VersionFinder.@Nullable Found find(Fingerprint manifest) throws IOException {
     Catalog catalog = workspace.catalog();
-    for (Root root : catalog.roots()) {
-      Version version =
-          Arrays.equals(root.manifest(), manifest.toBytes()) ? catalog.version(root.id()) : null;
-      Image of = version == null ? null : catalog.image(root.id().imageId());
-      if (version != null
-          && of != null
-          && version.present()
-          && Arrays.equals(version.manifest(), root.manifest())
-          && workspace.rights().mayRead(of)) {
+    List<Version> same = new ArrayList<>(catalog.versionsWithManifest(manifest.toBytes()));
+    same.sort(Comparator.comparingLong(Version::recordNumber));
+    for (Version version : same) {
+      Image of = version.present() ? catalog.image(version.id().imageId()) : null;
+      if (of != null && workspace.rights().mayRead(of)) {
         return new VersionFinder.Found(of, version);
       }
     }

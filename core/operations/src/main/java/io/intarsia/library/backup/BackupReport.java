@@ -89,11 +89,20 @@ final class BackupReport {
         histories.remove(old);
       }
     }
-    var versions = workspace.catalog().versions(entry.imageId(), false);
-    List<Integer> present = versions.stream().map(each -> (int) each.id().number()).toList();
     Instant oldest = entry.tried().minus(HISTORY_DAYS, ChronoUnit.DAYS);
-    runs.removeIf(run -> run.time().isBefore(oldest) && !present.contains(run.version()));
-    histories.add(new BackupHistory(entry.key(), runs));
+    List<BackupRun> kept = new ArrayList<>();
+    for (BackupRun run : runs) {
+      if (!run.time().isBefore(oldest) || isPresent(entry.imageId(), run.version())) {
+        kept.add(run);
+      }
+    }
+    histories.add(new BackupHistory(entry.key(), kept));
+  }
+
+  private boolean isPresent(long imageId, int number) throws IOException {
+    return imageId > 0
+        && number > 0
+        && BackupView.isPresent(workspace.catalog(), new VersionId(imageId, number));
   }
 
   /** A host that skips a VM only adds its warnings to the entry of the host that backs it up. */

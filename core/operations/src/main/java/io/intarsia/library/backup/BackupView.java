@@ -59,7 +59,7 @@ record BackupView(ImagePermissions rights, ImagesById images) {
       List<BackupDetails> details,
       List<StoredCheck> checks,
       DamageMarks marks,
-      CatalogSnapshot snapshot,
+      Catalog catalog,
       Instant now)
       throws IOException {
     List<String> warnings = new ArrayList<>();
@@ -75,14 +75,14 @@ record BackupView(ImagePermissions rights, ImagesById images) {
     List<Made> made = entry.made();
     for (int i = 0; i < made.size() && good == null; i++) {
       VersionId id = made.get(i).version();
-      Image image = imageIfGood(id, marks, snapshot);
+      Image image = imageIfGood(id, marks, catalog);
       if (image != null) {
         Instant time = time(made.subList(i, made.size()), now, warnings);
         good = new GoodBackup(image.name(), (int) id.number(), time);
         for (BackupDetails each : details) {
           consistency = id.equals(each.version()) ? each.consistency() : consistency;
         }
-      } else if (marks.lost(id) > 0 && snapshot.isPresent(id)) { // any read may have found it
+      } else if (marks.lost(id) > 0 && isPresent(catalog, id)) { // any read may have found it
         int number = (int) id.number();
         var known = new BackupCheck(Kind.VERIFIED, number, now, Outcome.FAILED, "damaged", null);
         latest.merge(Kind.VERIFIED, known, (old, _) -> old.isFailureSince(number) ? old : known);
@@ -126,13 +126,18 @@ record BackupView(ImagePermissions rights, ImagesById images) {
     return runs;
   }
 
-  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks, CatalogSnapshot snapshot)
+  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks, Catalog catalog)
       throws IOException {
-    if (!snapshot.isPresent(id) || marks.versions().containsKey(id)) {
+    if (!isPresent(catalog, id) || marks.versions().containsKey(id)) {
       return null;
     }
     Image image = images.get(id.imageId());
     return image != null && rights.mayRead(image) ? image : null;
+  }
+
+  static boolean isPresent(Catalog catalog, VersionId id) throws IOException {
+    Version version = catalog.version(id);
+    return version != null && version.present();
   }
 
   /** The time of the first backup in a list. It cannot be older than those that preceded it. */

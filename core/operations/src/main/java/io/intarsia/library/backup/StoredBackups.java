@@ -96,16 +96,15 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       var checks = files.checks().stream().collect(Collectors.groupingBy(StoredCheck::uuid));
       Instant now = workspace.now();
       DamageMarks marks = KnownDamage.of(workspace);
-      CatalogSnapshot snapshot = workspace.snapshot();
       List<NightlyRun> runs = new NightlyFiles(workspace).latest();
       return workspace.read(catalog -> {
-        var view = new BackupView(workspace.rights(), new ImagesById(catalog, snapshot.images()));
+        var view = new BackupView(workspace.rights(), catalog);
         List<BackupStatus> list = new ArrayList<>();
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
             List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, ownChecks, marks, snapshot, now));
+            list.add(view.status(entry, own, ownChecks, marks, catalog, now));
           }
         }
         runs.forEach(run -> list.replaceAll(run::applyTo));

@@ -3,6 +3,7 @@ package io.intarsia.library.overview;
 import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.index.IndexSegment;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -22,6 +23,9 @@ public final class UsageHistory {
           in -> new UsageSample(LocalDate.ofEpochDay(in.varint()), in.varint(), in.varint()));
   static final int MAX_SAMPLES = 400;
 
+  /** The most records and packs that are measured for a new version. */
+  private static final int FEW_FILES = 1000;
+
   private UsageHistory() {}
 
   /** Lets a server take samples on days when nothing is written. */
@@ -35,6 +39,24 @@ public final class UsageHistory {
       return FORMAT.decode(FILE, ServiceFiles.read(workspace, FILE));
     } catch (IOException e) {
       return List.of();
+    }
+  }
+
+  /**
+   * Like {@link #record}, for an operation that must not slow down as the store grows. Measuring
+   * visits every file, so a large store is left to gc and the server.
+   */
+  public static void recordIfSmall(Workspace workspace) {
+    try {
+      long files = workspace.catalog().lastRecord();
+      for (IndexSegment segment : workspace.store().parts().index().view().segments()) {
+        files += segment.packCount();
+      }
+      if (files <= FEW_FILES) {
+        record(workspace);
+      }
+    } catch (IOException e) {
+      // the next operation tries again
     }
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cached result of measuring a store. Specified in docs/internals/formats/search.md.
  *
- * @param roots a checksum of the versions that were measured
+ * @param roots the catalog's stamp of the versions that were measured
  * @param dataBytes the size of the packs, parity and index at that time
  * @param images by image id
  */

@@ -4,6 +4,7 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.ImagePermissions;
@@ -12,11 +13,8 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.index.IndexView;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +28,9 @@ public final class StoredSpace implements SpaceService {
   private static final long SMALL_INDEX_BYTES = 1 << 20;
 
   private static final int FEW_VERSIONS = 200;
+
+  /** An estimate reads at most this many of the newest versions of each image. */
+  private static final int SAMPLED_VERSIONS = 16;
 
   /** What a pack's table of contents takes for a chunk or object: its fingerprint and length. */
   private static final int TOC_ENTRY_BYTES = Fingerprint.LENGTH + Integer.BYTES;
@@ -52,47 +53,41 @@ public final class StoredSpace implements SpaceService {
       return SpaceReport.NONE;
     }
     return workspaces.call(workspace -> {
-      StoreLocation location = workspace.location();
-      List<Root> roots = workspace.read(Catalog::roots);
+      long stamp = workspace.read(Catalog::rootsStamp);
       Measurement known = cached(workspace);
-      if ((known == null || known.roots() != checksum(roots))
-          && roots.size() <= FEW_VERSIONS
-          && location.host() == null
-          && location.storedBytes("index/") <= smallIndexBytes) {
-        known = measure(workspace, roots, Progress.none());
+      if ((known == null || known.roots() != stamp) && isSmall(workspace)) {
+        known = measure(workspace, stamp, Progress.none());
       }
-      return known == null ? new SpaceReport(List.of(), true) : report(workspace, roots, known);
+      return known == null ? new SpaceReport(List.of(), true) : report(workspace, stamp, known);
     });
+  }
+
+  private boolean isSmall(Workspace workspace) throws IOException {
+    StoreLocation location = workspace.location();
+    return location.host() == null
+        && workspace.read(Catalog::images).stream().mapToLong(Image::versionCount).sum()
+            <= FEW_VERSIONS
+        && location.storedBytes("index/") <= smallIndexBytes;
   }
 
   @Override
   public SpaceReport measure(Progress progress) throws IOException {
     workspaces.rights().requireAdministrator();
     return workspaces.call(workspace -> {
-      List<Root> roots = workspace.read(Catalog::roots);
+      long stamp = workspace.read(Catalog::rootsStamp);
       Measurement known = cached(workspace);
       if (known == null
-          || known.roots() != checksum(roots)
+          || known.roots() != stamp
           || known.dataBytes() != Sizes.of(workspace.location()).total()) {
-        known = measure(workspace, roots, progress);
+        known = measure(workspace, stamp, progress);
       }
-      return report(workspace, roots, known);
+      return report(workspace, stamp, known);
     });
   }
 
   /** Does not open the store, which would read the index. */
   private static @Nullable Measurement cached(Workspace workspace) throws IOException {
     return Measurement.read(workspace.keys().blobs(workspace.location().blobs()));
-  }
-
-  private static long checksum(List<Root> roots) {
-    ByteBuffer all =
-        ByteBuffer.allocate(roots.size() * (2 * Long.BYTES + Fingerprint.LENGTH))
-            .order(ByteOrder.LITTLE_ENDIAN);
-    for (Root root : roots) {
-      all.putLong(root.id().imageId()).putLong(root.id().number()).put(root.manifest());
-    }
-    return TwinCrc.of(all.array(), 0, all.capacity());
   }
 
   private record Sizes(long packs, long parity, long index) {
@@ -108,8 +103,12 @@ public final class StoredSpace implements SpaceService {
     }
   }
 
-  private static Measurement measure(Workspace workspace, List<Root> roots, Progress progress)
+  /**
+   * The stamp is read before the roots, so a concurrent change leaves the result marked as stale.
+   */
+  private static Measurement measure(Workspace workspace, long stamp, Progress progress)
       throws IOException {
+    List<Root> roots = workspace.read(Catalog::roots);
     Store store = workspace.store();
     IndexView view = store.parts().index().refresh();
     Sizes sizes = Sizes.of(workspace.location());
@@ -146,7 +145,7 @@ public final class StoredSpace implements SpaceService {
       ImageSpace space = new ImageSpace(Math.round(exclusive), Math.round(shared));
       rows.put(id, new Measurement.Row(newest[image], space));
     });
-    Measurement measured = new Measurement(checksum(roots), sizes.total(), rows);
+    Measurement measured = new Measurement(stamp, sizes.total(), rows);
     if (workspace.isWritable() && store.damages().isEmpty()) {
       measured.save(store.parts().blobs());
     }
@@ -154,7 +153,7 @@ public final class StoredSpace implements SpaceService {
   }
 
   /** What later check-ins have stored counts as exclusive until the next measurement. */
-  private static SpaceReport report(Workspace workspace, List<Root> roots, Measurement known)
+  private static SpaceReport report(Workspace workspace, long stamp, Measurement known)
       throws IOException {
     return workspace.read(catalog -> {
       List<SpaceReport.Entry> entries = new ArrayList<>();
@@ -168,17 +167,35 @@ public final class StoredSpace implements SpaceService {
                   image.name(), new ImageSpace(exclusive, row.space().sharedBytes())));
         }
       }
-      return new SpaceReport(entries, known.roots() != checksum(roots));
+      return new SpaceReport(entries, known.roots() != stamp);
     });
   }
 
+  /** The bytes stored by the versions added since a measurement; extrapolated if there are many. */
   private static long added(Catalog catalog, Image image, Measurement.Row row) throws IOException {
-    long bytes = 0;
-    if (Objects.requireNonNullElse(image.newestVersion(), 0L) > row.newestVersion()) {
-      for (Version version : catalog.versions(image.id(), false)) {
-        bytes += version.id().number() > row.newestVersion() ? version.sizes().storedBytes() : 0;
-      }
+    long measured = row.newestVersion();
+    long since = Objects.requireNonNullElse(image.newestVersion(), 0L) - measured;
+    if (since <= 0) {
+      return 0;
     }
-    return bytes;
+    List<Version> sample =
+        catalog.newestVersions(image.id(), Math.min(since, SAMPLED_VERSIONS)).stream()
+            .filter(version -> version.id().number() > measured)
+            .toList();
+    long bytes = sample.stream().mapToLong(version -> version.sizes().storedBytes()).sum();
+    if (sample.size() < SAMPLED_VERSIONS) {
+      return bytes;
+    }
+    long others =
+        Math.min(
+            image.versionCount() - sample.size(), sample.getLast().id().number() - measured - 1);
+    if (others <= 0) {
+      return bytes;
+    }
+    // the first version of a new image is far larger than the later ones
+    Version first = catalog.version(new VersionId(image.id(), measured + 1));
+    long mean = bytes / sample.size();
+    long firstBytes = first != null && first.present() ? first.sizes().storedBytes() : mean;
+    return bytes + firstBytes + (others - 1) * mean;
   }
 }

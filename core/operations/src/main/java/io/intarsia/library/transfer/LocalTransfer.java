@@ -215,7 +215,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       progress.end();
       VersionSoftware.prepare(workspace, manifest);
       AutomaticRepair.run(workspace, manifest).forEach(progress::note);
-      UsageHistory.record(workspace);
+      UsageHistory.recordIfSmall(workspace);
       return received;
     });
   }

@@ -98,6 +98,20 @@ public interface BlobStore {
   /** The sorted keys below a prefix ending in {@code /}. Concurrent changes may be missed. */
   List<String> list(String prefix) throws IOException;
 
+  /**
+   * Like {@link #list} for a directory of values, but may omit all keys before the last one. A
+   * store that can find the last key without a listing does so.
+   */
+  default List<String> listEnd(String prefix) throws IOException {
+    return list(prefix);
+  }
+
+  /**
+   * Tells the store that a value is the last in its directory, which speeds up {@link #listEnd}.
+   * The caller holds the lock that guards the directory.
+   */
+  default void rememberLast(String key) {}
+
   /** Deletes a blob if it exists. The deletion is not durable until {@link #sync}. */
   void delete(String key) throws IOException;
 

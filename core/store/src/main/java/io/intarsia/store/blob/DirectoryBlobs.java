@@ -136,6 +136,17 @@ public final class DirectoryBlobs implements BlobStore {
     return keys;
   }
 
+  @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    String last = new LastKeyFile(root, this, prefix).read();
+    return last == null ? list(prefix) : List.of(last);
+  }
+
+  @Override
+  public void rememberLast(String key) {
+    new LastKeyFile(root, this, key.substring(0, key.lastIndexOf('/') + 1)).write(key);
+  }
+
   /** Files have an extension and directories of the layout have none, which saves a stat each. */
   private static void list(Path directory, String prefix, int depth, List<String> keys)
       throws IOException {

@@ -24,7 +24,7 @@ final class SealedBlobs implements BlobStore {
   SealedBlobs(BlobStore raw, KeyRing keys) {
     this.raw = raw;
     this.keys = keys;
-    this.files = new SealedFiles(raw);
+    this.files = new SealedFiles(raw, keys::epoch);
   }
 
   @Override
@@ -178,6 +178,16 @@ final class SealedBlobs implements BlobStore {
         raw.delete(file);
       }
     }
+  }
+
+  @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    return raw.listEnd(prefix);
+  }
+
+  @Override
+  public void rememberLast(String key) {
+    raw.rememberLast(key);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /**
  * Maps blobs to files. A re-encrypted blob gets a new file named after its key epoch, such as
@@ -15,12 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SealedFiles {
   private final BlobStore raw;
+  private final IntSupplier currentEpoch;
 
   /** The files of re-encrypted blobs seen in listings so far. */
   private final Map<String, String> renamed = new ConcurrentHashMap<>();
 
-  SealedFiles(BlobStore raw) {
+  SealedFiles(BlobStore raw, IntSupplier currentEpoch) {
     this.raw = raw;
+    this.currentEpoch = currentEpoch;
   }
 
   @FunctionalInterface
@@ -38,13 +41,25 @@ final class SealedFiles {
       try {
         return action.run(file);
       } catch (NoSuchFileException e) {
-        String now = isRenamedOnRewrite(key) ? newest(key) : file;
+        String now = isRenamedOnRewrite(key) ? find(key, file) : file;
         if (now.equals(file)) {
           throw e;
         }
         file = now;
       }
     }
+  }
+
+  /** Tries the names of the known epochs before it lists a directory that grows with the store. */
+  private String find(String key, String missing) throws IOException {
+    for (int epoch = currentEpoch.getAsInt(); epoch > Math.max(1, epoch(missing)); epoch--) {
+      String file = file(key, epoch);
+      if (raw.exists(file)) {
+        renamed.put(key, file);
+        return file;
+      }
+    }
+    return newest(key);
   }
 
   /** Whether re-encryption gives this blob a new file name. */

@@ -39,10 +39,13 @@ final class BaseMarks implements AutoCloseable {
     this.wanted = new WantedBases(marks, blobs);
   }
 
-  static boolean areNeeded(IndexView view) {
-    return view.segments().stream()
-        .flatMap(segment -> segment.packs().stream())
-        .anyMatch(pack -> pack.kind() == PackLayout.DEPENDENT);
+  static boolean areNeeded(IndexView view) throws IOException {
+    for (IndexSegment segment : view.segments()) {
+      if (segment.packs().stream().anyMatch(pack -> pack.kind() == PackLayout.DEPENDENT)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -93,12 +93,18 @@ final class CondemnedFiles {
       return new HashSet<>();
     }
     long oldestSeen = Long.MAX_VALUE;
-    for (Map.Entry<Long, Long> session : coordination.sweep().entrySet()) {
+    for (Map.Entry<Long, Long> session : sessions().entrySet()) {
       if (session.getKey() != ownSession) {
         oldestSeen = Math.min(oldestSeen, session.getValue());
       }
     }
     return condemnedBy(oldestSeen);
+  }
+
+  /** Outside gc, dead sessions are left to the next writer, which publishes their packs. */
+  private Map<Long, Long> sessions() throws IOException {
+    boolean isGc = ownSession != 0;
+    return isGc || !coordination.hasDeadSessions() ? coordination.sweep() : coordination.live();
   }
 
   private Set<PackId> condemnedBy(long epoch) throws IOException {

@@ -83,6 +83,7 @@ public final class Gc {
   public static GcPlan plan(Store store, RootsSource roots, RootsSource favoured)
       throws IOException {
     store.requireIntact();
+    store.publishOrphans();
     Coordination coordination = store.parts().coordination();
     try (var _ = coordination.lock(Coordination.Lock.GC);
         GcPlanning planning = new GcPlanning(store, roots, favoured)) {
@@ -102,6 +103,7 @@ public final class Gc {
       Progress progress)
       throws IOException {
     store.requireWritable();
+    store.publishOrphans(); // a lost index segment leaves unindexed packs, but no dead session
     StoreParts parts = store.parts();
     RootsSource durable =
         () -> {

@@ -160,7 +160,7 @@ final class GcPlanning implements AutoCloseable {
    * Packs that were never published. If a file of the index is missing, some may hold data that a
    * version needs.
    */
-  private Set<PackId> orphans(IndexView now) {
+  private Set<PackId> orphans(IndexView now) throws IOException {
     Set<PackId> orphans = new HashSet<>(isIndexIncomplete ? Set.of() : listed);
     orphans.removeAll(Index.covered(now));
     orphans.removeIf(now::isCondemned);

@@ -2,6 +2,7 @@ package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreSettings;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.SegmentPack;
@@ -67,7 +68,8 @@ final class PackTransitions {
       Collection<PackId> orphans,
       Predicate<PackId> isCandidate,
       StoreSettings settings,
-      Layout layout) {
+      Layout layout)
+      throws DamagedException {
     PackTransitions transitions = new PackTransitions(uses, now, isCandidate);
     marked.values().forEach(transitions::classify);
     transitions.retire(release, settings, layout);

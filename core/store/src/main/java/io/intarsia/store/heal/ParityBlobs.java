@@ -199,6 +199,16 @@ public final class ParityBlobs implements BlobStore {
   }
 
   @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    return raw.listEnd(prefix);
+  }
+
+  @Override
+  public void rememberLast(String key) {
+    raw.rememberLast(key);
+  }
+
+  @Override
   public void sync(String prefix) throws IOException {
     raw.sync(prefix);
   }

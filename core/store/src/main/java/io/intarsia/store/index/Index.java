@@ -97,7 +97,7 @@ public final class Index {
     return segments;
   }
 
-  public static Set<PackId> covered(IndexView view) {
+  public static Set<PackId> covered(IndexView view) throws DamagedException {
     Set<PackId> covered = new HashSet<>();
     for (IndexSegment segment : view.segments()) {
       for (SegmentPack pack : segment.packs()) {

@@ -11,15 +11,17 @@ import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An index segment, mapped. Header, packs and fences are checked when it is opened, each other page
- * when it is first touched. Thread-safe.
+ * An index segment, mapped. Header and fences are checked when it is opened, each other page when
+ * it is first touched. Thread-safe.
  */
 public final class IndexSegment {
   private static final int FRAMES_PER_PAGE = IndexLayout.perPage(IndexLayout.FRAME_LENGTH);
+
+  private static final int PACKS_PER_PAGE = IndexLayout.perPage(IndexLayout.PACK_LENGTH);
 
   private final String key;
   private final SegmentPages pages;
@@ -28,8 +30,8 @@ public final class IndexSegment {
   private final long groupsPage;
   private final SegmentFilter filter;
   private final SegmentAnchors anchors;
-  private final List<SegmentPack> packs;
   private final LookupCounts counts;
+  private volatile @Nullable List<SegmentPack> allPacks;
 
   private IndexSegment(SegmentPages pages, LookupCounts counts) throws StoreException {
     this.key = pages.key();
@@ -37,7 +39,7 @@ public final class IndexSegment {
     this.shape = SegmentHeader.read(pages);
     this.framesPage = shape.framesPage();
     this.groupsPage = shape.groupsPage();
-    this.packs = readPacks(pages, shape.packs());
+
     this.filter = new SegmentFilter(pages, shape);
     this.anchors = new SegmentAnchors(pages, shape);
     this.counts = counts;
@@ -46,7 +48,7 @@ public final class IndexSegment {
   /**
    * Opens a segment.
    *
-   * @throws DamagedException if the header, pack list or fences are damaged
+   * @throws DamagedException if the header or fences are damaged
    * @throws java.nio.file.NoSuchFileException if it has vanished
    */
   public static IndexSegment open(BlobStore blobs, String key) throws IOException {
@@ -67,8 +69,32 @@ public final class IndexSegment {
     return key;
   }
 
-  public List<SegmentPack> packs() {
-    return packs;
+  /** All packs, by ordinal. The first call reads the whole table; lookups use {@link #pack}. */
+  public List<SegmentPack> packs() throws DamagedException {
+    List<SegmentPack> known = allPacks;
+    if (known == null) {
+      SegmentPack[] read = new SegmentPack[packCount()];
+      for (int ordinal = 0; ordinal < read.length; ordinal++) {
+        read[ordinal] = pack(ordinal);
+      }
+      known = List.of(read);
+      allPacks = known;
+    }
+    return known;
+  }
+
+  public int packCount() {
+    return shape.packs();
+  }
+
+  /** The pack with an ordinal below {@link #packCount}. */
+  public SegmentPack pack(int ordinal) throws DamagedException {
+    long page = SegmentShape.PACKS_PAGE + ordinal / PACKS_PER_PAGE;
+    ByteBuffer bytes = pages.page(page);
+    int row = ordinal % PACKS_PER_PAGE;
+    int at = pages.start(page) + IndexLayout.PAGE_ROWS + row * IndexLayout.PACK_LENGTH;
+    PackId id = new PackId(bytes.getLong(at), bytes.getInt(at + 8));
+    return new SegmentPack(id, bytes.get(at + 12), bytes.getLong(at + 13));
   }
 
   public long entryCount() {
@@ -160,7 +186,7 @@ public final class IndexSegment {
   public int packOfFrame(int frame) throws DamagedException {
     long page = framePage(frame);
     int pack = pages.page(page).getInt(frameAt(page, frame));
-    if (pack < 0 || pack >= packs.size()) {
+    if (pack < 0 || pack >= packCount()) {
       throw damaged("frame " + frame + " refers to missing pack " + pack);
     }
     return pack;
@@ -183,7 +209,7 @@ public final class IndexSegment {
       throw damaged("frame " + frame + " is invalid");
     }
     return new FrameId(
-        packs.get(pack).id(),
+        pack(pack).id(),
         bytes.getLong(at + IndexLayout.FRAME_OFFSET),
         stored,
         plain,
@@ -249,21 +275,6 @@ public final class IndexSegment {
         filter.check((int) (entry / IndexLayout.ENTRIES_PER_GROUP), words);
       }
     }
-  }
-
-  private static List<SegmentPack> readPacks(SegmentPages pages, int count)
-      throws DamagedException {
-    List<SegmentPack> list = new ArrayList<>(count);
-    RowReader rows =
-        new RowReader(
-            pages, count, IndexLayout.PACK_LENGTH, page -> SegmentShape.PACKS_PAGE + page);
-    while (rows.next()) {
-      byte[] row = rows.page();
-      int at = rows.at();
-      PackId id = new PackId(LittleEndian.i64(row, at), LittleEndian.i32(row, at + 8));
-      list.add(new SegmentPack(id, row[at + 12], LittleEndian.i64(row, at + 13)));
-    }
-    return List.copyOf(list);
   }
 
   private int compare(long entry, Fingerprint fingerprint) throws DamagedException {

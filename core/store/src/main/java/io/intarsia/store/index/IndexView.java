@@ -21,6 +21,8 @@ public final class IndexView {
   private final List<IndexSegment> segments;
   private final Condemned condemned;
   private final LookupCounts counts;
+
+  /** For each pack of each segment, its state plus 1, or 0 until it is looked up. */
   private final byte[][] states;
 
   public static IndexView empty() {
@@ -34,11 +36,7 @@ public final class IndexView {
     this.counts = counts;
     this.states = new byte[segments.size()][];
     for (int i = 0; i < states.length; i++) {
-      List<SegmentPack> packs = segments.get(i).packs();
-      states[i] = new byte[packs.size()];
-      for (int pack = 0; pack < states[i].length; pack++) {
-        states[i][pack] = condemned.state(packs.get(pack).id());
-      }
+      states[i] = new byte[condemned.packs().isEmpty() ? 0 : segments.get(i).packCount()];
     }
   }
 
@@ -64,8 +62,16 @@ public final class IndexView {
   }
 
   /** State of a pack of a segment: 0 or one of {@link Condemned}. */
-  public byte state(int segment, int packOrdinal) {
-    return states[segment][packOrdinal];
+  public byte state(int segment, int packOrdinal) throws DamagedException {
+    byte[] known = states[segment];
+    if (known.length == 0) {
+      return 0; // all packs are live
+    }
+    if (known[packOrdinal] == 0) { // threads that race here write the same value
+      PackId pack = segments.get(segment).pack(packOrdinal).id();
+      known[packOrdinal] = (byte) (condemned.state(pack) + 1);
+    }
+    return (byte) (known[packOrdinal] - 1);
   }
 
   /** Prefers live packs, then retired ones (whose bases may be missing), then condemned ones. */
@@ -78,7 +84,7 @@ public final class IndexView {
       IndexSegment segment = segments.get(i);
       try {
         for (long entry = segment.find(fingerprint); entry >= 0; entry = segment.nextSame(entry)) {
-          int state = states[i][segment.packOrdinal(entry)];
+          int state = state(i, segment.packOrdinal(entry));
           if (state < bestState) {
             best = place(segment, entry);
             bestState = state;
@@ -102,7 +108,7 @@ public final class IndexView {
       IndexSegment segment = segments.get(i);
       try {
         for (long entry = segment.find(fingerprint); entry >= 0; entry = segment.nextSame(entry)) {
-          byState.get(states[i][segment.packOrdinal(entry)]).add(place(segment, entry));
+          byState.get(state(i, segment.packOrdinal(entry))).add(place(segment, entry));
         }
       } catch (DamagedException e) {
         // a page that cannot be read offers no places
@@ -122,8 +128,8 @@ public final class IndexView {
       try {
         for (long entry = segment.find(fingerprint); entry >= 0; entry = segment.nextSame(entry)) {
           int pack = segment.packOrdinal(entry);
-          if (states[i][pack] == 0) {
-            return segment.packs().get(pack).id();
+          if (state(i, pack) == 0) {
+            return segment.pack(pack).id();
           }
         }
       } catch (DamagedException e) {
@@ -141,7 +147,7 @@ public final class IndexView {
     for (IndexSegment segment : segments) {
       long entry = segment.find(fingerprint);
       if (entry >= 0) {
-        return segment.packs().get(segment.packOrdinal(entry)).kind() == PackLayout.OBJECTS;
+        return segment.pack(segment.packOrdinal(entry)).kind() == PackLayout.OBJECTS;
       }
     }
     return false;
@@ -172,7 +178,7 @@ public final class IndexView {
         long end = first + MAX_SAME_ANCHORS;
         for (long entry = first; entry < end && anchors.mayBe(entry, anchor); entry++) {
           int frame = anchors.frameOrdinal(entry);
-          if (states[i][segments.get(i).packOfFrame(frame)] == 0) {
+          if (state(i, segments.get(i).packOfFrame(frame)) == 0) {
             return segments.get(i).frame(frame);
           }
         }

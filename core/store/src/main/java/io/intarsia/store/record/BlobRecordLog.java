@@ -7,6 +7,7 @@ import io.intarsia.store.error.ChangedException;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,16 +33,24 @@ public final class BlobRecordLog implements RecordLog {
   @Override
   public long last() throws IOException {
     long last = newest.get();
-    if (last == 0) {
-      for (String key : blobs.list(RecordFile.PREFIX)) {
-        last = Math.max(last, RecordFile.number(key));
-      }
+    if (writable.get()) {
+      last = Math.max(last, highest(blobs.listEnd(RecordFile.PREFIX)));
+    } else if (last == 0) {
+      last = highest(blobs.list(RecordFile.PREFIX)); // gc and verify do not rely on a cache
     }
     while (exists(last + 1)) {
       last++;
     }
     newest.set(last);
     return last;
+  }
+
+  private static long highest(List<String> keys) {
+    long highest = 0;
+    for (String key : keys) {
+      highest = Math.max(highest, RecordFile.number(key));
+    }
+    return highest;
   }
 
   @Override
@@ -88,6 +97,7 @@ public final class BlobRecordLog implements RecordLog {
       throw new ChangedException(RecordFile.key(number));
     }
     newest.set(number);
+    blobs.rememberLast(RecordFile.key(number));
     return number;
   }
 

@@ -65,6 +65,7 @@ public final class Restoration implements AutoCloseable {
   /** Waits for a running gc, then retires the damaged packs. The store must be writable. */
   public static Restoration begin(Store store, Set<PackId> damaged) throws IOException {
     store.requireWritable();
+    store.publishOrphans();
     Coordination.Held lock = store.parts().coordination().lock(Coordination.Lock.GC);
     Restoration restoration = null;
     try {

@@ -51,6 +51,11 @@ public interface Coordination {
   /** Like {@link #sweep}, but read-only. */
   Map<Long, Long> live() throws IOException;
 
+  /** Whether a session has died or was abandoned since the last {@link #sweep}; true if unknown. */
+  default boolean hasDeadSessions() throws IOException {
+    return true;
+  }
+
   /** The time on a clock shared by all processes, regardless of host clock skew. */
   default Instant now() throws IOException {
     return Instant.now();

@@ -170,6 +170,17 @@ public final class LocalCoordination implements Coordination {
     return live(list(root.resolve("sessions")));
   }
 
+  @Override
+  public boolean hasDeadSessions() throws IOException {
+    for (Path file : list(root.resolve("sessions"))) {
+      // a session that has just ended is not dead: it deletes its file before it unlocks it
+      if (sessionId(file) != null && epochIfAlive(file) == null && Files.exists(file)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static Map<Long, Long> live(List<Path> sessions) throws IOException {
     Map<Long, Long> live = new HashMap<>();
     for (Path file : sessions) {

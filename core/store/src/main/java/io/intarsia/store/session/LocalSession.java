@@ -59,13 +59,13 @@ final class LocalSession implements Session {
       }
       return session;
     } catch (NoSuchFileException e) {
-      abandon(session, channel);
+      cancel(session, channel);
       for (String needed : List.of("tmp", "sessions")) {
         Files.readAttributes(root.resolve(needed), BasicFileAttributes.class);
       }
       return null;
     } catch (IOException e) {
-      abandon(session, channel);
+      cancel(session, channel);
       Files.deleteIfExists(temporary);
       throw LocalCoordination.translate(temporary, e);
     } finally {
@@ -73,7 +73,7 @@ final class LocalSession implements Session {
     }
   }
 
-  private static void abandon(@Nullable LocalSession session, @Nullable FileChannel channel)
+  private static void cancel(@Nullable LocalSession session, @Nullable FileChannel channel)
       throws IOException {
     if (session != null) {
       LocalCoordination.unregister(session);
@@ -119,8 +119,13 @@ final class LocalSession implements Session {
     try {
       Files.deleteIfExists(file);
     } finally {
-      channel.close();
-      LocalCoordination.unregister(this);
+      abandon();
     }
+  }
+
+  @Override
+  public void abandon() throws IOException {
+    channel.close();
+    LocalCoordination.unregister(this);
   }
 }

@@ -35,6 +35,11 @@ public record ReadOnlyCoordination(Coordination others) implements Coordination 
   }
 
   @Override
+  public boolean hasDeadSessions() throws IOException {
+    return others.hasDeadSessions();
+  }
+
+  @Override
   public Instant now() throws IOException {
     return others.now();
   }

@@ -19,6 +19,14 @@ public interface Session extends AutoCloseable {
   /** Publishes the epoch of {@code condemned} that this session has read, or {@link #ALL_SEEN}. */
   void saw(long epoch) throws IOException;
 
+  /**
+   * Ends the session as if its process had died, so that the next writer looks for its unpublished
+   * packs.
+   */
+  default void abandon() throws IOException {
+    close();
+  }
+
   @Override
   void close() throws IOException;
 }

@@ -48,6 +48,16 @@ public abstract class ForwardingBlobs implements BlobStore {
   }
 
   @Override
+  public List<String> listEnd(String prefix) throws IOException {
+    return blobs.listEnd(prefix);
+  }
+
+  @Override
+  public void rememberLast(String key) {
+    blobs.rememberLast(key);
+  }
+
+  @Override
   public void delete(String key) throws IOException {
     blobs.delete(key);
   }

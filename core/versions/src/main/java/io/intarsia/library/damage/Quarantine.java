@@ -132,7 +132,7 @@ public final class Quarantine {
     }
   }
 
-  private static Set<PackId> inUse(IndexView view, Set<PackId> packs) {
+  private static Set<PackId> inUse(IndexView view, Set<PackId> packs) throws DamagedException {
     Set<PackId> used = new HashSet<>(packs);
     used.retainAll(Index.covered(view));
     used.removeIf(view::isCondemned);

@@ -7,10 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Caches images during a walk over many versions. The catalog counts an image's versions each time
- * it reads the image, so one query per version would take quadratic time.
- */
+/** Caches images during a walk over many versions. */
 public final class ImagesById {
   /** A walk that meets so many images reads all of them in one query. */
   private static final int MANY = 200;

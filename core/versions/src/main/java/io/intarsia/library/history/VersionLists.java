@@ -115,6 +115,16 @@ public record VersionLists(
     return summaries;
   }
 
+  /** Up to {@code limit} versions of an image that are not removed, newest first. */
+  public List<VersionSummary> newest(String name, int limit) throws IOException {
+    Image image = VersionFinder.image(permissions, catalog, name);
+    List<VersionSummary> summaries = new ArrayList<>();
+    for (Version version : catalog.newestVersions(image.id(), limit)) {
+      summaries.add(summary(image, version));
+    }
+    return summaries;
+  }
+
   public static List<String> notes(Workspace workspace, String name) throws IOException {
     List<String> notes = new ArrayList<>();
     ImagePermissions permissions = workspace.rights();

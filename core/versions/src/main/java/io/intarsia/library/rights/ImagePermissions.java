@@ -117,13 +117,9 @@ public record ImagePermissions(Principal principal) {
         return true;
       }
     }
-    for (Image image : catalog.images()) {
-      if (mayRead(image)) {
-        for (Version version : catalog.versions(image.id(), true)) {
-          if (Arrays.equals(version.manifest(), manifest)) {
-            return true;
-          }
-        }
+    for (Version version : catalog.versionsWithManifest(manifest)) {
+      if (mayRead(catalog, version.id())) {
+        return true;
       }
     }
     return false;

@@ -4,6 +4,7 @@ import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.NewestVersions;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -16,10 +17,12 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
   /** How far to look back past versions that are not backups of this VM. */
   private static final int MAX_VERSIONS = 30;
 
-  /** The versions of an image; empty if there is no such image. */
+  /** The newest versions of an image, newest first; empty if there is no such image. */
   static List<VersionSummary> versions(Library library, String image) throws IOException {
     try {
-      return library.versions(image);
+      return library instanceof NewestVersions local
+          ? local.newestVersions(image, MAX_VERSIONS)
+          : library.versions(image).reversed().stream().limit(MAX_VERSIONS).toList();
     } catch (NoSuchVersionException e) {
       return List.of();
     }
@@ -27,8 +30,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
 
   /** Finds it; null if the image has none. */
   static @Nullable LastBackup find(Library library, String image, Vm vm) throws IOException {
-    for (VersionSummary each :
-        versions(library, image).reversed().stream().limit(MAX_VERSIONS).toList()) {
+    for (VersionSummary each : versions(library, image)) {
       try {
         VersionDetails version = library.show(new ImageReference(image, each.version()));
         StoredMachine machine = StoredMachine.of(library, version);
