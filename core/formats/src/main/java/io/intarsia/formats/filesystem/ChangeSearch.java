@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class ChangeSearch {
   /** Bounds the memory. With so many changes, a full listing is no slower. */
-  private static final int MAX_CHANGED = 1 << 20;
+  public static final int MAX_CHANGED = 1 << 20;
 
   private final InodeTable table;
   private final FileSystem now;

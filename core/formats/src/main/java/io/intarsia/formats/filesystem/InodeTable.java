@@ -19,6 +19,9 @@ public interface InodeTable {
 
   int groups();
 
+  /** The number of inodes in a group. */
+  int groupSize();
+
   /** The group that holds an inode, or a nearby one. */
   int group(long inode);
 

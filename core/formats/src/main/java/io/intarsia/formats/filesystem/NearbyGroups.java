@@ -12,6 +12,11 @@ import java.util.stream.LongStream;
  * inodes and neighboring blocks, and their directory is usually close by.
  */
 final class NearbyGroups {
+  /** Few, wide circles, because each one decompresses the frames around the centers again. */
+  private static final int FIRST_RADIUS_INODES = 512;
+
+  private static final int GROWTH = 32;
+
   @FunctionalInterface
   interface Visitor {
     void group(int group) throws IOException;
@@ -27,7 +32,7 @@ final class NearbyGroups {
       InodeTable table, Supplier<LongStream> inodes, BooleanSupplier isDone, Visitor visitor)
       throws IOException {
     BitSet searched = new BitSet();
-    long radius = 0;
+    long radius = FIRST_RADIUS_INODES / table.groupSize();
     while (searched.nextClearBit(0) < table.groups() && !isDone.getAsBoolean()) {
       IntStream centers = IntStream.concat(IntStream.of(0), inodes.get().mapToInt(table::group));
       for (int center : centers.sorted().toArray()) {
@@ -38,7 +43,7 @@ final class NearbyGroups {
           visitor.group(group);
         }
       }
-      radius = 4 * radius + 2;
+      radius = Math.max(1, GROWTH * radius);
     }
   }
 }

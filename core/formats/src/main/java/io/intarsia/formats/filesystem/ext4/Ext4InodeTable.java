@@ -85,6 +85,11 @@ final class Ext4InodeTable implements InodeTable {
   }
 
   @Override
+  public int groupSize() {
+    return now.superblock().inodesPerGroup();
+  }
+
+  @Override
   public int group(long inode) {
     return (int) ((inode - 1) / now.superblock().inodesPerGroup());
   }

@@ -30,6 +30,11 @@ record NtfsInodeTable(
   }
 
   @Override
+  public int groupSize() {
+    return RECORDS_PER_GROUP;
+  }
+
+  @Override
   public int group(long inode) {
     return (int) Math.min(groups() - 1, inode / RECORDS_PER_GROUP);
   }

@@ -9,6 +9,8 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 
+  static final int MAX_PINNED_BYTES = 16 << 20;
+
   private final Superblock superblock;
   private final PagedSource pages;
   private final boolean replayed;
+
+  private final Map<Long, byte[]> pinned = new ConcurrentHashMap<>();
 
   /** Cached because callers make several calls in a row for one inode. */
   private volatile @Nullable RawInode lastInode;
@@ -159,6 +165,10 @@ final class Volume extends AbstractVolume {
 
   /** The bytes of an inode, in use or not, in a new array. */
   byte[] inodeBytes(long number) throws IOException {
+    byte[] known = pinned.isEmpty() ? null : pinned.get(number);
+    if (known != null) {
+      return known.clone();
+    }
     long block = number >>> superblock.inodesPerBlockLog();
     if (number <= 0 || block == 0 || !holds(block, 1)) {
       throw malformed("inode " + number + " does not exist");
@@ -166,6 +176,16 @@ final class Volume extends AbstractVolume {
     byte[] bytes = new byte[superblock.inodeSize()];
     pages.read(inodeOffset(number), bytes, 0, bytes.length);
     return bytes;
+  }
+
+  /**
+   * Keeps the bytes of an inode that will be needed again, unless {@code limitBytes} are already
+   * pinned. On a stored disk, reading it again may decompress a whole frame.
+   */
+  void pin(long number, byte[] bytes, int limitBytes) {
+    if (pinned.size() < limitBytes / bytes.length) {
+      pinned.put(number, bytes);
+    }
   }
 
   /** The first byte of an inode that exists. */

@@ -1,14 +1,17 @@
 package io.intarsia.formats.filesystem.xfs;
 
+import static io.intarsia.formats.filesystem.xfs.Volume.MAX_PINNED_BYTES;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.FMT_BTREE;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.FMT_EXTENTS;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.INODES_PER_CHUNK;
 
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.BinarySearch;
+import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.InodeTable;
@@ -31,6 +34,8 @@ final class XfsInodeTable implements InodeTable {
   private final List<InodeChunk> oldChunks;
   private final int inodeSize;
 
+  private final LongIntMap differing = new LongIntMap();
+
   /** The inodes that no directory contains. */
   private final Set<Long> nameless = new HashSet<>();
 
@@ -45,6 +50,7 @@ final class XfsInodeTable implements InodeTable {
     byte[] superblock = now.groupSector(0, 0);
     Arrays.stream(SB_INTERNAL_INODES).forEach(at -> nameless.add(BigEndian.i64(superblock, at)));
     nameless.add(now.superblock().rootInode());
+    compare();
   }
 
   @Override
@@ -55,6 +61,11 @@ final class XfsInodeTable implements InodeTable {
   @Override
   public int groups() {
     return oldChunks.size();
+  }
+
+  @Override
+  public int groupSize() {
+    return INODES_PER_CHUNK;
   }
 
   @Override
@@ -72,9 +83,15 @@ final class XfsInodeTable implements InodeTable {
     return index >= 0 && chunks.get(index).isUsed(inode);
   }
 
-  /** Linux does not write the inodes of a chunk that it frees, so the B+trees are compared too. */
   @Override
   public void differing(InodeVisitor visitor) throws IOException {
+    for (long inode : differing.keys().sorted().toArray()) {
+      visitor.inode(inode);
+    }
+  }
+
+  /** Linux does not write the inodes of a chunk that it frees, so the B+trees are compared too. */
+  private void compare() throws IOException {
     int i = 0;
     int j = 0;
     while (i < chunks.size() || j < oldChunks.size()) {
@@ -82,9 +99,12 @@ final class XfsInodeTable implements InodeTable {
       InodeChunk none = new InodeChunk(first, 0, 0);
       InodeChunk chunk = first(chunks, i) == first ? chunks.get(i++) : none;
       InodeChunk old = first(oldChunks, j) == first ? oldChunks.get(j++) : none;
-      long differing = (chunk.used() ^ old.used()) | rewritten(chunk, old);
-      for (; differing != 0; differing &= differing - 1) {
-        visitor.inode(first + Long.numberOfTrailingZeros(differing));
+      long mask = (chunk.used() ^ old.used()) | rewritten(chunk, old);
+      for (; mask != 0; mask &= mask - 1) {
+        differing.put(first + Long.numberOfTrailingZeros(mask), 0);
+      }
+      if (differing.size() > ChangeSearch.MAX_CHANGED) {
+        throw now.unsupported("too many changed inodes");
       }
     }
   }
@@ -107,6 +127,9 @@ final class XfsInodeTable implements InodeTable {
       int at = Long.numberOfTrailingZeros(common) * inodeSize;
       if (!Arrays.equals(bytes, at, at + inodeSize, oldBytes, at, at + inodeSize)) {
         rewritten |= Long.lowestOneBit(common);
+        long number = chunk.first() + at / inodeSize;
+        now.pin(number, Arrays.copyOfRange(bytes, at, at + inodeSize), MAX_PINNED_BYTES);
+        before.pin(number, Arrays.copyOfRange(oldBytes, at, at + inodeSize), MAX_PINNED_BYTES);
       }
     }
     return rewritten;
@@ -184,11 +207,31 @@ final class XfsInodeTable implements InodeTable {
       byte[] raw = Arrays.copyOfRange(bytes, index * inodeSize, (index + 1) * inodeSize);
       RawInode inode = RawInode.parseIfLinked(before, number, raw);
       if (inode != null) {
-        visitRanges(before, inode, (from, to) -> scanner.range(number, from, to));
-        if (inode.type() == FileType.DIRECTORY) {
-          scanner.directory(number);
-        }
+        scan(inode, scanner);
       }
+    }
+  }
+
+  private void scan(RawInode inode, Scanner scanner) throws IOException {
+    visitRanges(
+        before,
+        inode,
+        (from, to) -> {
+          if (changed.overlaps(from, to)) {
+            pin(inode, MAX_PINNED_BYTES);
+          }
+          scanner.range(inode.number(), from, to);
+        });
+    if (inode.type() == FileType.DIRECTORY) {
+      pin(inode, MAX_PINNED_BYTES / 2); // leaves room for the changed inodes
+      scanner.directory(inode.number());
+    }
+  }
+
+  private void pin(RawInode old, int limitBytes) {
+    before.pin(old.number(), old.bytes(), limitBytes);
+    if (!differing.containsKey(old.number())) {
+      now.pin(old.number(), old.bytes(), limitBytes);
     }
   }
 

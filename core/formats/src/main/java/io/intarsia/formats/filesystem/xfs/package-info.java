@@ -41,7 +41,7 @@
  * <p>Memory per file system: 16 MiB of cached metadata, and up to 64 MiB of replayed pages. Also up
  * to 96 MiB for the extents of an open file, 32 MiB for one allocation group during a free space
  * scan, and 16 MiB for the attributes of one inode. A file with shared blocks may be up to 16 times
- * the size of the file system.
+ * the size of the file system. A search for changes pins up to 16 MiB of inodes.
  */
 @NullMarked
 package io.intarsia.formats.filesystem.xfs;
