@@ -43,12 +43,12 @@ public record DefaultVersion(Library library) {
     }
     List<String> notes = new ArrayList<>();
     newest.forEach((image, number) -> {
-      VersionSummary current = defaultOf(versions(image));
-      if (current != null && current.version() < number) {
+      Integer current = defaultNumber(image);
+      if (current != null && current < number) {
         notes.add(
             ("'%s' still refers to %s, not to %s@%d; run 'intarsia default %s newest' to make the"
                     + " newest version the default")
-                .formatted(image, name(current), image, number, image));
+                .formatted(image, image + "@" + current, image, number, image));
       }
     });
     return notes;
@@ -93,6 +93,16 @@ public record DefaultVersion(Library library) {
       return library.versions(image);
     } catch (IOException e) {
       return List.of();
+    }
+  }
+
+  /** Avoids reading all versions, unless the image's summary is unavailable. */
+  private @Nullable Integer defaultNumber(String image) {
+    try {
+      return library.image(image).defaultVersion();
+    } catch (IOException e) {
+      VersionSummary chosen = defaultOf(versions(image));
+      return chosen == null ? null : chosen.version();
     }
   }
 
