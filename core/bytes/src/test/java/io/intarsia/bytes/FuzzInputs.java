@@ -21,6 +21,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * <p>The empty input does not count, because Jazzer always supplies it.
  */
 public final class FuzzInputs implements InvocationInterceptor, AfterAllCallback {
+  /** While fuzzing, Jazzer passes a placeholder for the input, and nothing is replayed. */
+  private static final boolean FUZZING = System.getenv("JAZZER_FUZZ") != null;
+
   private final Set<String> ran = new TreeSet<>();
   private final Set<String> reached = new TreeSet<>();
   private boolean parsed;
@@ -37,7 +40,7 @@ public final class FuzzInputs implements InvocationInterceptor, AfterAllCallback
       ExtensionContext context)
       throws Throwable {
     Method test = call.getExecutable();
-    if (!test.isAnnotationPresent(FuzzTest.class)) {
+    if (FUZZING || !test.isAnnotationPresent(FuzzTest.class)) {
       invocation.proceed();
       return;
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /** Damage ends in one of three typed errors or in a disk that can be read, and always soon. */
@@ -30,13 +31,13 @@ public final class FuzzedImage {
 
   private FuzzedImage() {}
 
-  /** A sound image of a random disk, made by QEMU. */
+  /** A valid image made by QEMU. Its seed is fixed, because the corpus holds changes to it. */
   public static byte[] make(String qemuFormat, String options) throws IOException {
     Path directory = Files.createTempDirectory("fuzzed");
     Path raw = directory.resolve("raw");
     Path image = directory.resolve("image");
     try {
-      Files.write(raw, Qemu.disk(Qemu.random(), DISK_BYTES));
+      Files.write(raw, Qemu.disk(Random.from(new SplittableRandom(1)), DISK_BYTES));
       Qemu.img(
           "convert",
           "-f",
