@@ -17,6 +17,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.checkin.kept.ChangeSearch;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.Workspace;
@@ -146,7 +147,7 @@ class ChangedFilesTest {
     try (ByteSource old = FileSource.open(before);
         ByteSource now = FileSource.open(disk)) {
       assertThat(list(open(now))).containsKey("/file");
-      assertThat(open(now).changesSince(open(old), new RangeList())).isNull();
+      assertThat(ChangeSearch.find(open(now), open(old), new RangeList())).isNull();
     }
   }
 
@@ -209,7 +210,8 @@ class ChangedFilesTest {
         at = changes.nextChanged(changes.nextSame(at));
       }
       FileSystem fs = open(now);
-      FileSystemChanges found = Objects.requireNonNull(fs.changesSince(open(old), ranges), where);
+      FileSystemChanges found =
+          Objects.requireNonNull(ChangeSearch.find(fs, open(old), ranges), where);
       Map<String, Inode> quiet = list(fs);
       quiet.keySet().removeIf(path -> !path.startsWith("/quiet/"));
       long kept = quiet.values().stream().filter(inode -> found.isSame(inode.number())).count();

@@ -74,13 +74,13 @@ public interface FileSystem {
   void freeSpace(RangeVisitor visitor) throws IOException;
 
   /**
-   * Finds changes more cheaply than listing all files; returns null if the two states cannot be
+   * Gives access to the inodes of this and an earlier state; returns null if the two cannot be
    * compared. If it throws because of damage, a full listing may still succeed.
    *
    * @param earlier an earlier state of this file system, opened by the same reader
    * @param changed the only ranges of the source in which the two may differ
    */
-  default @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+  default @Nullable InodeTable inodesSince(FileSystem earlier, RangeList changed)
       throws IOException {
     return null;
   }

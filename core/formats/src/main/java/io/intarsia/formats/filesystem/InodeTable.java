@@ -5,11 +5,16 @@ import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
 import java.io.IOException;
 
 /**
- * The inodes of a file system in its current and an earlier state, as {@link ChangeSearch} needs
- * them. They are divided into groups of neighbors, numbered from 0. All ranges are in bytes. A
- * method that throws {@link io.intarsia.formats.MalformedException} abandons the search.
+ * The inodes of a file system in its current and an earlier state, for finding changed files. They
+ * are divided into groups of neighbors, numbered from 0. All ranges are in bytes. A method that
+ * throws {@link io.intarsia.formats.MalformedException} abandons the search.
  */
 public interface InodeTable {
+  /** Bounds the memory. With so many changed inodes, a full listing is no slower. */
+  int MAX_CHANGED = 1 << 20;
+
+  /** The ranges whose owners must be listed again. */
+  RangeList ranges() throws IOException;
 
   /**
    * Whether the allocation map, the link counts and the references to parents can be trusted. If

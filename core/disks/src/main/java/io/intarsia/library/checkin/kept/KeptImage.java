@@ -133,7 +133,7 @@ public final class KeptImage {
     if (!before.notes().equals(known.notes())) {
       return null; // the reader's notes differ, so the stored listing may be incomplete
     }
-    FileSystemChanges changes = now.changesSince(before, inside);
+    FileSystemChanges changes = ChangeSearch.find(now, before, inside);
     KeptFiles kept =
         changes == null ? null : new KeptTree(objects, known, now, before, changes).find();
     if (changes == null || kept == null) {

@@ -11,13 +11,12 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
-import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
-import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -220,7 +219,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+  public @Nullable InodeTable inodesSince(FileSystem earlier, RangeList changed)
       throws IOException {
     if (!(earlier instanceof Ext4FileSystem before)
         || !Ext4InodeTable.isComparable(volume, before.volume)) {
@@ -231,9 +230,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
     all.add(changed);
     addReplayed(all);
     before.addReplayed(all);
-    RangeList ranges = all.list();
-    Ext4InodeTable table = new Ext4InodeTable(volume, before.volume, ranges);
-    return ChangeSearch.find(table, this, before, ranges);
+    return new Ext4InodeTable(volume, before.volume, all.list());
   }
 
   private void addReplayed(RangeCollector ranges) {

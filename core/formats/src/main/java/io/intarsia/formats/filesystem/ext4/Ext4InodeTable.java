@@ -80,6 +80,11 @@ final class Ext4InodeTable implements InodeTable {
   }
 
   @Override
+  public RangeList ranges() {
+    return changed;
+  }
+
+  @Override
   public int groups() {
     return now.superblock().groups();
   }

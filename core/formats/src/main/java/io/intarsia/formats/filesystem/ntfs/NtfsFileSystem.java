@@ -9,14 +9,13 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
-import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
-import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
@@ -219,7 +218,7 @@ public final class NtfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+  public @Nullable InodeTable inodesSince(FileSystem earlier, RangeList changed)
       throws IOException {
     if (!(earlier instanceof NtfsFileSystem before)
         || !volume.boot().equals(before.volume.boot())
@@ -230,8 +229,7 @@ public final class NtfsFileSystem extends AbstractFileSystem {
     }
     boolean isClean = state.problems().isEmpty() && before.state.problems().isEmpty();
     ChangedLinks links = new ChangedLinks(mft, before.mft);
-    NtfsInodeTable table = new NtfsInodeTable(mft, before.mft, changed, links, isClean);
-    return ChangeSearch.find(table, this, before, changed);
+    return new NtfsInodeTable(mft, before.mft, changed, links, isClean);
   }
 
   /**

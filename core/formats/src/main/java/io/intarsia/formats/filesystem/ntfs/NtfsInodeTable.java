@@ -25,6 +25,11 @@ record NtfsInodeTable(
   private static final long UNUSED = -1;
 
   @Override
+  public RangeList ranges() {
+    return changed;
+  }
+
+  @Override
   public int groups() {
     return (int) Math.ceilDiv(before.count(), RECORDS_PER_GROUP);
   }

@@ -11,13 +11,12 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
-import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
-import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -156,7 +155,7 @@ public final class XfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
+  public @Nullable InodeTable inodesSince(FileSystem earlier, RangeList changed)
       throws IOException {
     if (!(earlier instanceof XfsFileSystem before)
         || !isConsistent()
@@ -169,8 +168,7 @@ public final class XfsFileSystem extends AbstractFileSystem {
     all.add(changed);
     addReplayed(all);
     before.addReplayed(all);
-    XfsInodeTable table = new XfsInodeTable(volume, before.volume, all.list());
-    return ChangeSearch.find(table, this, before, table.changedOrShared());
+    return new XfsInodeTable(volume, before.volume, all.list());
   }
 
   private boolean isConsistent() {

@@ -11,7 +11,6 @@ import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
-import io.intarsia.formats.filesystem.ChangeSearch;
 import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.InodeTable;
@@ -103,7 +102,7 @@ final class XfsInodeTable implements InodeTable {
       for (; mask != 0; mask &= mask - 1) {
         differing.put(first + Long.numberOfTrailingZeros(mask), 0);
       }
-      if (differing.size() > ChangeSearch.MAX_CHANGED) {
+      if (differing.size() > MAX_CHANGED) {
         throw now.unsupported("too many changed inodes");
       }
     }
@@ -139,7 +138,8 @@ final class XfsInodeTable implements InodeTable {
    * The changed ranges, and all ranges of the differing files that have reflinks. Their clones must
    * be listed again as well, because the owner of the shared bytes in the block map may change.
    */
-  RangeList changedOrShared() throws IOException {
+  @Override
+  public RangeList ranges() throws IOException {
     RangeCollector ranges = new RangeCollector();
     ranges.add(changed);
     differing(number -> {

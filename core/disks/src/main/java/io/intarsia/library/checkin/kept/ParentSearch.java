@@ -1,9 +1,13 @@
-package io.intarsia.formats.filesystem;
+package io.intarsia.library.checkin.kept;
 
 import io.intarsia.bytes.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.InodeTable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

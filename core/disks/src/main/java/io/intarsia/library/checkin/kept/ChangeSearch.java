@@ -1,23 +1,24 @@
-package io.intarsia.formats.filesystem;
+package io.intarsia.library.checkin.kept;
 
 import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
+import io.intarsia.formats.filesystem.InodeTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the inodes that differ or own a changed range, and the directories above them. Other inodes
  * are read only while a changed range has no known owner. Not thread-safe.
  */
 public final class ChangeSearch {
-  /** Bounds the memory. With so many changes, a full listing is no slower. */
-  public static final int MAX_CHANGED = 1 << 20;
-
   private final InodeTable table;
   private final FileSystem now;
   private final RangeList ranges;
@@ -57,10 +58,11 @@ public final class ChangeSearch {
     this.unclaimed = ranges;
   }
 
-  /** Compares two states that differ only in {@code ranges}. */
-  public static FileSystemChanges find(
-      InodeTable table, FileSystem now, FileSystem before, RangeList ranges) throws IOException {
-    return new ChangeSearch(table, now, ranges).since(before);
+  /** Compares two states that differ only in {@code ranges}; null if their reader cannot. */
+  public static @Nullable FileSystemChanges find(
+      FileSystem now, FileSystem before, RangeList ranges) throws IOException {
+    InodeTable table = now.inodesSince(before, ranges);
+    return table == null ? null : new ChangeSearch(table, now, table.ranges()).since(before);
   }
 
   private Result since(FileSystem before) throws IOException {
@@ -78,7 +80,7 @@ public final class ChangeSearch {
   }
 
   private void add(long inode) throws IOException {
-    if (changed.size() == MAX_CHANGED) {
+    if (changed.size() == InodeTable.MAX_CHANGED) {
       throw new UnsupportedException(now.type(), "too many changed inodes");
     }
     if (changed.putIfAbsent(inode, 0) && table.isConsistent()) {

@@ -1,4 +1,4 @@
-package io.intarsia.formats.filesystem.ext4;
+package io.intarsia.library.checkin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +8,9 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.ext4.Ext4FileSystem;
+import io.intarsia.library.checkin.kept.ChangeSearch;
+import io.intarsia.library.fixture.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,44 +27,42 @@ class Ext4ChangesTest {
   private static final int BLOCK = 1024;
 
   @TempDir private Path directory;
-  private ExtImage image;
   private byte[] before;
 
   @BeforeEach
   void makeImage() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "bytes".repeat(BLOCK));
-    image =
-        ExtImage.make(directory, 8, "-t ext4 -b " + BLOCK)
-            .debugfs(
-                "mkdir a",
-                "mkdir a/b",
-                "mkdir c",
-                "write " + file + " a/b/file",
-                "write " + file + " a/other",
-                "write " + file + " c/third",
-                "ln a/b/file c/link",
-                "set_inode_field c/link links_count 2");
-    before = image.bytes();
+    Shell.run(directory, "truncate -s 8M image; mke2fs -q -t ext4 -b " + BLOCK + " image");
+    debugfs(
+        "mkdir a",
+        "mkdir a/b",
+        "mkdir c",
+        "write " + file + " a/b/file",
+        "write " + file + " a/other",
+        "write " + file + " c/third",
+        "ln a/b/file c/link",
+        "set_inode_field c/link links_count 2");
+    before = Files.readAllBytes(directory.resolve("image"));
   }
 
   @Test
   void attributesConcernEachNameAndWhatIsAboveIt() throws IOException {
-    image.debugfs("set_inode_field a/other mtime 1000");
+    debugfs("set_inode_field a/other mtime 1000");
     assertThat(changed()).containsExactlyInAnyOrder("/", "/a", "/a/other");
-    image.debugfs("set_inode_field c/link mtime 1000");
+    debugfs("set_inode_field c/link mtime 1000");
     assertThat(changed())
         .containsExactlyInAnyOrder("/", "/a", "/a/other", "/a/b", "/a/b/file", "/c", "/c/link");
   }
 
   @Test
   void bytesThatChangeUnderAnInodeChangeIt() throws IOException {
-    image.debugfs("zap_block -f c/third -p 7 1");
+    debugfs("zap_block -f c/third -p 7 1");
     assertThat(changed()).containsExactlyInAnyOrder("/", "/c", "/c/third");
   }
 
   @Test
   void namesThatComeAndGoChangeTheirDirectory() throws IOException {
-    image.debugfs("unlink c/third", "ln a/other a/b/new");
+    debugfs("unlink c/third", "ln a/other a/b/new");
     assertThat(changed()).contains("/", "/c", "/a", "/a/b").doesNotContain("/c/link");
   }
 
@@ -72,8 +73,13 @@ class Ext4ChangesTest {
     assertThat(changed(after)).isEmpty();
   }
 
+  private void debugfs(String... commands) throws IOException {
+    Files.writeString(directory.resolve("script"), String.join("\n", commands) + "\n");
+    Shell.run(directory, "debugfs -w -f script image 2>&1");
+  }
+
   private Iterable<String> changed() throws IOException {
-    return changed(image.bytes());
+    return changed(Files.readAllBytes(directory.resolve("image")));
   }
 
   private Iterable<String> changed(byte[] after) throws IOException {
@@ -84,7 +90,8 @@ class Ext4ChangesTest {
       }
     }
     FileSystem now = open(after);
-    FileSystemChanges changes = Objects.requireNonNull(now.changesSince(open(before), ranges));
+    FileSystemChanges changes =
+        Objects.requireNonNull(ChangeSearch.find(now, open(before), ranges));
     Map<String, Long> inodes = new HashMap<>();
     list(now, "/", now.root(), inodes);
     inodes.values().removeIf(changes::isSame);

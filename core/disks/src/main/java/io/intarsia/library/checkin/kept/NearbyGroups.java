@@ -1,5 +1,6 @@
-package io.intarsia.formats.filesystem;
+package io.intarsia.library.checkin.kept;
 
+import io.intarsia.formats.filesystem.InodeTable;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.function.BooleanSupplier;
