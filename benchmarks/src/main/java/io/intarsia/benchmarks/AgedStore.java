@@ -1,8 +1,5 @@
 package io.intarsia.benchmarks;
 
-import io.intarsia.store.crypt.KeySource;
-import io.intarsia.store.insert.Workers;
-import io.intarsia.store.StoreLocation;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.Libraries;
@@ -16,7 +13,10 @@ import io.intarsia.store.Access;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreSettings;
+import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.insert.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -71,7 +71,8 @@ public final class AgedStore {
     try (Inserter inserter = store.inserter()) {
       for (int i = 0; i < count; i++) {
         random.nextBytes(chunk);
-        inserter.putChunk(store.fingerprints().ofChunk(chunk, 0, chunk.length), chunk, 0, chunk.length);
+        inserter.putChunk(
+            store.fingerprints().ofChunk(chunk, 0, chunk.length), chunk, 0, chunk.length);
         inserter.sealChunks();
       }
       inserter.seal();
