@@ -318,6 +318,8 @@ class EncryptionTest {
         Run verify = with(key, "verify");
         if (name.startsWith("heal/")) {
           assertThat(verify.text()).as(name).contains("no usable parity data"); // nothing is lost
+        } else if (name.equals("locks/records.last")) {
+          assertThat(verify.status()).as(name).isZero(); // a cache that is ignored if damaged
         } else {
           assertThat(verify.status()).as(name + " " + verify.err() + verify.text()).isBetween(1, 3);
         }
