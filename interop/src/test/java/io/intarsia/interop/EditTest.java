@@ -155,7 +155,7 @@ class EditTest {
         directory,
         """
         mkdir -p TREE/etc TREE/proc TREE/sys TREE/dev TREE/run TREE/usr/sbin TREE/var/lib/dpkg
-        mkdir TREE/bin TREE/lib TREE/lib64
+        mkdir TREE/bin TREE/lib TREE/lib64 TREE/etc/rpm
         cp -L /bin/sh /bin/ln /bin/mv TREE/bin/
         ldd /bin/sh /bin/ln /bin/mv | grep -o '/[^ ]* ' | while read -r file; do cp -L --parents "$file" TREE; done
         echo NAME=test > TREE/etc/os-release
@@ -172,13 +172,13 @@ class EditTest {
         "test -x /usr/sbin/policy-rc.d && test -c /dev/null && test -d /proc/1"
             + " && ! test -e /dev/sda && ! test -e /dev/vda && ! test -r /proc/1/root/etc"
             + " && ! test -w /dev && test -w /dev/shm"
-            + " && test -s /etc/resolv.conf"
+            + " && test -s /etc/resolv.conf && test -s /etc/rpm/macros.zz-intarsia"
             + " && echo 0123456789abcdef0123456789abcdef > /etc/machine-id"
             + " && echo yes > /proof";
     cli.good("edit", "inside", "--chroot", "--message", "proof", "--", "/bin/sh", "-c", script);
     assertThat(cli.good("cat", "inside:/proof")).isEqualTo("yes\n".getBytes(UTF_8));
     String changed = new String(cli.good("compare", "inside@1", "inside@2"), UTF_8);
-    assertThat(changed).contains("/proof").doesNotContain("/usr/sbin");
+    assertThat(changed).contains("/proof").doesNotContain("/usr/sbin", "/etc/rpm");
     assertThat(cli.good("cat", "inside:/etc/machine-id")).as("for clones to get one").isEmpty();
   }
 
@@ -326,6 +326,19 @@ class EditTest {
     cli.good("commit", "labels", "labels-by-hand");
     cli.good("discard", "labels");
     assertThat(files("labels-by-hand")).contains("/.autorelabel");
+
+    Tool.script(
+        tree,
+        """
+        mkdir -p etc/selinux/targeted/contexts/files
+        printf '%s system_u:object_r:%s:s0\\n' '/.*' etc_t /etc/shadow shadow_t \
+          >etc/selinux/targeted/contexts/files/file_contexts
+        """);
+    cli.good("checkin", Images.ext(disk, "-t ext4", tree, "8M"), "labels");
+    cli.good("edit", "labels", "--", "sed", "-i", "s/one/1/", "etc/shadow");
+    cli.good("edit", "labels", "--", "sh", "-c", "stat -c %C etc/shadow | grep -q :shadow_t:");
+    assertThat(files("labels").contains("/.autorelabel"))
+        .isEqualTo(Files.exists(Path.of("/sys/fs/selinux/enforce")));
 
     Tool.script(tree, "echo SELINUX=disabled > etc/selinux/config");
     cli.good("checkin", Images.ext(disk, "-t ext4", tree, "8M"), "labels");

@@ -183,6 +183,10 @@ final class MountCommand extends LibraryCommand {
           directory,
           mounted -> {
             mounted.notes().forEach(program::note);
+            if (mounted.usesSelinux()) {
+              program.note(
+                  "SELinux will relabel the files at the next boot, which takes a few minutes");
+            }
             serve(mounted::awaitEnd, directory);
           });
       return ExitStatus.DONE;

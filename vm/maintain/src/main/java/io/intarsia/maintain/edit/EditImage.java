@@ -118,6 +118,7 @@ public final class EditImage {
         return false;
       }
       mounted.requireBootable();
+      mounted.relabel(notes);
       return true;
     }
   }

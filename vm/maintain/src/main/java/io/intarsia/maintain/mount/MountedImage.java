@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -240,11 +241,21 @@ public final class MountedImage implements AutoCloseable {
 
   /**
    * Gives new files their SELinux labels now, since an enforcing system may not boot far enough to
-   * relabel them. Returns false if that has to be left to the guest.
+   * relabel them. Warns if that has to be left to the guest.
    */
-  public boolean relabel() throws IOException {
+  public void relabel(Consumer<String> warnings) throws IOException {
     removeTemporaryFiles(); // labels depend on the final names
-    return system.relabel();
+    if (!system.relabel()) {
+      warnings.accept(
+          "cannot set the SELinux labels of new files with this host's setfiles (package"
+              + " policycoreutils). The guest will relabel them at its next boot, which may need"
+              + " the kernel parameter enforcing=0");
+    }
+  }
+
+  /** Whether SELinux is enabled in the guest. */
+  public boolean usesSelinux() throws IOException {
+    return SelinuxLabels.areEnabled(root());
   }
 
   private void removeTemporaryFiles() throws IOException {

@@ -98,9 +98,6 @@ final class MountedSystem {
               + "; this layout is supported only on Btrfs");
     }
     mount(system, root, isBtrfs && directory != null ? directory : null);
-    if (SelinuxLabels.areEnabled(root)) {
-      notes.add("SELinux will relabel the files at the next boot, which takes a few minutes");
-    }
     if (mounter instanceof KernelMounter) {
       mountOtherFileSystems();
     } else if (!system.fileSystem().type().equals("ntfs")) {

@@ -81,6 +81,10 @@ final class TemporaryFile implements AutoCloseable {
     files.add(
         new TemporaryFile(
             root, "/etc/default/grub.d", "zz-intarsia.cfg", "GRUB_DISABLE_LINUX_UUID=false\n"));
+    // rpm's unshare plugin would fail every scriptlet: the chroot may not create namespaces.
+    files.add(
+        new TemporaryFile(
+            root, "/etc/rpm", "macros.zz-intarsia", "%__transaction_unshare %{nil}\n"));
     Path resolver = Path.of("/etc", RESOLVER);
     if (Files.exists(resolver)) { // use the host's DNS configuration
       files.add(new TemporaryFile(root, "/etc", RESOLVER, Files.readString(resolver)));

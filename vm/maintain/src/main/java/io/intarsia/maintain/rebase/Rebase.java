@@ -114,12 +114,8 @@ public record Rebase(Library library, LiveImages images) {
         new MergeApplier(trees.theirFiles()).run(plan, mounted.root(), progress);
         packages = upgrade.run(mounted, plan, request, progress);
         mounted.requireBootable();
-        if (!request.dryRun() && !mounted.relabel()) {
-          progress.note(
-              ours
-                  + ": cannot set the SELinux labels of new files with this host's setfiles (package"
-                  + " policycoreutils). The guest will relabel them at its next boot, which may"
-                  + " need the kernel parameter enforcing=0");
+        if (!request.dryRun()) {
+          mounted.relabel(warning -> progress.note(ours + ": " + warning));
         }
       }
       if (request.dryRun()) {
