@@ -1,50 +1,69 @@
 #!/bin/sh
-# licences.sh DIRECTORY JAR...: writes the third-party notices for these jars: the list DIRECTORY/copyright, and the licence texts in
-# DIRECTORY/licences. Fails if a jar is not in licences.txt.
+# licences.sh DIRECTORY JAR...: writes the third-party notices for the Java runtime and these jars: the list DIRECTORY/copyright, and
+# the licence texts in DIRECTORY/licences. Fails if a jar is not in licences.txt, or has no licence text.
 set -eu
-table=$(dirname -- "$0")/licences.txt
+here=$(dirname -- "$0")
+table=$here/licences.txt
 out=$1
 shift
-mkdir -p "$out/licences"
-cp /usr/share/common-licenses/Apache-2.0 "$out/licences/"
-cat >"$out/copyright" <<END
-Intarsia includes the third-party software listed below. The directory licences
-has the licence and notice files of each jar that provides them, and the text
-of the Apache License. For other licence texts, see the project's source.
 
-OpenJDK (Eclipse Temurin)
-  Licence: GPL-2.0-only WITH Classpath-exception-2.0; see lib/intarsia/runtime/legal
-  Source:  https://adoptium.net
-END
-
-# describe GROUP FILE: prints the entry for a jar
-describe() {
-  while IFS='|' read -r pattern licence project source; do
-    case $1:$2 in
-    $pattern)
-      printf '\n%s\n  Project: %s\n  Licence: %s\n  Source:  %s\n' "$2" "$project" "$licence" "$source"
-      return
-      ;;
-    esac
-  done <"$table"
-  echo "ERROR: the licence of $1:$2 is unknown; add it to $table" >&2
+fail() {
+  echo "ERROR: $1" >&2
   exit 1
 }
+
+jdk() { sed -n "s/^$1=\"\(.*\)\"$/\1/p" "$JAVA_HOME/release"; }
+
+# entry COMPONENT PROJECT LICENCE SOURCE FILE...: lists a component, and copies the files to its directory of texts.
+entry() {
+  printf '\n%s\n  Project: %s\n  Licence: %s\n  Source:  %s\n  Texts:   licences/%s\n' "$1" "$2" "$3" "$4" "$1" >>"$out/copyright"
+  directory=$out/licences/$1
+  shift 4
+  mkdir -p "$directory"
+  for text in "$@"; do
+    install -m 644 "$text" "$directory/"
+  done
+}
+
+# look_up GROUP:FILE: sets licence, project, source and texts from the table.
+look_up() {
+  while IFS='|' read -r pattern licence project source texts; do
+    case $1 in $pattern) return ;; esac
+  done <"$table"
+  fail "the licence of $1 is unknown; add it to $table"
+}
+
+mkdir -p "$out"
+cat >"$out/copyright" <<END
+Intarsia includes the third-party software listed below. The directory licences
+has the licence and notice files of each component.
+END
+
+legal=$JAVA_HOME/legal/java.base
+repository=$(jdk SOURCE_REPO)
+entry "openjdk-$(jdk JAVA_VERSION)" "OpenJDK, built by $(jdk IMPLEMENTOR); lib/intarsia/runtime/legal covers the libraries that it includes" \
+  'GPL-2.0-only WITH Classpath-exception-2.0' "${repository:-https://openjdk.org}"
+# Distributions omit some of these files.
+for text in "$legal/LICENSE" "$legal/ASSEMBLY_EXCEPTION" "$legal/ADDITIONAL_LICENSE_INFO" "$JAVA_HOME/NOTICE"; do
+  [ ! -e "$text" ] || install -m 644 "$text" "$directory/"
+done
+[ -e "$directory/LICENSE" ] || install -m 644 /usr/share/common-licenses/GPL-2 "$directory/LICENSE"
+entry ca-certificates "Mozilla's CA certificates, in the runtime's trust store" MPL-2.0 https://wiki.mozilla.org/CA "$here/licences/MPL-2.0"
 
 for jar in "$@"; do
   jar=$(readlink -f -- "$jar")
   file=${jar##*/}
   case $file in intarsia-*) continue ;; esac
   entries=$("$JAVA_HOME/bin/jar" tf "$jar")
-  describe "$(echo "$entries" | sed -n 's|^META-INF/maven/\([^/]*\)/.*/pom.xml$|\1|p' | head -n 1)" "$file" >>"$out/copyright"
+  look_up "$(echo "$entries" | sed -n 's|^META-INF/maven/\([^/]*\)/.*/pom.xml$|\1|p' | head -n 1):$file"
 
-  texts=$out/licences/${file%.jar}
-  mkdir "$texts"
-  notices=$(echo "$entries" | grep -iE '(licen[cs]e|notice|copying)[^/]*$' | grep -v '\.class$' || true)
-  [ -z "$notices" ] || (cd "$texts" && "$JAVA_HOME/bin/jar" xf "$jar" $notices)
-  case $file in
-  bcprov-*) "$JAVA_HOME/bin/java" -cp "$jar" org.bouncycastle.LICENSE >"$texts/LICENSE" ;;
-  zstd-jni-*) cp /usr/share/doc/libzstd1/copyright "$texts/Zstandard-LICENSE" ;;
-  esac
-  rmdir --ignore-fail-on-non-empty "$texts"
+  bundled=$(echo "$entries" | grep -iE '(licen[cs]e|notice|copying)[^/]*$' | grep -v '\.class$' || true)
+  [ -n "$texts" ] || echo "$bundled" | grep -qiE '(^|/)(licen[cs]e|copying)[^/]*$' ||
+    fail "$file contains no licence text; add one to $here/licences, and name it in $table"
+  set --
+  for text in $texts; do
+    set -- "$@" "$here/licences/$text"
+  done
+  entry "${file%.jar}" "$project" "$licence" "$source" "$@"
+  [ -z "$bundled" ] || (cd "$directory" && "$JAVA_HOME/bin/jar" xf "$jar" $bundled)
 done

@@ -53,6 +53,9 @@ test_tarball() {
   share=$(dirname "$intarsia")/../share
   gzip -t "$share/man/man1/intarsia.1.gz" "$share/man/man1/intarsia-checkin.1.gz"
   [ -s "$share/doc/intarsia/README.md" ]
+  # The runtime trusts the public CAs, and none that was added to the build host.
+  trusted=$("$share/../lib/intarsia/runtime/bin/keytool" -list -rfc -cacerts -storepass changeit | grep -c 'BEGIN CERTIFICATE')
+  [ "$trusted" = "$(ls /usr/share/ca-certificates/mozilla | wc -l)" ] || fail "the runtime trusts $trusted CAs, not just Mozilla's"
   COLUMNS=999 "$intarsia" help | grep -F share/doc/intarsia/docs/README.md
   cd /
 }
