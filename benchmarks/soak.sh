@@ -1,9 +1,11 @@
 #!/bin/sh
-# benchmarks/soak.sh [MINUTES]: four processes use one store at once and are killed; the store must hold what a plain map says.
-# Half of the time it is an encrypted store, and its keys are added, removed and rotated too. 20 minutes in four rounds unless said otherwise.
-# Each round prints its seed; -Dintarsia.seed=N, among Maven's words below, repeats its choices.
+# benchmarks/soak.sh [MINUTES [MAVEN_OPTION...]]: four processes share one store and are killed at random; the store must match a model.
+# In half of the rounds the store is encrypted, and its keys are also added, removed and rotated. The default is 20 minutes, in four rounds.
+# Each round prints its seed, and -Dintarsia.seed=N repeats its choices.
 set -eu
 cd -- "$(dirname -- "$0")/.."
 . app/cli/src/build/toolchain.sh
 find_jdk
-exec mvn -B -ntp -pl interop -am -Dtest=SoakTest -Dsurefire.failIfNoSpecifiedTests=false -Dintarsia.soak="${1:-20}" verify
+minutes=${1:-20}
+[ $# = 0 ] || shift
+exec mvn -B -ntp -pl interop -am -Dtest=SoakTest -Dsurefire.failIfNoSpecifiedTests=false -Dintarsia.soak="$minutes" "$@" verify

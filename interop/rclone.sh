@@ -120,6 +120,7 @@ restore
 
 echo "== a bare word, a vanished mirror and an incomplete mirror are reported"
 export INTARSIA_STORE=$work/small
+unset INTARSIA_KEY_COMMAND
 i init
 i checkin 5.raw first
 exits 2 "'offsite:' for an rclone remote" mirror offsite

@@ -21,16 +21,40 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Lists the arguments of ./check for each job: none, or --full with one group of parts.
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      arguments: ${{ steps.groups.outputs.arguments || '[""]' }}
+    steps:
+      - if: ${{ github.event_name == 'schedule' || inputs.full }}
+        uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - if: ${{ github.event_name == 'schedule' || inputs.full }}
+        id: groups
+        shell: bash
+        run: |
+          arguments=$(./check --full --list | grep -o '^[a-z][^/ ]*' | uniq | jq -R '"--full " + .' | jq -cs .)
+          echo "arguments=$arguments" >>"$GITHUB_OUTPUT"
+
   check:
+    name: ./check ${{ matrix.arguments }}
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        arguments: ${{ fromJSON(needs.plan.outputs.arguments) }}
     # GitHub stops a job on its own runners after 6 hours. FULL_CHECK_RUNNER names a self-hosted runner for longer ones.
-    runs-on: ${{ (github.event_name == 'schedule' || inputs.full) && vars.FULL_CHECK_RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.full) && 1440 || 90 }}
+    runs-on: ${{ matrix.arguments && vars.FULL_CHECK_RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: ${{ matrix.arguments && 1440 || 90 }}
     container:
       image: debian:12
       # The tests mount disks. Loop devices that they create appear only in the host's /dev.
       options: --privileged --init --volume /dev:/dev
     env:
-      FULL: ${{ (github.event_name == 'schedule' || inputs.full) && '--full' || '' }}
+      ARGUMENTS: ${{ matrix.arguments }}
     steps:
       - name: Install Git
         run: |
@@ -47,14 +71,15 @@ jobs:
           distribution: temurin
           java-version: '25'
       - name: Check
-        run: .ci/run ${FULL:+"$FULL"}
+        run: echo "$ARGUMENTS" | xargs .ci/run
       - name: Keep the reports
         if: ${{ failure() }}
         uses: actions/upload-artifact@v4
         with:
-          name: reports
+          name: reports-${{ strategy.job-index }}
           path: |
             **/target/surefire-reports
             target/check
+            target/full
             target/test-times.tsv
             target/fuzz

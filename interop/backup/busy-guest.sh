@@ -2,12 +2,13 @@
 # busy-guest.sh: backs up a Linux guest that writes without pause to a qcow2 disk and a raw disk, and disturbs it between backups.
 # Each version is compared with a full copy that nbdcopy takes from the same backup job.
 # Needs root on Debian, libvirtd at qemu:///system, and the packages busybox-static, cpio, jq and libnbd-bin. It downloads Debian's cloud kernel.
-set -euo pipefail
+set -Eeuo pipefail
 intarsia=${INTARSIA_COMMAND:-$(cd -- "$(dirname -- "$0")/../.." && pwd -P)/intarsia}
 work=$(mktemp -d) vm=busy-guest-$$ virsh=$(command -v virsh)
 export INTARSIA_STORE=$work/store LIBVIRT_DEFAULT_URI=qemu:///system
 v() { "$virsh" -q "$@" >/dev/null; }
 trap 'v destroy $vm || true; v undefine --snapshots-metadata $vm || true; rm -rf "$work"' EXIT
+trap 'echo "busy-guest.sh: failed at line $LINENO" >&2' ERR
 chmod 755 "$work"
 cd "$work"
 
@@ -55,7 +56,7 @@ chmod +x bin/virsh
 boot() {
   rm -f console
   v "$@"
-  until grep -qs writing console; do sleep 1; done
+  timeout 1200 sh -c 'until grep -qs writing console; do sleep 1; done'
 }
 
 # back_up WHEN VDA VDB: VDA and VDB say how each disk must be read, 'changes' or 'full'.

@@ -10,7 +10,7 @@ up)
   shift 2
   mkdir -p "$place"
   for port in "$@"; do
-    setsid socat "UNIX-LISTEN:$place/$port,fork" "TCP:127.0.0.1:$port" 2>/dev/null &
+    setsid socat "UNIX-LISTEN:$place/$port,fork" "TCP:127.0.0.1:$port" >/dev/null 2>&1 &
     echo $! >>"$place/pids"
   done
   for host in $(seq "$count"); do
@@ -18,7 +18,7 @@ up)
     ip -n "intarsia$host" link set lo up
     for port in "$@"; do
       setsid ip netns exec "intarsia$host" \
-        socat "TCP-LISTEN:$port,bind=127.0.0.1,reuseaddr,fork" "UNIX-CONNECT:$place/$port" 2>/dev/null &
+        socat "TCP-LISTEN:$port,bind=127.0.0.1,reuseaddr,fork" "UNIX-CONNECT:$place/$port" >/dev/null 2>&1 &
       echo $! >>"$place/pids"
     done
   done

@@ -4,12 +4,12 @@
 # Clients of either send the same commands to servers of the other, and get the same answers. The program of this tree opens stores that the
 # earlier one wrote, with live images and, as root, a live directory. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
 #
-# COMMIT is a released one (default: c666f377). EARLIER names its program if that is built already, INTARSIA the one to judge (default: ./intarsia).
+# COMMIT is a released one (default: c666f377). EARLIER names its program if that is built already. INTARSIA_COMMAND selects the current one.
 set -u
 here=$(cd -- "$(dirname -- "$0")" && pwd -P)
 home=${here%/interop/earlier}
 commit=${1:-c666f377}
-new=${INTARSIA:-$home/intarsia}
+new=${INTARSIA_COMMAND:-$home/intarsia}
 old=${EARLIER:-}
 work=$(mktemp -d "${TMPDIR:-/tmp}/earlier.XXXXXX")
 export LC_ALL=C.UTF-8

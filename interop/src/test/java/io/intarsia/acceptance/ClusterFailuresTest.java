@@ -7,10 +7,12 @@ import io.intarsia.cluster.TestCluster;
 import io.intarsia.cluster.TestDatabase;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Images;
+import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Sample;
 import io.intarsia.interop.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +40,7 @@ class ClusterFailuresTest {
   private static final int FAILURES = 20;
   private static final int SECONDS_BETWEEN = 30;
   private static final int SECONDS_AFTER = 30;
+  private static final Path NAMESPACES = Path.of("cluster/hosts.sh").toAbsolutePath();
 
   @TempDir Path directory = Path.of("");
 
@@ -98,12 +101,16 @@ class ClusterFailuresTest {
     return Sample.of(0, List.of(4));
   }
 
-  /** The script runs each command as a process, and also removes versions and runs gc. */
+  /**
+   * The script runs each command as a process, and also removes versions and runs gc. As root, each
+   * host has its own network namespace.
+   */
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("hostsInALongRun")
   void whatWasConfirmedIsThereAfterFailures(int hosts) throws IOException {
     try (TestDatabase database = new TestDatabase();
         TestBucket bucket = new TestBucket()) {
+      String url = database.create();
       Path cluster =
           Files.writeString(
               directory.resolve("cluster.toml"),
@@ -118,25 +125,38 @@ class ClusterFailuresTest {
               user = "intarsia"
               password = ""
               """
-                  .formatted(bucket.address(), database.create()));
+                  .formatted(bucket.address(), url));
       Cli.create(cluster);
       String failure = database.failure();
       String faults =
           IntStream.rangeClosed(1, FAILURES)
               .mapToObj(number -> number * SECONDS_BETWEEN + " " + failure + "\n")
               .collect(Collectors.joining());
-      Tool done =
-          Tool.start(
-              Duration.ofHours(1),
-              true,
-              "env",
-              "INTARSIA_COMMAND=" + Cli.program(directory),
-              "HOSTS=" + hosts,
-              "REST=" + SECONDS_AFTER,
-              "TMPDIR=" + directory,
-              Path.of("cluster/failures.sh").toAbsolutePath(),
-              cluster,
-              Files.writeString(directory.resolve("faults"), faults));
+      boolean namespaces = Kernel.mounts();
+      Tool done;
+      try {
+        if (namespaces) {
+          int databasePort = URI.create(url.substring("jdbc:".length())).getPort();
+          Tool.run(NAMESPACES, "up", hosts, bucket.address().getPort(), databasePort);
+        }
+        done =
+            Tool.start(
+                Duration.ofHours(1),
+                true,
+                "env",
+                "INTARSIA_COMMAND=" + Cli.program(directory),
+                "HOSTS=" + hosts,
+                "HOST_COMMAND=" + (namespaces ? "ip netns exec intarsia%" : ""),
+                "REST=" + SECONDS_AFTER,
+                "TMPDIR=" + directory,
+                Path.of("cluster/failures.sh").toAbsolutePath(),
+                cluster,
+                Files.writeString(directory.resolve("faults"), faults));
+      } finally {
+        if (namespaces) {
+          Tool.run(NAMESPACES, "down");
+        }
+      }
       assertThat(done.status()).as(done.text()).isZero();
       assertThat(done.text()).doesNotContain("\n0 confirmed versions");
     }

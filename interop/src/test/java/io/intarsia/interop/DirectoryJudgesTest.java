@@ -21,10 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DirectoryJudgesTest {
   private static final boolean ALL = Boolean.getBoolean("intarsia.long");
 
-  /** All but {@code glance}, which needs a part of OpenStack. */
-  private static final List<String> JUDGES =
-      List.of("exerciser", "fio", "fsstress", "fsx", "git", "nova", "pjdfstest", "python", "rsync");
-
   private static final Path SCRIPTS = Path.of("directory").toAbsolutePath();
 
   @TempDir static Path directory = Path.of("");
@@ -63,16 +59,13 @@ class DirectoryJudgesTest {
     return Tool.run("python3", "-B", SCRIPTS.resolve("calls.py"), calls, empty).text();
   }
 
-  /** Else than in a long run, those that need nothing and take seconds. */
+  /** Two short suites. {@code ./check --full} runs each suite as a part of its own. */
   @Test
   void judgesPass() {
-    List<Object> words = new ArrayList<>(List.of("env", "LOGS=" + directory.resolve("logs")));
-    if (!ALL) {
-      words.add("DURATION=1");
-    }
-    words.addAll(List.of(SCRIPTS.resolve("judge.sh"), point));
-    words.addAll(ALL ? JUDGES : List.of("exerciser", "rsync"));
-    run(words);
+    String logs = "LOGS=" + directory.resolve("logs");
+    run(
+        List.of(
+            "env", logs, "DURATION=1", SCRIPTS.resolve("judge.sh"), point, "exerciser", "rsync"));
   }
 
   /** A program of its own, which is killed. */

@@ -1,0 +1,200 @@
+# The parts of ./check --full, in the order in which they run; sourced by run.sh.
+#
+#   part NAME NEEDS SOURCES COMMAND
+#
+# NEEDS, without which the part is skipped:
+#   root                     root privileges
+#   mount                    root, loop devices and FUSE
+#   debian, github           a Debian mirror, or GitHub
+#   libvirtd, virtiofsd      the system's libvirt daemon, or the program for shared directories
+#   commit:ID                this commit in the Git history
+#   installed:COMMAND        a program that is too intrusive to install unasked
+#   PACKAGE:COMMAND_OR_FILE  a Debian package, which root installs if it is missing
+#   tools                    all packages of ./check
+#
+# SOURCES, a change to which makes the part run again:
+#   program                  everything that ./intarsia is built from
+#   tests:MODULE             the tests of a module and the code that they use
+#   PATH                     a file or directory
+#
+# COMMAND runs with set -e in the root of the source tree. It may call skip, and use these variables:
+#   seed                     a new number, which stays the same until the part passes
+#   progress                 a file for the steps that have passed, which is kept until the part passes or its sources change
+#   scratch                  a directory that the parts of one run share
+
+# Commands
+
+# skip_if_incomplete MODULE...: a run in which JUnit skipped tests is not a pass.
+skip_if_incomplete() {
+  local module count
+  count=$(for module; do cat "$module"/target/surefire-reports/TEST-*.xml 2>/dev/null || true; done | grep -c '^    <skipped' || true)
+  [ "$count" = 0 ] || skip "this machine cannot run $count of its tests, which the log lists; the others passed"
+}
+
+default_check() {
+  ./check
+  # shellcheck disable=SC2086
+  skip_if_incomplete $modules
+}
+
+# junit MODULE OPTION...: runs the long form of the module's tests. The modules that it depends on are only compiled.
+junit() {
+  local module status=0
+  find_jdk
+  for module in $modules; do rm -f "$module/target/tested"; done
+  rm -rf "$1/target/surefire-reports"
+  mkdir -p "$1/target"
+  touch "$1/target/tested"
+  mvn -B -ntp -pl "$1" -am -Dintarsia.partial -Dspotless.check.skip -Dmaven.source.skip -DfailIfNoTests \
+    -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:2}" verify || status=$?
+  app/cli/src/build/test-report.sh "$work/test-times.tsv" "$1"
+  [ $status = 0 ] || exit $status
+  skip_if_incomplete "$1"
+}
+
+# program COMMAND...: builds ./intarsia, and runs a command that tests it.
+program() {
+  ./intarsia --version
+  export INTARSIA_COMMAND=$PWD/intarsia
+  "$@"
+}
+
+# simulate RUNS BATCH: runs consecutive seeds, so that a failed batch is repeated until its fault is fixed.
+simulate() {
+  local passed=0
+  [ ! -s "$progress" ] || passed=$(<"$progress")
+  while [ "$passed" -lt "$1" ]; do
+    junit core/store -Dtest=SimulationTest "-Dintarsia.seed=$((seed + passed))" "-Dintarsia.runs=$2"
+    passed=$((passed + $2))
+    echo $passed >"$progress"
+    echo "check: $passed of $1 simulations from the seed $seed have passed"
+  done
+}
+
+# once NAME SCRIPT: has the script fill $scratch/NAME, unless an earlier part has.
+once() {
+  [ ! -e "$scratch/$1.complete" ] || return 0
+  rm -rf --one-file-system "${scratch:?}/$1"
+  mkdir "$scratch/$1"
+  "$2" "$scratch/$1"
+  touch "$scratch/$1.complete"
+}
+
+boot_debian() {
+  once disks interop/boot/disks.sh
+  interop/boot/debian.sh "$scratch/disks"
+}
+
+# on_debian_13 SCRIPT ARGUMENT...
+on_debian_13() {
+  once system interop/hosts/system.sh
+  "interop/hosts/$1" "$scratch/system" "${@:2}"
+}
+
+run_on_debian_13() {
+  once disks interop/boot/disks.sh
+  once system interop/hosts/system.sh
+  ln -f "$scratch/disks/cloud-uefi.raw" "$scratch/system/"
+  on_debian_13 namespaces.sh ./run.sh
+}
+
+# interop_part NAME PATTERN...: a part with the test classes that match, and that no earlier part has taken.
+interop_classes=$(find interop/src/test/java -name '*Test.java' | sed 's|.*/io/intarsia/||; s|\.java$||' | LC_ALL=C sort)
+interop_part() {
+  local class pattern taken='' rest=''
+  for class in $interop_classes; do
+    for pattern in "${@:2}"; do
+      # shellcheck disable=SC2053
+      [[ $class != $pattern && ${class#*/} != $pattern ]] || { taken+=,io.intarsia.${class//\//.} && continue 2; }
+    done
+    rest+=" $class"
+  done
+  interop_classes=$rest
+  part "interop/$1" 'tools iproute2:ip socat:socat' 'program tests:interop interop/cluster interop/directory' "program junit interop -Dtest=${taken#,}"
+}
+
+# Parts
+
+part default 'mount tools' "$(echo check intarsia pom.xml .mvn ./*.md docs $modules)" default_check
+
+for module in $modules; do
+  case $module in
+  interop) ;;
+  # The simulations have their own part.
+  core/store) part long/store tools tests:$module "junit $module -Dintarsia.runs=200" ;;
+  app/cli) part long/cli tools "tests:$module $module/src/package" "junit $module" ;;
+  *) [ ! -d "$module/src/test" ] || part "long/${module##*/}" tools "tests:$module" "junit $module" ;;
+  esac
+done
+
+interop_part kills CrashTest 'Killed*' RepairKillTest
+interop_part cluster ClusterFailuresTest
+interop_part damage DamageTest HostileImagesTest
+interop_part acceptance 'acceptance/*'
+interop_part listings '*ListingTest'
+interop_part file-systems 'Btrfs*' 'Xfs*' 'Dirty*' 'Random*' 'Changed*' FreeSpaceTest LvmTest
+interop_part vms BackupTest RestoreTest TinyGuestTest DeployTest
+interop_part mounts 'Directory*' 'Live*' 'Nbd*' MountTest
+interop_part edits EditTest RebaseTest PatchTest GrowTest BootMenuTest
+interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessTest LayersTest VagrantBoxTest
+interop_part other '*'
+
+for commit in c666f377 16ef71bb; do
+  part earlier/$commit "commit:$commit tools" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
+done
+
+part clients/ssh 'openssh-server:/usr/sbin/sshd openssh-client:ssh jq:jq procps:pgrep python3:python3' 'program interop/ssh.sh' 'program interop/ssh.sh'
+part clients/rclone 'rclone:rclone jq:jq' 'program interop/rclone.sh' 'program interop/rclone.sh'
+part clients/publish 'root tools jq:jq nginx-light:nginx packer:packer vagrant:vagrant podman:podman containerd:containerd' \
+  'program interop/publish.sh' 'program interop/publish.sh'
+tempest='tempest:tempest python3-tempest:/usr/lib/python3/dist-packages/tempest'
+part clients/tempest "$tempest" 'program interop/openstack' 'program interop/openstack/tempest.sh'
+
+python=$(readlink /usr/bin/python3)
+compilers='git:git gcc:gcc make:make autoconf:autoconf automake:automake libtool-bin:libtool pkg-config:pkg-config gawk:gawk perl:prove
+  libacl1-dev:/usr/include/sys/acl.h libaio-dev:/usr/include/libaio.h uuid-dev:/usr/include/uuid/uuid.h xfslibs-dev:/usr/include/xfs/xfs.h'
+for suite in interop/directory/judges/*; do
+  case ${suite##*/} in
+  fsx | fsstress | pjdfstest) needs="github $compilers" ;;
+  fio) needs=fio:fio ;;
+  git) needs='commit:HEAD' ;;
+  glance) needs="installed:glance-api $tempest" ;;
+  python) needs="lib$python-testsuite:/usr/lib/$python/test/test_os.py" ;;
+  *) needs=tools ;;
+  esac
+  part "directory/${suite##*/}" "mount $needs" 'program interop/directory interop/openstack' "program interop/directory/live.sh ${suite##*/}"
+done
+
+part backup/busy-guest 'root libvirtd debian tools busybox-static:/usr/share/doc/busybox-static cpio:cpio jq:jq' \
+  'program interop/backup/busy-guest.sh' 'program interop/backup/busy-guest.sh'
+part backup/recovery 'root libvirtd tools binutils:as iproute2:ip openssh-server:/usr/sbin/sshd swtpm-tools:swtpm_setup tpm2-tools:tpm2_unseal' \
+  'program interop/backup/disaster-recovery.sh' 'program interop/backup/disaster-recovery.sh'
+
+bootstrap='mount debian tools mmdebstrap:mmdebstrap'
+for front_end in dnf zypper dnf5; do
+  part rpm/$front_end "$bootstrap createrepo-c:createrepo_c" 'program interop/rpm-rebase.sh' \
+    "program interop/rpm-rebase.sh $front_end"
+done
+
+part boot/debian "$bootstrap systemd:systemctl" 'program interop/boot/disks.sh interop/boot/debian.sh' 'program boot_debian'
+part boot/daily "$bootstrap virtiofsd cpio:cpio jq:jq procps:ps" 'program interop/boot/small-disk.sh interop/boot/daily.sh' 'program interop/boot/daily.sh'
+part boot/arm64 "$bootstrap cpio:cpio qemu-system-arm:qemu-system-aarch64 qemu-efi-aarch64:/usr/share/AAVMF kmod:depmod" \
+  'program interop/boot/arm64.sh' 'program interop/boot/arm64.sh'
+
+hosts='program interop/hosts app/cli/src/package/intarsia app/cli/src/package/apparmor'
+part hosts/backup "$bootstrap" "$hosts" 'on_debian_13 namespaces.sh ./backup.sh'
+part hosts/doctor "$bootstrap" "$hosts" 'on_debian_13 namespaces.sh ./doctor.sh'
+part hosts/run "$bootstrap systemd:systemctl" "$hosts interop/boot/disks.sh" run_on_debian_13
+part hosts/apparmor "$bootstrap" "$hosts" 'on_debian_13 confined.sh apparmor ./backup.sh'
+part hosts/selinux "$bootstrap" "$hosts" 'on_debian_13 confined.sh selinux ./backup.sh'
+
+part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package' './package --test deb rpm tar oci'
+
+part simulations maven:mvn tests:core/store 'simulate 30000 1000'
+part soak tools 'program tests:interop benchmarks/soak.sh' 'program benchmarks/soak.sh 60'
+
+for module in $modules; do
+  ! grep -rqs --include='*Test.java' '^ *@FuzzTest' "$module/src/test" ||
+    part "fuzz/${module##*/}" tools "tests:$module app/cli/src/build/fuzz.sh app/cli/src/build/Fuzz.java" \
+      "app/cli/src/build/fuzz.sh --passed \"\$progress\" '^$module '"
+done
