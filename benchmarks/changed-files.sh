@@ -40,6 +40,8 @@ for i in range(0, count, step):
             file.write(b'letter %d\n' % i * lines)
 END
   umount "$work/mount"
+  # ntfs-3g finishes its writes after umount has returned.
+  while [ -n "$(losetup -j "$1")" ]; do sleep 0.2; done
 }
 # overlay TYPE NAME: writes the clusters in which changed.raw differs from the first disk to NAME.qcow2.
 overlay() {

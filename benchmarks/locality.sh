@@ -4,7 +4,7 @@
 # mounts), 4 GB of disk and IMAGE's size in /dev/shm. The store and the disk stay in DIR, where that is given, and are used again.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-intarsia="$home/intarsia"
+intarsia=${INTARSIA_COMMAND:-$home/intarsia}
 versions=50
 
 if [ "${1-}" = --corpus ]; then

@@ -12,7 +12,7 @@ cd "$home"
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package
 work=$(mktemp -d -p /dev/shm)
 trap 'rm -rf "$work"' EXIT
-intarsia=$home/intarsia
+intarsia=${INTARSIA_COMMAND:-$home/intarsia}
 "$intarsia" --version >/dev/null
 
 # seed CLASS ARGUMENT...
