@@ -13,6 +13,7 @@ import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.checkin.base.UnchangedRanges;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.kept.BaseLayout;
+import io.intarsia.library.checkin.kept.DifferingBlocks;
 import io.intarsia.library.checkin.kept.KeptImage;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanLimits;
@@ -28,6 +29,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +44,10 @@ final class ChangedBase {
   private final Workspace workspace;
   private final Fingerprint manifest;
   private final List<GivenMachine.Disk> disks;
-  private final ChangedRanges changes;
   private final @Nullable VersionId version;
+
+  /** The planner's thread may narrow these to the blocks that differ. */
+  private volatile ChangedRanges changes;
 
   /** The base as {@link #reuseFinder} found it in the catalog. */
   private @Nullable Version inCatalog;
@@ -108,10 +112,7 @@ final class ChangedBase {
     StoredImage image = image();
     List<BaseLayout.Disk> placed = placed(image);
     List<StoredDisk> sameSize =
-        placed.stream()
-            .filter(disk -> disk.base() != null && disk.base().manifest().size() == disk.size())
-            .map(BaseLayout.Disk::base)
-            .toList();
+        placed.stream().filter(ChangedBase::hasBaseOfSameSize).map(BaseLayout.Disk::base).toList();
     // If each stored disk is used once, subtracting from their total avoids reading whole maps.
     boolean usesAll =
         sameSize.size() == image.disks().size() && sameSize.containsAll(image.disks());
@@ -213,7 +214,12 @@ final class ChangedBase {
     List<VersionFileSystem> recorded = id == null ? List.of() : catalog.fileSystems(id);
     BaseLayout layout = new BaseLayout(placed, places, image.disks(), recorded);
     ChunkReader reader = DiskSession.taskReader(workspace.store());
+    long files = recorded.stream().mapToLong(VersionFileSystem::files).sum();
+    boolean narrows =
+        placed.stream().allMatch(ChangedBase::hasBaseOfSameSize)
+            && DifferingBlocks.isWorthwhile(changed, files);
     return surveyed -> {
+      DiskSession.spillTaskFrames(workspace); // directory blocks may be scattered over all frames
       List<ByteSource> before = new ArrayList<>();
       List<ByteSource> opened = new ArrayList<>();
       try {
@@ -225,14 +231,31 @@ final class ChangedBase {
           // A disk without a base only fills its part of the address space.
           before.add(disk == null ? disks.get(i).bytes() : opened.getLast());
         }
-        return new KeptImage(reader::readObject, layout, JoinedDisks.of(before), changed)
-            .compare(surveyed);
+        ByteSource stored = JoinedDisks.of(before);
+        RangeList differing = narrows ? narrow(changed, stored) : changed;
+        return new KeptImage(reader::readObject, layout, stored, differing).compare(surveyed);
       } finally {
         for (ByteSource disk : opened) {
           disk.close();
         }
       }
     };
+  }
+
+  private static boolean hasBaseOfSameSize(BaseLayout.Disk disk) {
+    return disk.base() != null && disk.base().manifest().size() == disk.size();
+  }
+
+  /** Treats the blocks that equal the stored ones as unchanged from now on. */
+  private RangeList narrow(RangeList changed, ByteSource stored) throws IOException {
+    ByteSource now = JoinedDisks.of(disks.stream().map(GivenMachine.Disk::bytes).toList());
+    try {
+      RangeList differing = DifferingBlocks.of(changed, now, stored);
+      changes = ChangedRanges.of(differing, now.size());
+      return differing;
+    } catch (StoreException e) {
+      return changed; // the new data replaces the part of the base that cannot be read
+    }
   }
 
   /** Returns null if there are too many ranges. */

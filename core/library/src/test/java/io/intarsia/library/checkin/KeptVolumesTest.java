@@ -341,12 +341,41 @@ class KeptVolumesTest {
       byte[] disk = disks.get(i);
       given.add(given(disk, new GivenMachine.Changes(i, changes(before.get(i), disk))));
     }
+    return planChanges(base, given);
+  }
+
+  private ImagePlan planChanges(String base, List<GivenMachine.Disk> given) throws IOException {
     try (Workspace workspace = new Workspace(store(), KeySource.NONE)) {
       List<ByteSource> sources = given.stream().map(GivenMachine.Disk::bytes).toList();
       Planner planner = new Planner(sources, PlanOptions.exact());
       planner.survey();
       return planner.plan(
           new ChangedBase(workspace, Fingerprint.parse(base), given, null).reuseFinder());
+    }
+  }
+
+  /** A dirty bitmap marks whole clusters, which here also contain fifteen unchanged files. */
+  @Test
+  void neighborsOfAChangedFileAreNotListedInALargeFileSystem() throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir many; (cd many; seq 10000 11999 | split -l 1 -a 3)
+        mke2fs -q -t ext4 -b 4096 -N 2100 -O ^has_journal -d many large 12M
+        """);
+    byte[] disk = Files.readAllBytes(directory.resolve("large"));
+    String base = checkInFully(store(), List.of(disk), true).id();
+    int file = new String(disk, StandardCharsets.ISO_8859_1).indexOf("11000\n");
+    disk[file]++;
+    RangeList changed = new RangeList();
+    changed.add(file, file + 1L);
+    var changes = ChangedRanges.of(changed.widened(64 << 10), disk.length);
+    List<GivenMachine.Disk> given = List.of(given(disk, new GivenMachine.Changes(0, changes)));
+
+    assertThat(planChanges(base, given).contents().count()).isEqualTo(1);
+    try (Library library = Libraries.open(store())) {
+      GivenMachine machine = new GivenMachine(given, List.of(), base);
+      assertLikeFull(library.checkIn(machine, request(true), Progress.none()), List.of(disk));
     }
   }
 

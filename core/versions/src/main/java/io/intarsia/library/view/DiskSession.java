@@ -149,6 +149,11 @@ public final class DiskSession {
     return store.reader(TASK_FRAMES);
   }
 
+  /** Until {@link #endTask}, frames that tasks evict repeatedly go to a file in the store. */
+  public static void spillTaskFrames(Workspace workspace) {
+    TASK_FRAMES.enableSpill(workspace.directory().resolve("tmp"));
+  }
+
   /** Clears the frame cache shared by tasks; those still running reload what they need. */
   public static void endTask() {
     TASK_FRAMES.clear();

@@ -186,6 +186,11 @@ final class Mft {
     return LittleEndian.i32(raw(number), RECORD_MAGIC) == 0;
   }
 
+  /** Consecutive records as they are on disk. They are not cached, since a scan reads them once. */
+  byte[] raw(long first, int count) throws IOException {
+    return content.read(first * recordSize, count * recordSize);
+  }
+
   /** A record that exists, as it is on disk, in a new array. */
   byte[] raw(long number) throws IOException {
     long offset = number * recordSize;

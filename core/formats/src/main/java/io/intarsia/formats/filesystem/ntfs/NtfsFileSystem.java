@@ -227,6 +227,7 @@ public final class NtfsFileSystem extends AbstractFileSystem {
         || !mft.continues(before.mft)) {
       return null;
     }
+    before.volume.loadOnlyBlocks();
     boolean isClean = state.problems().isEmpty() && before.state.problems().isEmpty();
     ChangedLinks links = new ChangedLinks(mft, before.mft);
     return new NtfsInodeTable(mft, before.mft, changed, links, isClean);

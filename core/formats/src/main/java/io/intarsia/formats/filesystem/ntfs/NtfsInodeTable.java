@@ -140,8 +140,11 @@ record NtfsInodeTable(
   public void scan(int group, Scanner scanner) throws IOException {
     long first = (long) group * RECORDS_PER_GROUP;
     long end = Math.min(before.count(), first + RECORDS_PER_GROUP);
+    int size = before.volume().boot().recordSize();
+    byte[] records = before.raw(first, (int) (end - first));
     for (long number = first; number < end; number++) {
-      byte[] record = before.raw(number);
+      int offset = (int) (number - first) * size;
+      byte[] record = Arrays.copyOfRange(records, offset, offset + size);
       long owner = owner(number, record);
       // A torn record belongs to no listed file, because the earlier listing had no problems.
       if (owner == UNUSED || Fixups.apply(record, MAGIC_FILE) != null) {

@@ -8,7 +8,7 @@ import io.intarsia.formats.filesystem.AbstractVolume;
 final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 
-  private final ByteSource pages;
+  private final PagedSource pages;
   private final BootSector boot;
 
   Volume(ByteSource source, BootSector boot) {
@@ -28,6 +28,11 @@ final class Volume extends AbstractVolume {
   /** The source, with a cache for small reads. */
   ByteSource pages() {
     return pages;
+  }
+
+  /** See {@link PagedSource#loadOnlyBlocks}. */
+  void loadOnlyBlocks() {
+    pages.loadOnlyBlocks();
   }
 
   /** Whether the clusters exist in the volume. */
