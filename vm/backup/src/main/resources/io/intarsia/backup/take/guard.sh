@@ -34,7 +34,8 @@ end_job() {
     case ${state%%'<end/>'*} in
     *"/intarsia.sock'"*)
       case $state in *'<iothreads>'*) close_exports ;; esac
-      abort="domjobabort $vm;"
+      # The job ends asynchronously. 'domjobinfo' queues behind that, which usually saves another round.
+      abort="domjobabort $vm; domjobinfo $vm;"
       ;;
     *)
       rm -f "$directory/intarsia.sock"
