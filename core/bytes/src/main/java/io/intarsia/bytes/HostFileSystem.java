@@ -1,9 +1,12 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +40,16 @@ public final class HostFileSystem {
           Map.entry(0x6B414653, "AFS"),
           Map.entry(0x01021997, "9P"));
 
+  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
+  private static final Set<String> COMMON_LOCAL = Set.of("ext4", "xfs", "zfs", "tmpfs");
+
   private HostFileSystem() {}
 
   /** The name of a path's file system if other hosts may write to it; null if not or unknown. */
   public static @Nullable String sharedName(Path path) throws IOException {
+    if (isCommonLocal(path)) {
+      return null;
+    }
     int descriptor = Linux.open(path, Linux.O_NONBLOCK);
     if (descriptor < 0) {
       return null;
@@ -50,6 +59,22 @@ public final class HostFileSystem {
       return sharedName(Linux.fileSystemType(descriptor), DeviceNumber.text(device));
     } finally {
       Linux.close(descriptor);
+    }
+  }
+
+  /** Avoids the first native call, which costs tens of milliseconds. False if in doubt. */
+  static boolean isCommonLocal(Path path) {
+    try {
+      String device = DeviceNumber.text((Long) Files.getAttribute(path, "unix:dev"));
+      for (String mount : Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1)) {
+        List<String> fields = List.of(mount.split(" ", -1));
+        if (fields.get(2).equals(device)) {
+          return COMMON_LOCAL.contains(fields.get(fields.indexOf("-") + 1));
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      return false;
     }
   }
 

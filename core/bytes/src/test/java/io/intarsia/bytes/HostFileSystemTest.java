@@ -59,6 +59,14 @@ class HostFileSystemTest {
   }
 
   @Test
+  void theMountTableRulesOutOnlyLocalFileSystems() throws IOException {
+    Path memory = Path.of("/dev/shm");
+    assertThat(HostFileSystem.isCommonLocal(memory))
+        .isEqualTo(Files.getFileStore(memory).type().equals("tmpfs"));
+    assertThat(HostFileSystem.isCommonLocal(Path.of("/proc"))).isFalse();
+  }
+
+  @Test
   void whatIsNotThereHasNoName() throws IOException {
     assertThat(HostFileSystem.sharedName(directory.resolve("none"))).isNull();
   }
