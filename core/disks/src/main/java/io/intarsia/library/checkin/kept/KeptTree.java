@@ -15,7 +15,6 @@ import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +48,7 @@ final class KeptTree {
   /** A directory that exists in both versions and has changes in or below it. */
   private record DirectoryPair(Inode now, Inode before, Fingerprint stored) {}
 
-  private record Name(long directory, ByteBuffer name) {}
+  private record Name(long directory, String name) {}
 
   KeptTree(
       ObjectSource objects,
@@ -71,8 +70,8 @@ final class KeptTree {
     enter(new DirectoryPair(now.root(), before.root(), stored.root().requireDirectory()));
     while (!common.isEmpty()) {
       DirectoryPair directory = common.pop();
-      Map<ByteBuffer, Long> names = names(now, directory.now);
-      Map<ByteBuffer, Long> oldNames =
+      Map<String, Long> names = names(now, directory.now);
+      Map<String, Long> oldNames =
           changes.hasSameNames(directory.now.number()) ? names : names(before, directory.before);
       DirectoryObject.read(
           objects, directory.stored, entry -> take(directory, entry, names, oldNames));
@@ -93,13 +92,13 @@ final class KeptTree {
     common.push(directory);
   }
 
-  static Map<ByteBuffer, Long> names(FileSystem fs, Inode directory) throws IOException {
-    Map<ByteBuffer, Long> names = new HashMap<>();
+  static Map<String, Long> names(FileSystem fs, Inode directory) throws IOException {
+    Map<String, Long> names = new HashMap<>();
     boolean[] repeats = {false};
     try {
       fs.list(
           directory,
-          (name, number) -> repeats[0] |= names.put(ByteBuffer.wrap(name), number) != null);
+          (name, number) -> repeats[0] |= names.put(KeptFiles.key(name), number) != null);
     } catch (MalformedException e) {
       // The plan lists this directory too, finds the same entries, and reports the damage.
     }
@@ -112,11 +111,11 @@ final class KeptTree {
   private void take(
       DirectoryPair directory,
       DirectoryEntry entry,
-      Map<ByteBuffer, Long> names,
-      Map<ByteBuffer, Long> oldNames)
+      Map<String, Long> names,
+      Map<String, Long> oldNames)
       throws IOException {
     entries++;
-    ByteBuffer name = ByteBuffer.wrap(entry.name());
+    String name = KeptFiles.key(entry.name());
     Long common = names.get(name);
     boolean sameInode = common != null && common.equals(oldNames.get(name));
     long number = sameInode && common != null ? common : 0;
@@ -201,7 +200,7 @@ final class KeptTree {
       if (kept.get(directory, name) != null) {
         return true;
       }
-      directory = entered.get(new Name(directory, ByteBuffer.wrap(name)));
+      directory = entered.get(new Name(directory, KeptFiles.key(name)));
     }
     return false;
   }

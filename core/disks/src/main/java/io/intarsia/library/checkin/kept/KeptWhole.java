@@ -13,7 +13,6 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +55,7 @@ record KeptWhole(ObjectSource objects) {
     Inode inode = fs.root();
     String relative = new String(path, StandardCharsets.ISO_8859_1).replaceFirst("^/", "");
     for (String name : relative.split("/", -1)) {
-      ByteBuffer key = ByteBuffer.wrap(name.getBytes(StandardCharsets.ISO_8859_1));
-      Long number = inode.type() == FileType.DIRECTORY ? KeptTree.names(fs, inode).get(key) : null;
+      Long number = inode.type() == FileType.DIRECTORY ? KeptTree.names(fs, inode).get(name) : null;
       if (number == null) {
         return null;
       }

@@ -3,7 +3,7 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptFiles {
   private final @Nullable Fingerprint whole;
-  private final Map<Long, Map<ByteBuffer, DirectoryEntry>> entries = new HashMap<>();
+  private final Map<Long, Map<String, DirectoryEntry>> entries = new HashMap<>();
   private List<List<byte[]>> hardLinks = List.of();
   private List<Nested> nested = List.of();
   private long files;
@@ -53,15 +53,18 @@ public final class KeptFiles {
 
   /** Keeps an entry of a directory, with all that is below it. */
   public void keep(long directory, DirectoryEntry entry) {
-    entries
-        .computeIfAbsent(directory, _ -> new HashMap<>())
-        .put(ByteBuffer.wrap(entry.name()), entry);
+    entries.computeIfAbsent(directory, _ -> new HashMap<>()).put(key(entry.name()), entry);
   }
 
   /** The entry that a directory still has under a name, or null. */
   public @Nullable DirectoryEntry get(long directory, byte[] name) {
-    Map<ByteBuffer, DirectoryEntry> kept = entries.get(directory);
-    return kept == null ? null : kept.get(ByteBuffer.wrap(name));
+    Map<String, DirectoryEntry> kept = entries.get(directory);
+    return kept == null ? null : kept.get(key(name));
+  }
+
+  /** A name as a map key, with one character per byte. Strings hash much faster than buffers. */
+  public static String key(byte[] name) {
+    return new String(name, StandardCharsets.ISO_8859_1);
   }
 
   /** Sets the counts of kept file names and directories, and the kept hard link groups. */
