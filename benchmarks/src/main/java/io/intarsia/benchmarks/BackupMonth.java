@@ -6,6 +6,8 @@ import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.BootOutput;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.reference.ImageReference;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +40,8 @@ import javax.imageio.ImageIO;
  */
 public final class BackupMonth {
   private static final int NIGHTS = 30;
+  private static final int HOSTS = 3;
+  private static final String FAILURE = "the VM stopped during its backup";
   private static final List<String> VMS =
       List.of(
           ("build-runner ci-cache dns1 dns2 erp-db files gitea grafana intranet keycloak ldap mail"
@@ -88,6 +93,9 @@ public final class BackupMonth {
           month.backUp(vm, night, time);
         }
       }
+      for (int host = 1; host <= HOSTS; host++) {
+        month.recordRun("kvm" + host, last.plus(Duration.ofDays(1)));
+      }
     }
   }
 
@@ -104,7 +112,7 @@ public final class BackupMonth {
 
   private void backUp(String vm, int night, Instant time) throws IOException, InterruptedException {
     int index = VMS.indexOf(vm);
-    String host = "kvm" + (1 + index % 3);
+    String host = hostOf(vm);
     if ((host.equals("kvm3") && night == 11)
         || (vm.equals("keycloak") && night < 18)
         || (vm.equals("ci-cache") && night > 25)) {
@@ -112,10 +120,9 @@ public final class BackupMonth {
     }
     store.setTime(time);
     BackupRecords backups = store.library().backups();
-    String uuid = UUID.nameUUIDFromBytes(vm.getBytes(StandardCharsets.UTF_8)).toString();
+    String uuid = uuidOf(vm);
     if ((vm.equals("erp-db") && night > 27) || (night < 27 && random.nextInt(60) == 0)) {
-      backups.report(
-          new BackupAttempt(vm, uuid, host, vm, null, "the VM stopped during its backup"));
+      backups.report(new BackupAttempt(vm, uuid, host, vm, null, FAILURE));
       return;
     }
     CheckInResult made =
@@ -157,6 +164,43 @@ public final class BackupMonth {
               null));
     }
     store.library().removeAllBut(vm, new Retention(0, 14, 4, 0), false);
+  }
+
+  /** Records the last night's run of the nightly job on a host. */
+  private void recordRun(String host, Instant next) throws IOException {
+    List<NightlyStep> steps = new ArrayList<>();
+    NightlyRun.State state = NightlyRun.State.SUCCEEDED;
+    for (String vm : VMS) {
+      if (!hostOf(vm).equals(host) || vm.equals("ci-cache")) {
+        continue;
+      }
+      boolean failed = vm.equals("erp-db");
+      if (failed) {
+        state = NightlyRun.State.FAILED;
+      }
+      steps.add(
+          new NightlyStep(
+              "backup " + vm,
+              uuidOf(vm),
+              "14 daily, 4 weekly",
+              failed ? NightlyStep.Outcome.FAILED : NightlyStep.Outcome.OK,
+              2000 + random.nextInt(40_000),
+              failed ? FAILURE : "",
+              ""));
+    }
+    String id = HexFormat.of().toHexDigits(random.nextInt());
+    // The store sets both times.
+    Instant unset = Instant.EPOCH;
+    NightlyRun run = new NightlyRun(id, host, "", unset, unset, state, next, List.of(), steps);
+    store.library().backups().recordRun(run);
+  }
+
+  private static String hostOf(String vm) {
+    return "kvm" + (1 + VMS.indexOf(vm) % HOSTS);
+  }
+
+  private static String uuidOf(String vm) {
+    return UUID.nameUUIDFromBytes(vm.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
   private static BackupCheck bootTest(int version, Instant time, boolean passed)
