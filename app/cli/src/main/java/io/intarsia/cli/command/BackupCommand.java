@@ -59,8 +59,8 @@ final class BackupCommand extends LibraryCommand {
       directoryOption(
           "--scratch",
           "The directory for QEMU's scratch files, which hold the old contents of blocks that the guest overwrites"
-              + " during the backup. Default: either the disk's directory or one of libvirt's directories, whichever"
-              + " has more free space.");
+              + " during the backup. Default: the disk's directory or, if space is short there, one of libvirt's"
+              + " directories.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",

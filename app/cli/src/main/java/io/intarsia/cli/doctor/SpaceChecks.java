@@ -67,8 +67,10 @@ record SpaceChecks(Directories libvirt, @Nullable Path requested) {
       } else if (!Files.isWritable(directory)) {
         return Finding.failed(name + " is read-only", "make it writable" + otherwise);
       }
-      FileStore fileSystem = Files.getFileStore(directory);
-      if (fileSystem.getUsableSpace() < FULL_BYTES) {
+      FileStore fileSystem = fileSystemOf(directory);
+      if (fileSystem == null) {
+        return unknownFileSystem(name);
+      } else if (fileSystem.getUsableSpace() < FULL_BYTES) {
         return Finding.failed(
             name + " is full (" + describe(fileSystem) + ")", "free up space there" + otherwise);
       }
@@ -81,6 +83,21 @@ record SpaceChecks(Directories libvirt, @Nullable Path requested) {
             summary + "; the backup of a running VM needs up to " + Sizes.text(wantedBytes),
             "free up space there" + otherwise)
         : Finding.ok(summary);
+  }
+
+  /** Null if the mount table does not list it, as in a chroot whose root is not a mount point. */
+  static @Nullable FileStore fileSystemOf(Path directory) {
+    try {
+      return Files.getFileStore(directory);
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  static Finding unknownFileSystem(String name) {
+    return Finding.warning(
+        name + " is on a file system that /proc/mounts does not list, so its free space is unknown",
+        "before you enter a chroot, run 'mount --rbind ROOT ROOT'; backups need that");
   }
 
   static String describe(FileStore fileSystem) throws IOException {

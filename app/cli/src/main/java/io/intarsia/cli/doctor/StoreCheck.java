@@ -65,8 +65,9 @@ record StoreCheck(Intarsia program) {
   }
 
   private static Finding directory(Path store, String kind) throws IOException {
-    FileStore fileSystem = Files.getFileStore(store);
-    String found = store + " (" + kind + ", " + SpaceChecks.describe(fileSystem) + ")";
+    FileStore fileSystem = SpaceChecks.fileSystemOf(store);
+    String space = fileSystem == null ? "" : ", " + SpaceChecks.describe(fileSystem);
+    String found = store + " (" + kind + space + ")";
     List<String> missing =
         Stream.of("packs", "index", "records")
             .filter(name -> !Files.isDirectory(store.resolve(name)))
@@ -77,7 +78,7 @@ record StoreCheck(Intarsia program) {
           missing.equals(List.of("index"))
               ? "run 'intarsia rebuild index'"
               : "mount or restore what is missing, then run 'intarsia verify'");
-    } else if (fileSystem.isReadOnly()) {
+    } else if (fileSystem != null && fileSystem.isReadOnly()) {
       return Finding.failed(
           found + " is on a read-only file system",
           "remount it read-write; if the kernel made it read-only, 'dmesg' shows why");
@@ -98,7 +99,9 @@ record StoreCheck(Intarsia program) {
       }
     }
     String reclaim = "free up space, or remove old versions and run 'intarsia gc'";
-    if (fileSystem.getUsableSpace() < SpaceChecks.FULL_BYTES) {
+    if (fileSystem == null) {
+      return SpaceChecks.unknownFileSystem(found);
+    } else if (fileSystem.getUsableSpace() < SpaceChecks.FULL_BYTES) {
       return Finding.failed(found + " is full", reclaim);
     } else if (fileSystem.getUsableSpace() < LOW_BYTES) {
       return Finding.warning(found + " is almost full", reclaim);
