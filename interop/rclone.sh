@@ -124,9 +124,12 @@ unset INTARSIA_KEY_COMMAND
 i init
 i checkin 5.raw first
 exits 2 "'offsite:' for an rclone remote" mirror offsite
-i mirror ./usb
+exits 0 "/usb is on the store's own file system" mirror ./usb
 mv usb disk1
 exits 1 "mirror --new" mirror "$work/usb/"
+ln -s . link
+exits 1 "mirror --new" mirror link/usb
+exits 2 "inside the store" mirror link/small/copy
 [ ! -e usb ] || fail "a vanished mirror was written again"
 HOOK='case " $* " in *" copy "*" $work/small "*) exit 1 ;; esac' exits 1 "rclone failed" mirror --new ./usb
 exits 3 "mirror is incomplete" --store unfinished mirror --restore ./usb
@@ -137,4 +140,19 @@ i mirror ./usb
 rm "$(ls usb/records/* | tail -1)"
 exits 3 "mirror is incomplete" --store partial mirror --restore ./usb
 has partial first 5.raw
+
+echo "== a full destination keeps its versions, and drops the remains of an upload that is no longer needed"
+i mirror ./full
+i remove first --all --purge
+i checkin 3.raw large
+i gc
+HOOK='case " $* " in *" copy "*" $work/small "*) HOOK= rclone "$@"; exit 1 ;; esac' \
+  exits 1 "if the destination is full" mirror ./full
+i --store kept mirror --restore ./full
+has kept first 5.raw
+i remove large --all --purge
+i gc
+export remains=$(find full/tmp/mirror/packs -type f -size +2M)
+[ -f "$remains" ] || fail "the failed upload left no pack"
+HOOK='case " $* " in *" copy "*" ./full/tmp/mirror ") [ ! -e "$remains" ] || exit 1 ;; esac' i mirror ./full
 echo "rclone.sh: passed"

@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.intarsia.backup.take.Vm;
 import io.intarsia.cli.command.SimulatedHost;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.cli.nightly.DryRun;
@@ -125,6 +126,44 @@ class NightlyJobTest {
 
     assertThat(failures(night("#[vm.db]\nskip = true\n"))).containsExactly("settings");
     assertThat(host.log).anyMatch(line -> line.contains("nightly.toml:2: skip is outside"));
+  }
+
+  @Test
+  void aTableStaysValidForAMigratedVmButNotForARenamedOne() throws IOException {
+    String toml = "[vm.db]\nkeep-last = 30";
+    night(toml);
+    Guest guest = Objects.requireNonNull(host.guests.remove(SimulatedHost.vm("db")));
+    assertThat(night(toml).status()).isZero();
+
+    host.guests.put(new Vm(DB, "production"), guest);
+    assertThat(failures(night(toml))).containsExactly("settings");
+    assertThat(host.log).anyMatch(line -> line.contains("nightly.toml:1: there is no VM 'db'"));
+  }
+
+  @Test
+  void excludingEveryDiskOfAVmIsAWrongSetting() throws IOException {
+    assertThat(night("[vm.db]\nexclude-disks = ['vdz']").status()).isZero();
+    assertThat(host.log).anyMatch(line -> line.contains("nightly.toml:2: db has no disk 'vdz'"));
+
+    String toml = "[vm.web]\nexclude-disks = ['vda']";
+    assertThat(failures(night(toml))).containsExactly("settings");
+    NightlySettings settings = settings(toml);
+    assertThat(new DryRun(settings, host.with(settings)).errors())
+        .singleElement()
+        .asString()
+        .contains("nightly.toml:2: every disk of web is excluded");
+  }
+
+  @Test
+  void afterAFailedBeforeJobAMirrorIsUpdatedButNotStarted() throws IOException {
+    Path mirror = home.resolve("usb/images");
+    String toml = "before-job = 'false'\nmirror = '%s'".formatted(mirror);
+    assertThat(failures(night(toml))).containsExactly("before-job");
+    assertThat(mirror).doesNotExist();
+
+    Run.good(home, "mirror", mirror.toString());
+    night(toml);
+    assertThat(host.log).anyMatch(line -> line.startsWith("mirrored to"));
   }
 
   @Test
@@ -284,5 +323,17 @@ class NightlyJobTest {
     assertThat(Run.good(home, "nightly", "--config", file, "--cleanup").err())
         .contains("post my vm", "killed");
     assertThat(Run.good(home, "nightly", "--config", file, "--cleanup").err()).isEmpty();
+  }
+
+  @Test
+  void aRunWarnsIfAKilledOneWasNotCleanedUp() throws IOException {
+    String missing = home.resolve("unmounted").toString();
+    Path file = Files.writeString(home.resolve("n.toml"), "store = '%s'".formatted(missing));
+    try (JobLock lock = JobLock.tryLock(missing, Map.of("HOME", home.toString()))) {
+      Objects.requireNonNull(lock).markRunning(List.of());
+    }
+
+    assertThat(Run.at(home, "nightly", "--config", "" + file).err()).contains("run was killed");
+    assertThat(Run.at(home, "nightly", "--config", "" + file).err()).doesNotContain("killed");
   }
 }

@@ -188,8 +188,7 @@ final class BackupCommand extends LibraryCommand {
 
   /** A mistake must neither stop the backups nor remove those that the setting was to keep. */
   private void checkSettings(Library library) throws IOException {
-    List<Vm> known = new ArrayList<>(host().vms());
-    library.backups().list().forEach(migrated -> known.add(new Vm(migrated.uuid(), migrated.vm())));
+    List<Vm> known = Vm.known(host().vms(), library.backups().list());
     for (String word : set.get()) {
       boolean valid = VmSettings.isValid(word);
       if (!valid || known.stream().noneMatch(each -> each.is(vmOf(word)))) {

@@ -82,10 +82,8 @@ final class MirrorCommand extends LibraryCommand {
     }
     refuseIf(
         isLocal
-            && Path.of(path.get())
-                .toAbsolutePath()
-                .normalize()
-                .startsWith(program.stores().storeDirectory()),
+            && Remote.realPath(path.get())
+                .startsWith(Remote.realPath(program.stores().storeDirectory().toString())),
         "the mirror cannot be inside the store");
   }
 

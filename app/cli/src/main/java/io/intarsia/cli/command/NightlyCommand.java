@@ -110,6 +110,11 @@ final class NightlyCommand extends Subcommand {
       if (lock == null) {
         return print(job.refuse("another nightly job is still backing up to " + store));
       }
+      if (lock.leftovers() != null) {
+        program.note(
+            "the previous run was killed, and any pending post-command and after-job did not run; to finish a killed"
+                + " run, call 'intarsia nightly --cleanup' before the next one");
+      }
       lock.markRunning(List.of());
       NightlyJob.Result result = job.run();
       lock.markEnded();

@@ -5,26 +5,34 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 
 /**
  * The destinations that have held a mirror of a store. Nothing else tells a new destination from
  * the mount point of a missing disk.
  */
-record KnownMirrors(Path store) {
-  boolean contains(Remote remote) {
-    return Files.exists(file(remote));
+public record KnownMirrors(Path store) {
+  /**
+   * @param destination in rclone's syntax
+   */
+  public boolean contains(String destination) {
+    return files(destination).stream().anyMatch(Files::exists);
   }
 
-  void add(Remote remote) throws IOException {
-    if (!contains(remote)) {
-      DirectoryOwner.createDirectories(store.resolve("mirrors"));
-      DirectoryOwner.give(Files.createFile(file(remote)));
+  void add(String destination) throws IOException {
+    for (Path file : files(destination)) {
+      if (!Files.exists(file)) {
+        DirectoryOwner.createDirectories(store.resolve("mirrors"));
+        DirectoryOwner.give(Files.createFile(file));
+      }
     }
   }
 
-  private Path file(Remote remote) {
-    byte[] name = remote.canonicalName().getBytes(StandardCharsets.UTF_8);
-    return store.resolve("mirrors").resolve(UUID.nameUUIDFromBytes(name).toString());
+  private List<Path> files(String destination) {
+    return Remote.canonicalNames(destination).stream()
+        .map(name -> UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)))
+        .map(id -> store.resolve("mirrors").resolve(id.toString()))
+        .toList();
   }
 }

@@ -55,15 +55,19 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       before.requireAncestorOf(store, snapshot);
       KnownMirrors known = new KnownMirrors(workspace.directory());
       if (before.hasHeader()) {
-        known.add(remote);
-      } else if (known.contains(remote) && !mayStartAgain) {
+        known.add(remote.path());
+      } else if (known.contains(remote.path()) && !mayStartAgain) {
         throw new LibraryException(
             "the mirror in %s is gone; check that its disk is mounted. To start a new mirror there, run 'intarsia --store %s mirror --new %1$s'"
                 .formatted(remote, workspace.directory()));
+      } else if (remote.sharesFileSystemWith(workspace.directory())) {
+        progress.note(
+            "the new mirror %s is on the store's own file system, so one disk failure loses both; is its disk mounted, or did you mean an rclone remote, as in NAME:PATH?"
+                .formatted(remote));
       }
       try {
         MirrorResult result = new MirrorUpdate(workspace, snapshot, before, progress).run();
-        known.add(remote);
+        known.add(remote.path());
         return result;
       } catch (MirrorUpdate.PackReplacedException e) {
         if (attempt == MAX_ATTEMPTS) {

@@ -1,6 +1,7 @@
 package io.intarsia.cli.mirror;
 
 import io.intarsia.cli.mirror.Remote.Mode;
+import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -44,6 +45,7 @@ final class MirrorUpdate {
   private final MirrorState before;
   private final Remote remote;
   private final Progress progress;
+  private final Set<String> needed = new HashSet<>();
   private final Map<String, Long> copied = new TreeMap<>();
   private long deletedFiles;
 
@@ -62,6 +64,8 @@ final class MirrorUpdate {
     this.before = before;
     this.remote = before.remote();
     this.progress = progress;
+    needed.addAll(snapshot.metadata().keySet());
+    snapshot.packs().keySet().forEach(pack -> needed.addAll(List.of(pack, Layout.parityOf(pack))));
   }
 
   MirrorResult run() throws IOException {
@@ -74,24 +78,58 @@ final class MirrorUpdate {
       throw new PackReplacedException();
     }
 
-    if (!before.hasHeader()) {
-      uploadLastRecord("unfinished");
+    if (isIntact && before.files().containsKey(Layout.INCOMING + "/")) {
+      // The remains of an upload that filled the destination may leave no room for this one.
+      remote.deleteIncoming(MirrorState.DEPTH, this::isFreed);
     }
-    uploadChanged(Layout.HEADERS::contains);
-    uploadChanged(Layout.KEYS::contains);
-    uploadPacks(intactPacks);
-    upload(missing(snapshot.metadata(), Layout::isSegment), Mode.ADD);
-    isIntact &= uploadRecordsAndManifestCopies();
-    isIntact &= uploadServiceFiles();
-    verifyUploaded();
-    List<String> records = snapshot.records();
-    uploadLastRecord(Long.toString(records.isEmpty() ? 0 : RecordFile.number(records.getLast())));
+    try {
+      isIntact &= uploadAll(intactPacks);
+    } catch (LibraryException e) {
+      throw isIntact && !(e instanceof PackReplacedException) ? withSpaceHint(e) : e;
+    }
     if (isIntact) {
       prune();
     }
     remote.cleanUp();
     long bytes = copied.values().stream().mapToLong(Long::longValue).sum();
     return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact);
+  }
+
+  /** Returns whether all service files are intact. */
+  private boolean uploadAll(List<String> packs) throws IOException {
+    if (!before.hasHeader()) {
+      uploadLastRecord("unfinished");
+    }
+    uploadChanged(Layout.HEADERS::contains);
+    uploadChanged(Layout.KEYS::contains);
+    uploadPacks(packs);
+    upload(missing(snapshot.metadata(), Layout::isSegment), Mode.ADD);
+    boolean isIntact = uploadRecordsAndManifestCopies();
+    isIntact &= uploadServiceFiles();
+    verifyUploaded();
+    List<String> records = snapshot.records();
+    uploadLastRecord(Long.toString(records.isEmpty() ? 0 : RecordFile.number(records.getLast())));
+    return isIntact;
+  }
+
+  /** Whether a file is a pack that the store no longer needs, or the parity of one. */
+  private boolean isFreed(String file) {
+    return (Layout.isPack(file) || Layout.isParity(file)) && !needed.contains(file);
+  }
+
+  /** rclone's exit status does not tell a full destination from other failures. */
+  private LibraryException withSpaceHint(LibraryException failure) {
+    long freedBytes =
+        before.files().entrySet().stream()
+            .filter(file -> isFreed(file.getKey()))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    return freedBytes <= 0
+        ? failure
+        : new LibraryException(
+            "%s; the mirror keeps %s of freed data until an upload has finished, so if the destination is full, see docs/guides/mirror.md"
+                .formatted(failure.getMessage(), Sizes.text(freedBytes)),
+            failure);
   }
 
   /** The files that the mirror lacks, or has with another size. */
@@ -232,8 +270,6 @@ final class MirrorUpdate {
 
   /** Deletes what the store no longer needs. No step leaves the index with a missing pack. */
   private void prune() throws IOException {
-    Set<String> needed = new HashSet<>(snapshot.metadata().keySet());
-    snapshot.packs().keySet().forEach(pack -> needed.addAll(List.of(pack, Layout.parityOf(pack))));
     List<String> unneeded = Layout.select(before.files().keySet(), file -> !needed.contains(file));
     for (String lost : Layout.select(unneeded, file -> file.matches(PERMANENT))) {
       progress.note(

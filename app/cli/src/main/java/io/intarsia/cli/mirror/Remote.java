@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +64,15 @@ public final class Remote {
    * not exist is empty.
    */
   Map<String, Long> list(int depth) throws IOException {
+    Map<String, Long> files = list(path, depth);
+    hasIncoming |= files.containsKey(Layout.INCOMING + "/");
+    return files;
+  }
+
+  private Map<String, Long> list(String root, int depth) throws IOException {
     List<String> options =
         List.of("--format=sp", "--max-depth=" + depth, "--exclude=/lost+found/**");
-    Rclone.Outcome outcome = rclone.run(command("lsf", options, path), Progress.none());
+    Rclone.Outcome outcome = rclone.run(command("lsf", options, root), Progress.none());
     Map<String, Long> files = new TreeMap<>();
     if (outcome.status() == Rclone.DIRECTORY_NOT_FOUND) {
       return files;
@@ -76,7 +83,6 @@ public final class Remote {
         files.put(entry.group(2), Long.parseLong(entry.group(1)));
       }
     }
-    hasIncoming |= files.containsKey(Layout.INCOMING + "/");
     return files;
   }
 
@@ -132,6 +138,12 @@ public final class Remote {
 
   void delete(List<String> files) throws IOException {
     run("delete from", "delete", List.of(), files, Progress.none(), path);
+  }
+
+  /** Deletes some of the files, down to a depth, that interrupted uploads have left. */
+  void deleteIncoming(int depth, Predicate<String> test) throws IOException {
+    List<String> files = Layout.select(list(incoming(), depth).keySet(), test);
+    run("delete from", "delete", List.of(), files, Progress.none(), incoming());
   }
 
   /** Deletes what interrupted uploads have left. */
@@ -211,16 +223,53 @@ public final class Remote {
     return !path.matches("(?s)[^/]*:.*");
   }
 
-  /** The same for the usual spellings of a destination, and without credentials. */
-  String canonicalName() {
-    return isLocal(path)
-        ? Path.of(path).toAbsolutePath().normalize().toString()
-        : toString().replaceFirst("/+$", "");
+  /** A local directory without symbolic links, as far as it exists. */
+  public static Path realPath(String directory) {
+    Path whole = Path.of(directory).toAbsolutePath().normalize();
+    Path existing = existingPart(whole);
+    try {
+      return existing.toRealPath().resolve(existing.relativize(whole));
+    } catch (IOException e) {
+      return whole; // rclone reports why it is inaccessible
+    }
   }
 
-  /** Omits credentials. */
+  private static Path existingPart(Path path) {
+    Path parent = path.getParent();
+    return parent == null || Files.exists(path) ? path : existingPart(parent);
+  }
+
+  /** Whether this is a local directory on the same file system as another one. */
+  boolean sharesFileSystemWith(Path other) throws IOException {
+    return isLocal(path)
+        && Files.getAttribute(existingPart(realPath(path)), "unix:dev")
+            .equals(Files.getAttribute(other, "unix:dev"));
+  }
+
+  /**
+   * Names that the usual spellings of a destination have in common, without credentials. A
+   * directory has two, because a symbolic link may vanish or dangle when its disk is unmounted.
+   */
+  static List<String> canonicalNames(String path) {
+    return isLocal(path)
+        ? List.of(displayName(path), realPath(path).toString())
+        : List.of(displayName(path).replaceFirst("/+$", ""));
+  }
+
+  private static String displayName(String path) {
+    return isLocal(path)
+        ? Path.of(path).toAbsolutePath().normalize().toString()
+        : PARAMETERS.matcher(path).replaceFirst("$1,...:");
+  }
+
+  /** As the user gave it, which may be with credentials. */
+  String path() {
+    return path;
+  }
+
+  /** Omits credentials. A directory is absolute, so that it cannot be mistaken for a remote. */
   @Override
   public String toString() {
-    return PARAMETERS.matcher(path).replaceFirst("$1,...:");
+    return displayName(path);
   }
 }

@@ -63,7 +63,7 @@ public final class DryRun {
     }
     steps.addAll(storeSteps.beforeBackups().keySet());
     steps.add("backup");
-    steps.addAll(storeSteps.afterBackups().keySet());
+    steps.addAll(storeSteps.afterBackups(true).keySet());
     if (settings.isOn(Key.AFTER_JOB)) {
       steps.add(Key.AFTER_JOB.text());
     }
@@ -88,8 +88,7 @@ public final class DryRun {
   private List<Vm> vms(StoreConnection store) {
     try {
       List<Vm> vms = host.vms();
-      settings.checkSkipped(vms);
-      settings.checkVms(NightlyJob.withVmsOfOtherHosts(vms, store));
+      NightlyJob.checkSettings(settings, host, vms, store);
       return vms;
     } catch (IOException e) {
       errors.add(Failure.of(e).message());

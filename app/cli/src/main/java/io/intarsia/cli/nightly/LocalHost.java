@@ -63,6 +63,11 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
+  public List<String> diskTargets(Vm vm) throws IOException {
+    return vm.diskTargets(virsh());
+  }
+
+  @Override
   public Library openStore() throws IOException {
     String store = settings.get(Key.STORE);
     ServerAddress server = ServerAddress.parse(store);

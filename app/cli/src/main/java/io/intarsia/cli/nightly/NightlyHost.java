@@ -18,6 +18,9 @@ public interface NightlyHost {
 
   boolean isRunning(Vm vm) throws IOException;
 
+  /** The target names of a VM's disks, such as {@code vda}. */
+  List<String> diskTargets(Vm vm) throws IOException;
+
   Library openStore() throws IOException;
 
   /**

@@ -172,7 +172,7 @@ public final class NightlyJob {
     if (isStoreOpen) {
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
       planned.add(new VmSteps(vms, settings, host, store, recorder)::run);
-      planned.addAll(plan(storeSteps.afterBackups(), store));
+      planned.addAll(plan(storeSteps.afterBackups(isPrepared), store));
       recorder.update(store);
       planned.forEach(Runnable::run);
     }
@@ -240,8 +240,7 @@ public final class NightlyJob {
         step.note(vm.name() + ": skipped, because the settings exclude it");
       }
     }
-    settings.checkSkipped(vms);
-    settings.checkVms(withVmsOfOtherHosts(vms, store));
+    checkSettings(settings, host, vms, store);
     Map<String, Long> millis = durationsInStoppedRun(store);
     vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
   }
@@ -262,14 +261,28 @@ public final class NightlyJob {
     return millis;
   }
 
-  static List<Vm> withVmsOfOtherHosts(List<Vm> own, StoreConnection store) {
-    List<Vm> known = new ArrayList<>(own);
-    try {
-      store.call(it -> it.backups().list()).forEach(vm -> known.add(new Vm(vm.uuid(), vm.vm())));
-    } catch (IOException e) {
-      // Their settings then count as wrong, which only suspends retention.
+  /** Compares the settings with the host's VMs. */
+  static void checkSettings(
+      NightlySettings settings, NightlyHost host, List<Vm> vms, StoreConnection store) {
+    settings.checkSkipped(vms);
+    settings.checkVms(withVmsOfOtherHosts(vms, store));
+    for (Vm vm : vms) {
+      if (!settings.isOn(Key.SKIP, vm) && !settings.list(Key.EXCLUDE_DISKS, vm).isEmpty()) {
+        try {
+          settings.checkExcludedDisks(vm, host.diskTargets(vm));
+        } catch (IOException e) {
+          // The VM's backup reports that libvirt cannot describe it.
+        }
+      }
     }
-    return known;
+  }
+
+  private static List<Vm> withVmsOfOtherHosts(List<Vm> own, StoreConnection store) {
+    try {
+      return Vm.known(own, store.call(it -> it.backups().list()));
+    } catch (IOException e) {
+      return own; // the others' settings then count as wrong, which only suspends retention
+    }
   }
 
   private void reportSettings(Step step) {

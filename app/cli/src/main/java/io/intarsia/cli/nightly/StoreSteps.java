@@ -1,5 +1,6 @@
 package io.intarsia.cli.nightly;
 
+import io.intarsia.cli.mirror.KnownMirrors;
 import io.intarsia.cli.nightly.settings.Key;
 import io.intarsia.cli.nightly.settings.NightlySettings;
 import io.intarsia.command.ExitStatus;
@@ -39,8 +40,12 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
         : Map.of();
   }
 
-  /** gc runs even after a failure, because the store may be full. */
-  Map<String, Step.Work> afterBackups() {
+  /**
+   * gc runs even after a failure, because the store may be full.
+   *
+   * @param isPrepared false if before-job has failed
+   */
+  Map<String, Step.Work> afterBackups(boolean isPrepared) {
     Map<String, Step.Work> steps = new LinkedHashMap<>();
     if (settings.isOn(Key.PUSH)) {
       steps.put("push", step -> commands.require(step, commands.push()));
@@ -52,7 +57,7 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
       steps.put("gc", this::gc);
     }
     if (settings.isOn(Key.MIRROR)) {
-      steps.put("mirror", step -> commands.require(step, commands.mirror()));
+      steps.put("mirror", step -> mirror(step, isPrepared));
     }
     return steps;
   }
@@ -90,6 +95,16 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
       } catch (LibraryException e) {
         step.fail(version + ": " + e.getMessage());
       }
+    }
+  }
+
+  /** A new mirror would fill the mount point of a disk that before-job has failed to mount. */
+  private void mirror(Step step, boolean isPrepared) throws IOException {
+    KnownMirrors known = new KnownMirrors(Path.of(settings.get(Key.STORE)));
+    if (isPrepared || store.bounded(() -> known.contains(settings.get(Key.MIRROR)))) {
+      commands.require(step, commands.mirror());
+    } else {
+      step.skip("a new mirror is not started after before-job has failed");
     }
   }
 

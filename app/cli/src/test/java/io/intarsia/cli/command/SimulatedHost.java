@@ -108,6 +108,11 @@ public final class SimulatedHost implements VmHost {
       }
 
       @Override
+      public List<String> diskTargets(Vm vm) {
+        return List.of("vda");
+      }
+
+      @Override
       public Library openStore() throws IOException {
         return Libraries.open(
             stores.apply(Path.of(settings.get(Key.STORE))),

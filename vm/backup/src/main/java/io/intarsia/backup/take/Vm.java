@@ -1,6 +1,8 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,6 +44,26 @@ public record Vm(String uuid, String name) {
             + "' at "
             + virsh.uri()
             + "; run 'virsh list --all' to list the VMs");
+  }
+
+  /**
+   * A host's VMs, and those that only the store knows. A renamed VM has only its new name, so that
+   * settings for the old one are reported and not silently ignored.
+   */
+  public static List<Vm> known(List<Vm> own, List<BackupStatus> stored) {
+    List<Vm> known = new ArrayList<>(own);
+    for (BackupStatus each : stored) {
+      if (own.stream().noneMatch(vm -> vm.uuid().equalsIgnoreCase(each.uuid()))) {
+        known.add(new Vm(each.uuid(), each.vm()));
+      }
+    }
+    return known;
+  }
+
+  /** The target names of its disks, such as {@code vda}, without CD-ROMs and floppies. */
+  public List<String> diskTargets(Virsh virsh) throws IOException {
+    Xml domain = Xml.parse(virsh.run("dumpxml", uuid));
+    return VmDisk.elements(domain).stream().map(disk -> disk.get("target", "dev")).toList();
   }
 
   /** Whether the text is its name or UUID. */

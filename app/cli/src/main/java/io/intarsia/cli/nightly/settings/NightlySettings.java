@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NightlySettings {
   private final List<Assignment> all = new ArrayList<>();
+  private final List<Assignment> ofFile;
   private final List<String> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
@@ -38,7 +39,7 @@ public final class NightlySettings {
     Variables read = new Variables(variables, environment);
     this.environment = read.environment;
     add(TomlFile.read(toml));
-    List<Assignment> ofFile = List.copyOf(all);
+    this.ofFile = List.copyOf(all);
     add(read.found);
     for (Assignment earlier : ofFile) {
       read.found.valid.stream()
@@ -114,6 +115,29 @@ public final class NightlySettings {
   public void checkSkipped(List<Vm> own) {
     if (isOn(Key.SKIP) && !own.isEmpty() && own.stream().allMatch(vm -> isOn(Key.SKIP, vm))) {
       problems.add(source(Key.SKIP) + ": skip is outside a [vm.NAME] table, so no VM is backed up");
+    }
+  }
+
+  /**
+   * Checks that {@code exclude-disks} leaves a VM something to back up. An unknown disk is only a
+   * warning, because it may be detached for a while. So is anything about the option {@code
+   * --exclude} in a variable, as it is for {@code backup}.
+   *
+   * @param targets the VM's disks
+   */
+  public void checkExcludedDisks(Vm vm, List<String> targets) {
+    List<Assignment> exclusions = own(Key.EXCLUDE_DISKS, vm);
+    for (Assignment each : exclusions) {
+      each.values().stream()
+          .filter(disk -> !targets.contains(disk))
+          .forEach(disk ->
+              warnings.add("%s: %s has no disk '%s'".formatted(each.source(), vm.name(), disk)));
+    }
+    if (!targets.isEmpty() && list(Key.EXCLUDE_DISKS, vm).containsAll(targets)) {
+      (ofFile.contains(exclusions.getFirst()) ? problems : warnings)
+          .add(
+              "%s: every disk of %s is excluded; to leave the VM out, use skip"
+                  .formatted(exclusions.getFirst().source(), vm.name()));
     }
   }
 
