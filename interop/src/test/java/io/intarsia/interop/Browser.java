@@ -8,8 +8,7 @@ import java.util.Objects;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.NoSuchElementException;
-import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -74,8 +73,22 @@ final class Browser implements AutoCloseable {
     return Objects.requireNonNull(driver.getCurrentUrl()).substring(server.length());
   }
 
+  /**
+   * The visible text. Pages reload themselves, and ChromeDriver reports a read that a navigation
+   * interrupts with various errors, some untyped, so the read is repeated on the new page.
+   */
   String text() {
-    return driver.findElement(By.tagName("body")).getText();
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        return driver.findElement(By.tagName("body")).getText();
+      } catch (WebDriverException e) {
+        if (System.nanoTime() > end) {
+          throw e;
+        }
+        sleep();
+      }
+    }
   }
 
   /** Writes into the field of a name. */
@@ -140,11 +153,7 @@ final class Browser implements AutoCloseable {
   }
 
   boolean isSaid(String text) {
-    try {
-      return text().contains(text);
-    } catch (StaleElementReferenceException | NoSuchElementException e) {
-      return false; // between two pages
-    }
+    return text().contains(text);
   }
 
   private static void sleep() {
