@@ -37,6 +37,9 @@ public final class RebuildIndex {
   /** About 60 MB in memory. */
   private static final int MAX_PENDING = 1 << 19;
 
+  /** Reads of a file before it counts as damaged. */
+  private static final int READ_ATTEMPTS = 3;
+
   private final BlobStore blobs;
   private final SegmentNames names;
   private final Condemned condemned;
@@ -120,7 +123,7 @@ public final class RebuildIndex {
         continue;
       }
       try {
-        PackFile pack = PackFile.read(blobs, id);
+        PackFile pack = withRetries(() -> PackFile.read(blobs, id));
         if (kinds.contains(pack.kind())) {
           PackIndexer.add(pending, pack);
           indexed.add(id);
@@ -164,8 +167,7 @@ public final class RebuildIndex {
     Set<PackId> others = new HashSet<>(indexed);
     for (String key : unreadable.isEmpty() ? List.<String>of() : old) {
       try {
-        IndexSegment segment = IndexSegment.open(blobs, key);
-        segment.checkAll();
+        IndexSegment segment = withRetries(() -> openVerified(key));
         intact.add(segment);
         for (SegmentPack pack : segment.packs()) {
           if (!unreadableIds.contains(pack.id())) {
@@ -177,5 +179,32 @@ public final class RebuildIndex {
       }
     }
     SegmentMerger.merge(blobs, names.next(), intact, others);
+  }
+
+  private IndexSegment openVerified(String key) throws IOException {
+    IndexSegment segment = IndexSegment.open(blobs, key);
+    segment.checkAll();
+    return segment;
+  }
+
+  @FunctionalInterface
+  private interface Read<T> {
+    T run() throws IOException;
+  }
+
+  /**
+   * The old segments are deleted afterwards, so transient corruption of both a pack and its segment
+   * would otherwise drop an intact pack from the index.
+   */
+  private static <T> T withRetries(Read<T> read) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return read.run();
+      } catch (EOFException | StoreException e) {
+        if (attempt == READ_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
   }
 }
