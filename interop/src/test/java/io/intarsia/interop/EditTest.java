@@ -137,6 +137,16 @@ class EditTest {
   }
 
   @Test
+  void anEditCanDeriveAnotherImage() {
+    image("parent");
+    cli.refused("no version of 'child'", "edit", "parent", "--as", "child", "--", "true");
+    cli.good("edit", "parent", "--as", "child", "--", "sh", "-c", "echo x > etc/x");
+    assertThat(cli.good("cat", "child@1:/etc/x")).isEqualTo("x\n".getBytes(UTF_8));
+    assertThat(cli.json("show", "child").get("derivedFrom").asString()).isEqualTo("parent@1");
+    assertThat(cli.json("versions", "parent")).hasSize(1);
+  }
+
+  @Test
   void anEditSaysThatItBeginsFromAnOlderVersion() {
     image("pinned");
     assertThat(cli.run("edit", "pinned", "--keep-default", "--", "touch", "etc/a").err())

@@ -3,6 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -61,6 +62,13 @@ final class EditCommand extends DiskServingCommand {
               + " host's network. Services are not started. Requires root.");
   private final Argument<String> part =
       option("--part", "PART", "Mount only this partition or volume, such as p1.");
+  private final Argument<String> target =
+      option(
+          "--as",
+          "NAME",
+          Converters::name,
+          "Store the result as a version of the image NAME, which is created if necessary. The edited image becomes"
+              + " its base image and stays unchanged.");
   private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version. Default: the command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
@@ -95,6 +103,7 @@ final class EditCommand extends DiskServingCommand {
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",
         "sudo intarsia edit debian --chroot -- apt-get purge -y telnetd",
+        "sudo intarsia edit debian --as web --chroot -- apt-get install -y nginx",
         "intarsia edit web db mail -- cp /tmp/ca.crt usr/local/share/ca-certificates/",
         "sudo intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
   }
@@ -156,6 +165,10 @@ final class EditCommand extends DiskServingCommand {
       throw program.wrongUsage("put '--' before the command, as in 'edit debian -- rm -f FILE'");
     }
     refuseIf(retry.get() && !isBatch(), "--retry requires several images, --all or --derived-from");
+    refuseIf(!target.isAbsent() && isBatch(), "--as requires a single image to edit");
+    refuseIf( // an image's first version is its default, whatever the test finds
+        !target.isAbsent() && testBoot.get(),
+        "--as cannot be combined with --test-boot; run 'intarsia test-boot' afterwards");
     references();
   }
 
@@ -200,6 +213,7 @@ final class EditCommand extends DiskServingCommand {
             logins(),
             inside.get(),
             part.orNull(),
+            target.orNull(),
             message.orNull(),
             gate.pinsDefault(),
             program.json());
@@ -209,6 +223,10 @@ final class EditCommand extends DiskServingCommand {
         return gate.status(runMany(new EditMany(library, edit, this::mayResume), request));
       }
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
+      if (result == null && request.target() != null) {
+        throw new LibraryException(
+            "nothing changed, so no version of '" + request.target() + "' was created");
+      }
       if (result == null
           && program.streams().errIsTerminal()) { // scripts use edit just to read images
         program.note("nothing changed; no version was created");

@@ -64,7 +64,8 @@ public final class EditImage {
       CheckInResult result =
           images.commit(
               live.name(),
-              new CommitRequest(null, request.messageOrCommand(), null, request.keepDefault()),
+              new CommitRequest(
+                  request.target(), request.messageOrCommand(), null, request.keepDefault()),
               progress);
       if (result != null) {
         result.notes().forEach(notes);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins added after the command, which may create their users
  * @param inside whether to chroot into the image, instead of only running in its root directory
  * @param part the place to mount alone, as {@code show} lists it; null for the whole system
+ * @param target the image to add the version to; null for the image that is edited
  * @param message for the version; null to describe the changes
  * @param keepDefault whether to keep the current default version
  * @param redirectsOutput whether to redirect the command's standard output to standard error
@@ -22,6 +23,7 @@ public record EditRequest(
     List<Login> logins,
     boolean inside,
     @Nullable String part,
+    @Nullable String target,
     @Nullable String message,
     boolean keepDefault,
     boolean redirectsOutput) {
@@ -36,7 +38,15 @@ public record EditRequest(
    */
   EditRequest onlyLogins() {
     return new EditRequest(
-        null, List.of(), logins, inside, part, messageOrCommand(), keepDefault, redirectsOutput);
+        null,
+        List.of(),
+        logins,
+        inside,
+        part,
+        target,
+        messageOrCommand(),
+        keepDefault,
+        redirectsOutput);
   }
 
   String messageOrCommand() {
