@@ -31,7 +31,7 @@ public final class LiveImages implements LiveService {
   private final LiveDirectory directory;
   private final LiveStates states;
 
-  /** By id; may include closed images. */
+  /** By ID. A closed image still references its caches, so each open evicts the closed ones. */
   private final Map<Long, OpenImage> open = new HashMap<>();
 
   /** The names of the images that were opened for writing. */
@@ -185,6 +185,7 @@ public final class LiveImages implements LiveService {
 
   /** Registers the caller as a user. */
   private synchronized OpenImage enter(LiveRecord live) throws IOException {
+    open.values().removeIf(OpenImage::isClosed);
     OpenImage image = open.get(live.id());
     if (image == null || !image.enter()) {
       image = OpenImage.open(library, directory, live);

@@ -22,6 +22,7 @@ final class OpenImage {
   private final CommitSocket socket;
   private final Semaphore committing = new Semaphore(1);
   private volatile LiveRecord live;
+  private volatile boolean isClosed;
   private int users = 1;
   private boolean isAnnounced;
 
@@ -137,8 +138,15 @@ final class OpenImage {
         } finally {
           socket.close(); // closed before the disk, so that no new commit starts
         }
+      } finally {
+        isClosed = true;
       }
     }
+  }
+
+  /** Whether {@link #end} has finished. Does not wait for a flush that is in progress. */
+  boolean isClosed() {
+    return isClosed;
   }
 
   /** Begins a commit, waiting for any that is in progress. */

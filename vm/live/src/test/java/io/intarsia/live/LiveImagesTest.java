@@ -13,11 +13,13 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -113,6 +115,36 @@ class LiveImagesTest {
         }
       } while (death.hasDied());
       assertThat(moment).isGreaterThan(10);
+    }
+  }
+
+  /** One process may edit or serve any number of images in turn. */
+  @Test
+  void aClosedImageReleasesTheMemoryOfItsBackingDisk() throws Exception {
+    try (Library library = store(home.resolve("store"))) {
+      List<WeakReference<Object>> disks = new ArrayList<>();
+      InvocationHandler recording =
+          (_, method, arguments) -> {
+            Object result = method.invoke(library, arguments);
+            if (result instanceof ByteSource) {
+              disks.add(new WeakReference<>(result));
+            }
+            return result;
+          };
+      Class<?>[] types = {Library.class};
+      Object recorded = Proxy.newProxyInstance(Library.class.getClassLoader(), types, recording);
+      try (LiveImages images = new LiveImages((Library) recorded)) {
+        images.create("next", new ImageReference("web", 1), null, null);
+        images.open("vm").close();
+        images.open("next").close();
+        WeakReference<Object> first = disks.getFirst();
+        // The thread of the commit socket may take a moment to exit.
+        for (int i = 0; i < 200 && !first.refersTo(null); i++) {
+          Thread.sleep(100);
+          System.gc();
+        }
+        assertThat(first.get()).isNull();
+      }
     }
   }
 
