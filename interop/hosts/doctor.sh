@@ -32,6 +32,14 @@ mount -t tmpfs -o size=1M full full
 expect 1 'failed +scratch .* is full' doctor --test --scratch full
 TMPDIR=$work/full expect 1 'failed +temp .* is full' doctor
 
+mkdir inodes
+mount -t tmpfs -o size=3G,nr_inodes=100 inodes inodes
+expect 0 created init --store inodes/store
+touch $(seq -f inodes/%g 100) 2>/dev/null || true
+expect 1 'failed +store .* no free inodes' doctor --store inodes/store
+expect 1 'failed +scratch .* no free inodes' doctor --scratch inodes
+umount inodes
+
 mount --bind -o ro store store
 expect 1 'failed +store .* read-only' doctor
 umount store

@@ -73,6 +73,8 @@ record SpaceChecks(Directories libvirt, @Nullable Path requested) {
       } else if (fileSystem.getUsableSpace() < FULL_BYTES) {
         return Finding.failed(
             name + " is full (" + describe(fileSystem) + ")", "free up space there" + otherwise);
+      } else if (isOutOfInodes(directory)) {
+        return Finding.failed(name + " has no free inodes", "delete files there" + otherwise);
       }
       isLow |= fileSystem.getUsableSpace() < wantedBytes;
       free.add(directory + " (" + describe(fileSystem) + ")");
@@ -92,6 +94,12 @@ record SpaceChecks(Directories libvirt, @Nullable Path requested) {
     } catch (IOException e) {
       return null;
     }
+  }
+
+  /** File systems that allocate inodes on demand, such as btrfs, report a total of zero. */
+  static boolean isOutOfInodes(Path directory) throws IOException {
+    String path = directory.toAbsolutePath().toString();
+    return Probe.output("stat", "-f", "-c", "%d of %c", path).matches("0 of [1-9]\\d*");
   }
 
   static Finding unknownFileSystem(String name) {

@@ -103,6 +103,8 @@ record StoreCheck(Intarsia program) {
       return SpaceChecks.unknownFileSystem(found);
     } else if (fileSystem.getUsableSpace() < SpaceChecks.FULL_BYTES) {
       return Finding.failed(found + " is full", reclaim);
+    } else if (SpaceChecks.isOutOfInodes(store)) {
+      return Finding.failed(found + " has no free inodes", "delete other files on its file system");
     } else if (fileSystem.getUsableSpace() < LOW_BYTES) {
       return Finding.warning(found + " is almost full", reclaim);
     }
