@@ -34,7 +34,7 @@ TMPDIR=$work/full expect 1 'failed +temp .* is full' doctor
 
 mkdir inodes
 mount -t tmpfs -o size=3G,nr_inodes=100 inodes inodes
-expect 0 created init --store inodes/store
+expect 0 created intarsia init --store inodes/store
 touch $(seq -f inodes/%g 100) 2>/dev/null || true
 expect 1 'failed +store .* no free inodes' doctor --store inodes/store
 expect 1 'failed +scratch .* no free inodes' doctor --scratch inodes
