@@ -8,6 +8,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,6 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 class TinyGuestTest {
   /** A boot sector that writes the string after it to the first serial port, then halts. */
   private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";
+
+  /**
+   * A boot sector that writes to the next 4 KiB block of its disk at every fourth timer tick, and
+   * halts at the first error.
+   */
+  private static final String WRITE =
+      "31c08ed8fbf4f4f4f48306247c08be1c7cb80043b280cd1373eafaf410000100007c00000008000000000000";
 
   @TempDir Path directory;
 
@@ -119,6 +127,7 @@ class TinyGuestTest {
             """
             case $* in
             *where) pwd; exit 7 ;;
+            *flood) head -c 2000000 /dev/zero; exit 0 ;;
             *sync) mkdir "$0.synced" ;;
             *poweroff) touch "$0.stopping" ;;
             esac\
@@ -132,6 +141,12 @@ class TinyGuestTest {
       // The mock's sync succeeds only once.
       assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).doesNotContain("'sync'");
       assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).contains("could not run 'sync'");
+
+      List<String> limited = new ArrayList<>(path);
+      limited.addAll(List.of("prlimit", "--fsize=1000000"));
+      Cli.Outcome truncated = Cli.end(cli.start(limited, "exec", "dev", "--", "flood"));
+      assertThat(truncated.status()).isEqualTo(1);
+      assertThat(truncated.err()).contains("could not write all of the command's output");
 
       Cli.Running shutdown = cli.start("stop", "dev");
       await("the shutdown begins", () -> Files.exists(directory.resolve("ssh.stopping")));
@@ -147,6 +162,12 @@ class TinyGuestTest {
       assertThat(Cli.end(cli.start(path, "run", "live/dev", "--detach")).status()).isZero();
       byte[] where = Cli.end(cli.start(path, "exec", "dev", "--", "where")).out();
       Path keys = Path.of(new String(where, US_ASCII).strip());
+      // systemd-tmpfiles skips a directory that it cannot lock.
+      assertThat(Tool.upTo(1, "flock", "-n", keys, "echo", "locked").text()).isEmpty();
+      Path hidden = Files.move(keys, Path.of(keys + ".hidden"));
+      assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).contains("could not run 'sync'");
+      Files.move(hidden, keys);
+
       String usedBy = cli.json("live").get(0).get("usedBy").asString();
       ProcessHandle owner =
           ProcessHandle.of(Long.parseLong(usedBy.split(" ", -1)[1])).orElseThrow();
@@ -160,6 +181,43 @@ class TinyGuestTest {
       await("the keys are deleted", () -> cli.json("list").size() == 1 && !Files.exists(keys));
     } finally {
       Cli.end(cli.start("stop", "dev", "--force"));
+    }
+  }
+
+  @Test
+  @Tag("root")
+  void aFullStorePausesTheVmUntilThereIsSpace() throws Exception {
+    Kernel.required();
+    Path disk = diskWithSshd();
+    try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
+      file.write(HexFormat.of().parseHex(WRITE));
+    }
+    Path small = Files.createDirectory(directory.resolve("small"));
+    Tool.run("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", small);
+    Cli cli = Cli.at(small.resolve("store"));
+    try {
+      cli.good("init");
+      cli.good("checkin", disk, "tiny");
+      cli.good("clone", "tiny", "dev");
+      List<String> path = mockSsh("");
+      Cli.Running run = cli.start(path, "run", "live/dev", "--detach");
+      assertThat(run.process().waitFor()).isZero();
+
+      Tool.script(small, "cat /dev/zero >filler || true");
+      await("the VM pauses", () -> Files.readString(run.err()).contains("the VM is paused"));
+      Cli.Outcome refused = Cli.end(cli.start(path, "exec", "dev", "--", "true"));
+      assertThat(refused.status()).isEqualTo(1);
+      assertThat(refused.err()).contains("file system is full");
+
+      Files.delete(small.resolve("filler"));
+      await("the VM resumes", () -> Files.readString(run.err()).contains("the VM has resumed"));
+      long free = small.toFile().getFreeSpace();
+      await("the guest writes again", () -> small.toFile().getFreeSpace() < free - 8 * 4096);
+      cli.good("stop", "dev", "--force");
+      assertThat(Cli.end(run).err()).doesNotContain("I/O error");
+    } finally {
+      Cli.end(cli.start("stop", "dev", "--force"));
+      Tool.run("umount", "--lazy", small);
     }
   }
 

@@ -43,6 +43,11 @@ public final class VmMarker {
     return isRunning(live) ? vmDirectory(live) : null;
   }
 
+  /** Whether any user runs a VM on a live image. */
+  public static boolean isRunning(Library library, String name) throws IOException {
+    return isRunning(directory(library, library.liveRecords().find(name)));
+  }
+
   static boolean isRunning(Path live) throws IOException {
     return Files.exists(live.resolve(NAME)) && LiveLock.isTaken(live);
   }

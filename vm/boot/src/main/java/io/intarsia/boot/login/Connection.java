@@ -17,7 +17,9 @@ record Connection(GuestSetup setup, ControlServer control) {
       session.forbidReboots();
     }
     while (true) {
-      int status = session.await(session.ssh().start(request.command()), control::isStopRequested);
+      AttachedSsh attached = session.ssh().start(request.command());
+      int status =
+          attached.finish(session.await(attached.ssh(), control::isStopRequested), setup.notes());
       if (status != Ssh.CONNECTION_LOST) {
         return status;
       } else if (control.isStopRequested()) {

@@ -79,7 +79,9 @@ final class ControlServer {
     try {
       int request = Channels.newInputStream(client).read();
       synchronized (this) {
-        if (request == SHUT_DOWN || request == POWER_OFF) {
+        if (qemu.isPaused() && request != POWER_OFF) {
+          answer(client, new Reply(0, Qemu.PAUSED, timeout));
+        } else if (request == SHUT_DOWN || request == POWER_OFF) {
           (request == SHUT_DOWN ? awaitingShutdown : awaitingPowerOff).add(client);
           stopRequested = true;
         } else if (request == STATE && login == null) {

@@ -148,7 +148,7 @@ public final class Run {
             new GuestSetup(session, request, files.hasCloudInit(), shares, hints, notes);
         return useLogin(qemu, clones, setup, detacher);
       } finally {
-        String problem = clones.problem();
+        String problem = clones.ioError();
         if (problem != null) {
           notes.accept("the guest got an I/O error: " + problem);
         }
@@ -242,7 +242,7 @@ public final class Run {
   private void requireIntact(boolean hasShutDown, Clones clones) throws LibraryException {
     if (!hasShutDown) {
       throw new LibraryException(uncleanShutdown());
-    } else if (clones.problem() != null) {
+    } else if (clones.ioError() != null) {
       throw new LibraryException("the clone may have lost data because of an I/O error");
     }
   }

@@ -4,6 +4,7 @@ import io.intarsia.boot.login.ControlServer.Reply;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
+import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.VmMarker;
 import java.io.DataInputStream;
@@ -43,22 +44,28 @@ public final class RunningVm {
       return new RunningVm(name, directory, notes);
     }
     try (LiveImages images = new LiveImages(library)) {
+      LiveImage image = images.find(name);
       throw new LibraryException(
-          images.find(name).running()
-              ? "'" + name + "' was started by another user; run this command as that user"
+          image.running()
+              ? ("cannot reach '%s' (%s): it was started by another user, or its temporary"
+                      + " directory is deleted or not visible to this process")
+                  .formatted(name, image.usedBy())
               : "'%s' is not running; start it with 'intarsia run live/%s --detach'"
                   .formatted(name, name));
     }
   }
 
   /**
-   * Makes the guest write its caches to a live image, if this user runs a VM on it. {@code notes}
-   * receives a warning if that fails.
+   * Makes the guest write its caches to a live image, if a VM runs on it. {@code notes} receives a
+   * warning if that fails, as it does for the VM of another user.
    */
   public static void syncIfRunning(Library library, String name, Consumer<String> notes)
       throws IOException {
+    if (!VmMarker.isRunning(library, name)) {
+      return;
+    }
     Path directory = VmMarker.find(library, name);
-    if (directory != null && !new RunningVm(name, directory, notes).sync()) {
+    if (directory == null || !new RunningVm(name, directory, notes).sync()) {
       notes.accept(
           "could not run 'sync' in '" + name + "', so the guest's latest writes may be missing");
     }
@@ -87,7 +94,8 @@ public final class RunningVm {
 
   /** Runs a command, or else a shell, on this process's standard streams. Returns its status. */
   public int attach(@Nullable String command) throws IOException {
-    return await(awaitLogin().start(command));
+    AttachedSsh attached = awaitLogin().start(command);
+    return attached.finish(await(attached.ssh()), notes);
   }
 
   /** The operand of {@link #copy} for a path in the guest. */

@@ -42,8 +42,8 @@ record Ssh(Path directory, int port) {
   }
 
   /** Starts a command, or else a shell, on this process's standard streams. */
-  Process start(@Nullable String command) throws IOException {
-    return ssh(command, CONNECT_SECONDS).inheritIO().start();
+  AttachedSsh start(@Nullable String command) throws IOException {
+    return AttachedSsh.start(ssh(command, CONNECT_SECONDS));
   }
 
   /** Starts a command without input or output, and keeps its error messages. */

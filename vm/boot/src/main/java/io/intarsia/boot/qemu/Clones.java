@@ -4,6 +4,7 @@ import static java.util.function.UnaryOperator.identity;
 
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Errno;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A live image for each disk of a machine, exported over NBD under the disk's number. */
@@ -33,6 +35,7 @@ public final class Clones implements AutoCloseable {
   private final List<TemporaryImage> temporary = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> ioError = new AtomicReference<>();
   private final Map<Integer, UnaryOperator<WritableDisk>> patches = new ConcurrentHashMap<>();
   private final Cleanup cleanup = new Cleanup();
   private final Library library;
@@ -100,8 +103,8 @@ public final class Clones implements AutoCloseable {
       library.show(version);
     } catch (NotFoundException e) {
       throw new LibraryException(
-          "%s, which backs '%s', has been removed; run 'intarsia commit %s' first"
-              .formatted(version, name, name),
+          "%s, which backs '%s', has been removed; run 'intarsia commit %s' first or, if it has no changes, 'intarsia undelete %s'"
+              .formatted(version, name, name, version),
           e);
     }
     return version;
@@ -153,8 +156,15 @@ public final class Clones implements AutoCloseable {
         };
     ServerSocketChannel listener =
         cleanup.add(ListenAddress.ofSocket(scratch.resolve(QemuCommand.DISKS)).bind());
-    cleanup.add(
-        NbdServer.start(listener, exports, null, line -> problem.compareAndSet(null, line)));
+    cleanup.add(NbdServer.start(listener, exports, null, this::failed));
+  }
+
+  private void failed(String line) {
+    String text = line.replaceFirst("^(\\d+): ", "disk d$1: ");
+    problem.compareAndSet(null, text);
+    if (Stream.of(Errno.ENOSPC, Errno.EDQUOT, Errno.EFBIG).noneMatch(e -> e.isDescribedBy(line))) {
+      ioError.compareAndSet(null, text);
+    }
   }
 
   public ByteSource openDisk(int disk) throws IOException {
@@ -169,8 +179,12 @@ public final class Clones implements AutoCloseable {
 
   /** The first error of any disk, such as damage or a full store; null if there was none. */
   public @Nullable String problem() {
-    String line = problem.get();
-    return line == null ? null : line.replaceFirst("^(\\d+): ", "disk d$1: ");
+    return problem.get();
+  }
+
+  /** The first error that reached the guest. A full store does not: QEMU pauses and retries. */
+  public @Nullable String ioError() {
+    return ioError.get();
   }
 
   public List<String> names() {

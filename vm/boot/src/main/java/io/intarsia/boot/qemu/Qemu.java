@@ -28,8 +28,15 @@ import org.jspecify.annotations.Nullable;
  * also be the one to use and close it, and must not be a virtual thread.
  */
 public final class Qemu implements AutoCloseable {
+  public static final String PAUSED =
+      "the VM is paused because the store's file system is full; it resumes when there is free space";
+
   private static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(250);
+
+  /** How long a resumed VM must keep running to show that its writes succeed again. */
+  private static final Duration RECOVERY = Duration.ofSeconds(2);
+
   private static final String ERROR_LOG = "qemu.log";
   private static final Pattern FORWARD_FAILED =
       Pattern.compile("forwarding rule 'tcp:[0-9.]+:(\\d+)-");
@@ -38,9 +45,13 @@ public final class Qemu implements AutoCloseable {
   private final ScratchDirectory scratch;
   private final Process process;
   private final JsonChannel monitor;
+  private final Consumer<String> notes;
   private @Nullable Console console;
+  private long resumedNanos;
+  private volatile boolean paused;
 
-  private Qemu(ScratchDirectory scratch, Process process) {
+  private Qemu(ScratchDirectory scratch, Process process, Consumer<String> notes) {
+    this.notes = notes;
     this.scratch = scratch;
     this.process = process;
     this.monitor = new JsonChannel(process.getInputStream(), process.getOutputStream());
@@ -88,7 +99,7 @@ public final class Qemu implements AutoCloseable {
     command.addAll(options);
     Process process =
         scratch.program(command).redirectError(scratch.resolve(ERROR_LOG).toFile()).start();
-    Qemu qemu = new Qemu(scratch, process);
+    Qemu qemu = new Qemu(scratch, process, notes);
     try {
       qemu.execute("qmp_capabilities", "");
       SocketChannel serial = qemu.connect(QemuCommand.SERIAL);
@@ -142,7 +153,11 @@ public final class Qemu implements AutoCloseable {
     return reply.at("return");
   }
 
-  /** Waits a moment, then returns QEMU's run state, such as {@code running} or {@code shutdown}. */
+  /**
+   * Waits a moment, then returns QEMU's run state, such as {@code running} or {@code shutdown}. A
+   * VM that a full disk has paused is resumed, so that QEMU retries its writes, and counts as
+   * running.
+   */
   public String pollState() throws IOException {
     try {
       Thread.sleep(POLL);
@@ -150,7 +165,26 @@ public final class Qemu implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     }
-    return execute("query-status", "").text("status");
+    String state = execute("query-status", "").text("status");
+    if (state.equals("io-error")) {
+      if (!paused) {
+        paused = true;
+        notes.accept(PAUSED);
+      }
+      execute("cont", "");
+      resumedNanos = System.nanoTime();
+      return "running";
+    }
+    if (paused && System.nanoTime() - resumedNanos > RECOVERY.toNanos()) {
+      paused = false;
+      notes.accept("the VM has resumed");
+    }
+    return state;
+  }
+
+  /** Whether the VM waits for free space, as {@link #pollState} last saw. For any thread. */
+  public boolean isPaused() {
+    return paused;
   }
 
   /** How often the guest has reset the machine. */

@@ -113,7 +113,7 @@ public final class QemuCommand {
         "driver=nbd,node-name=d%d,export=%d,server.type=unix,server.path=%s,discard=unmap"
             .formatted(index, index, DISKS));
     StringBuilder device = new StringBuilder(attach(disk.bus()));
-    device.append(",drive=d" + index + ",werror=report,rerror=report");
+    device.append(",drive=d" + index + ",werror=enospc,rerror=report");
     device.append(disk.serial().isEmpty() ? "" : ",serial=" + disk.serial());
     if (disk.sectorBytes() != 512) {
       device.append(",logical_block_size=" + disk.sectorBytes());

@@ -24,6 +24,9 @@ public final class ScratchDirectory implements AutoCloseable {
   /** Leaves room for the names below it in a socket's address, which has 107 bytes. */
   private static final int MAX_PARENT_BYTES = 50;
 
+  /** The lock keeps systemd-tmpfiles from deleting the keys of a VM that runs for weeks. */
+  private static final String REAPER = "exec 9<\"$1\"; flock -s 9; exec xargs -0 rm -rf --";
+
   private final Path directory;
   private final Process reaper;
 
@@ -35,18 +38,18 @@ public final class ScratchDirectory implements AutoCloseable {
   public static ScratchDirectory create() throws IOException {
     HostPackage.UTIL_LINUX.require("setsid");
     HostPackage.FINDUTILS.require("xargs");
-    Process reaper =
-        new ProcessBuilder("setsid", "xargs", "-0", "rm", "-rf", "--")
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
-            .start();
+    Path directory = Files.createTempDirectory(parent(), "intarsia-vm-");
     try {
-      ScratchDirectory scratch =
-          new ScratchDirectory(Files.createTempDirectory(parent(), "intarsia-vm-"), reaper);
-      scratch.deleteIfKilled(scratch.directory);
+      Process reaper =
+          new ProcessBuilder("setsid", "sh", "-c", REAPER, "intarsia-reaper", directory.toString())
+              .redirectOutput(Redirect.DISCARD)
+              .redirectError(Redirect.DISCARD)
+              .start();
+      ScratchDirectory scratch = new ScratchDirectory(directory, reaper);
+      scratch.deleteIfKilled(directory);
       return scratch;
     } catch (IOException e) {
-      reaper.destroyForcibly();
+      Files.deleteIfExists(directory);
       throw e;
     }
   }

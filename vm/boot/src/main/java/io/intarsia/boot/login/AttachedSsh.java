@@ -1,0 +1,48 @@
+package io.intarsia.boot.login;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ssh on this process's standard streams. ssh ignores errors in writing its output, so output
+ * that goes to a file or a block device passes through cat, which reports them.
+ */
+record AttachedSsh(Process ssh, @Nullable Process cat) {
+  private static final int TYPE = 0170000;
+  private static final int REGULAR_FILE = 0100000;
+  private static final int BLOCK_DEVICE = 0060000;
+
+  static AttachedSsh start(ProcessBuilder ssh) throws IOException {
+    ssh.inheritIO();
+    int type = (int) Files.getAttribute(Path.of("/proc/self/fd/1"), "unix:mode") & TYPE;
+    if (type != REGULAR_FILE && type != BLOCK_DEVICE) {
+      return new AttachedSsh(ssh.start(), null);
+    }
+    List<Process> pipeline =
+        ProcessBuilder.startPipeline(
+            List.of(
+                ssh.redirectOutput(Redirect.PIPE),
+                new ProcessBuilder("cat").inheritIO().redirectInput(Redirect.PIPE)));
+    return new AttachedSsh(pipeline.getFirst(), pipeline.getLast());
+  }
+
+  /** Given the status of ssh, waits for the rest of its output. Returns 1 if any was lost. */
+  int finish(int status, Consumer<String> notes) throws IOException {
+    try {
+      if (cat == null || cat.waitFor() == 0) {
+        return status;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+    notes.accept("could not write all of the command's output");
+    return 1;
+  }
+}
