@@ -6,10 +6,12 @@ import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.ThreadLimit;
+import io.intarsia.library.reference.NameBytes;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import tools.jackson.core.exc.JacksonIOException;
@@ -37,10 +39,25 @@ record Execution(Intarsia program) implements IExecutionStrategy {
           return ExitStatus.DONE;
         }
       }
+      requireUtf8Commands(parsed);
       Budget.limitThreads(ThreadLimit.of(program.streams().environment()));
     } catch (IOException | JacksonIOException e) {
       throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
     return new RunLast().execute(parsed);
+  }
+
+  /** The JVM passes invalid UTF-8 to a program as '?', which a shell takes for a wildcard. */
+  private void requireUtf8Commands(ParseResult parsed) {
+    for (ParseResult each = parsed; each != null; each = each.subcommand()) {
+      for (ArgSpec argument : each.matchedArgs()) {
+        if (argument.paramLabel().contains("COMMAND")
+            && argument.originalStringValues().stream().anyMatch(NameBytes::hasEscapes)) {
+          throw program.wrongUsage(
+              "the command is not valid UTF-8; let its shell produce such bytes, as in \"$(printf"
+                  + " '\\351')\"");
+        }
+      }
+    }
   }
 }

@@ -178,6 +178,21 @@ class UsageTest {
     return List.of(help.split("[\\s#\\\\]+"));
   }
 
+  /** U+DCE9 stands for the byte 0xE9, which would reach the guest as the wildcard '?'. */
+  @ParameterizedTest
+  @CsvSource({
+    "exec dev -- rm",
+    "run debian -- rm",
+    "edit debian -- rm",
+    "backup vm --pre-command",
+    "copy dev:file"
+  })
+  void invalidUtf8IsNotPassedToOtherPrograms(String words) {
+    Run run = Run.at(home, (words + " caf\uDCE9").split(" "));
+    assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
+    assertThat(run.err()).contains("not valid UTF-8");
+  }
+
   @Test
   void withoutArgumentsTheCommonCommandsAreListed() {
     Run run = Run.at(home);

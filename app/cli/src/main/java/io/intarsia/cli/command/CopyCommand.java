@@ -5,6 +5,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
+import io.intarsia.library.reference.NameBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,7 @@ final class CopyCommand extends RunningVmCommand {
       furtherParameters(
           "PATH...",
           "The sources, then the target. Write a path in the VM as LIVE:PATH; if it is relative, it starts in root's"
-              + " home directory. Put ./ before a local name that contains a colon.");
+              + " home directory. As with scp, a source in the VM may contain wildcards. Put ./ before a local name that contains a colon.");
   private final Argument<Boolean> recursive =
       flag(OptionSpec.builder("-r", "--recursive").description("Copy directories."));
 
@@ -49,6 +50,9 @@ final class CopyCommand extends RunningVmCommand {
   protected void check() {
     List<String> all = paths.get();
     refuseIf(all.size() < 2 || all.contains(""), "specify a source and a target");
+    refuseIf(
+        all.stream().anyMatch(NameBytes::hasEscapes),
+        "a path is not valid UTF-8; copy its directory with -r instead");
     boolean inbound = vmOf(all.getLast()) != null;
     refuseIf(
         vms().size() != 1
