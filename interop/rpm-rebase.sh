@@ -174,7 +174,7 @@ for front_end; do
   i checkin two $base
   derive() { cp one image; inside image "$2"; i checkin image "$front_end-$1" --derived-from $base@1; image=$front_end-$1; }
 
-  derive web "rpm -i app-1-*; $lock; : >/etc/machine-id; rm /etc/linked.conf
+  derive web "rpm -i app-1-*; $lock; : >/etc/machine-id; rm /etc/linked.conf; ln -sfn z /opt/link; chmod 600 /opt/a
     for each in /etc/hostname /etc/lib.conf /etc/old.conf /etc/shared.conf /opt/m /srv/strict; do echo web >\$each; done"
   rebase 1 "$image" --onto $base --dry-run
   says 'lib 1-1 -> 2-1'
@@ -184,8 +184,9 @@ for front_end; do
   is 'only files that both sides edited conflict' '/etc/shared.conf /srv/strict' "$(grep -o '^    /[^ ]*' output | xargs)"
   says 'kept back these packages of the base image: locked, unwanted'
   says 'restore the files: altered'
-  says 'as .rpmsave or .rpmorig: /etc/old.conf$'
-  says 'the previous version has them: /opt/m$'
+  says 'copies as: /etc/old.conf.rpmsave$'
+  says 'overwrote .*: /opt/link, /opt/m$'
+  says 'reset the mode.*: /opt/a, /opt/z$'
   i checkout "$image@2" result
   is 'packages' 'altered-2 app-1 kernel-1 kernel-2 lib-2 linked-2 locked-1 needed-1 new-1 post-1 posttrans-1 pre-1 renamed-1 shared-2' "$(packages)"
   is 'rpm -Va finds only what was edited' '/etc/altered.conf /etc/lib.conf /etc/linked.conf /etc/shared.conf /srv/gone /srv/patched /srv/private /srv/strict' \

@@ -32,28 +32,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Images that get what changed in their bases, with dpkg as the judge of their packages. */
 @Tag("root")
 class RebaseTest {
-  /** A system that can run apt, dpkg and the scripts of packages. */
-  private static final String SYSTEM =
+  /** Shell functions that build and install packages. */
+  private static final String PACKAGES =
       """
-      mkdir -p system/usr/bin system/usr/sbin system/usr/lib system/usr/lib64 system/etc
-      mkdir -p system/proc system/sys system/dev system/run system/tmp system/var/log
-      mkdir -p system/var/lib/dpkg/info system/var/lib/dpkg/updates
-      touch system/var/lib/dpkg/status
-      for each in bin sbin lib lib64; do
-        ln -s usr/$each system/$each
-      done
-      mkdir -p system/etc/apt/apt.conf.d system/etc/apt/preferences.d system/var/lib/apt
-      mkdir -p system/var/cache/apt/archives/partial
-      cp --parents /usr/share/dpkg/*table system
-      programs=$(for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
-          dpkg dpkg-deb dpkg-query dpkg-split dpkg-trigger dpkg-statoverride dpkg-divert \
-          apt-get apt-mark apt-cache apt-config /usr/lib/apt/methods/file /usr/lib/apt/methods/copy \
-          /usr/lib/apt/methods/store; do command -v $each; done)
-      libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
-      cp -L --parents $programs $libraries system
-      echo NAME=test > system/etc/os-release
-      echo base > system/etc/hostname
-
       # pack NAME VERSION [SETTING]: a package with a program, and a file for configuration
       pack() {
         mkdir -p $1-$2/DEBIAN $1-$2/usr/bin $1-$2/etc
@@ -76,6 +57,30 @@ class RebaseTest {
         shift
         dpkg --root=$PWD/$tree --force-confold --force-unsafe-io -i "$@"
       }
+      """;
+
+  /** A system that can run apt, dpkg and the scripts of packages. */
+  private static final String SYSTEM =
+      """
+      mkdir -p system/usr/bin system/usr/sbin system/usr/lib system/usr/lib64 system/etc
+      mkdir -p system/proc system/sys system/dev system/run system/tmp system/var/log
+      mkdir -p system/var/lib/dpkg/info system/var/lib/dpkg/updates
+      touch system/var/lib/dpkg/status
+      for each in bin sbin lib lib64; do
+        ln -s usr/$each system/$each
+      done
+      mkdir -p system/etc/apt/apt.conf.d system/etc/apt/preferences.d system/var/lib/apt
+      mkdir -p system/var/cache/apt/archives/partial
+      cp --parents /usr/share/dpkg/*table system
+      programs=$(for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
+          dpkg dpkg-deb dpkg-query dpkg-split dpkg-trigger dpkg-statoverride dpkg-divert \
+          apt-get apt-mark apt-cache apt-config /usr/lib/apt/methods/file /usr/lib/apt/methods/copy \
+          /usr/lib/apt/methods/store; do command -v $each; done)
+      libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
+      cp -L --parents $programs $libraries system
+      echo NAME=test > system/etc/os-release
+      echo base > system/etc/hostname
+
       pack tool 1.0
       pack tool 2.0 changed
       pack lib 1.0
@@ -167,7 +172,7 @@ class RebaseTest {
     Kernel.required();
     assumeTrue(Files.exists(Path.of("/usr/bin/dpkg")), "needs dpkg");
     cli = Cli.create(directory.resolve("store"));
-    Tool.script(directory, SYSTEM);
+    Tool.script(directory, PACKAGES + SYSTEM);
     checkIn("system", "base");
     checkIn("updated", "base");
   }
@@ -248,6 +253,60 @@ class RebaseTest {
     assertThat(text("choosing:/usr/bin/strict")).isEqualTo("strict 2.0");
     assertThat(cli.json("ls", "choosing:/usr/bin/strict").get(0).get("mode").asString())
         .isEqualTo("0700");
+  }
+
+  /** The script of version 2 moves two directories and converts a file, unless it has already. */
+  @Test
+  void scriptsMigrateTheImagesDataAndLostChangesAreNamed() {
+    Tool.script(
+        directory,
+        PACKAGES
+            + """
+            pack db 1.0
+            pack db 2.0
+            pack db-new 1.0
+            cat >>db-2.0/DEBIAN/postinst <<'END'
+            cd /var/lib/db
+            [ -e b ] || cp -a a b
+            [ -e /srv/db ] || cp -a /var/lib/db-old /srv/db
+            [ -e new ] || sed s/^/converted-/ old >new
+            rm -rf a old /var/lib/db-old
+            END
+            dpkg-deb --build -Znone db-2.0 db-2.0.deb
+            cp -a system db1
+            with db1 db-1.0.deb
+            mkdir -p db1/var/lib/db/a db1/var/lib/db-old db1/srv
+            echo empty >db1/var/lib/db/old
+            echo schema >db1/var/lib/db-old/schema
+
+            cp -a db1 db2
+            with db2 db-2.0.deb db-new-1.0.deb
+            echo base >db2/srv/db/added
+
+            cp -a db1 records
+            for each in db/a/table db/old db-old/table; do echo mine >records/var/lib/$each; done
+            echo mine >records/usr/bin/db-new
+            chmod 700 records/usr/bin/db
+            """);
+    checkIn("db1", "db");
+    checkIn("records", "records", "--derived-from", "db");
+    checkIn("db2", "db");
+
+    Cli.Outcome outcome = cli.run("rebase", "records", "--onto", "db");
+
+    assertThat(outcome.status()).as(outcome.err()).isZero();
+    assertThat(text("records:/var/lib/db/b/table")).isEqualTo("mine");
+    assertThat(text("records:/var/lib/db/new")).isEqualTo("converted-mine");
+    assertThat(text("records:/srv/db/table")).isEqualTo("mine");
+    assertThat(text("records:/srv/db/added")).isEqualTo("base");
+    assertThat(outcome.err().lines().filter(line -> line.contains("the upgrade ")))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("overwrote").endsWith(": /usr/bin/db-new"),
+            line ->
+                assertThat(line)
+                    .contains("moved or deleted")
+                    .endsWith(": /var/lib/db/a/table, /var/lib/db/old, /var/lib/db-old/table"),
+            line -> assertThat(line).contains("reset the mode").endsWith(": /usr/bin/db"));
   }
 
   @ParameterizedTest

@@ -32,7 +32,21 @@ public final class EntryDifference {
     return changed.isEmpty();
   }
 
-  private static List<Xattr> unlabelled(DirectoryEntry entry) {
+  /** Whether both have the same type, and the same content or link target. */
+  public static boolean haveSameContent(DirectoryEntry a, DirectoryEntry b) {
+    return a.type() == b.type() && !contentDiffers(a, b) && Arrays.equals(a.target(), b.target());
+  }
+
+  /** Whether both have the same mode, owner and extended attributes, apart from SELinux labels. */
+  public static boolean haveSamePermissions(DirectoryEntry a, DirectoryEntry b) {
+    return a.mode() == b.mode()
+        && a.uid() == b.uid()
+        && a.gid() == b.gid()
+        && sameXattrs(unlabelled(a), unlabelled(b));
+  }
+
+  /** The extended attributes without the SELinux label. */
+  public static List<Xattr> unlabelled(DirectoryEntry entry) {
     return entry.xattrs().stream().filter(each -> !Arrays.equals(each.name(), LABEL)).toList();
   }
 

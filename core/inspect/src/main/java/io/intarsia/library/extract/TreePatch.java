@@ -47,6 +47,20 @@ public final class TreePatch implements AutoCloseable {
     this.open = root;
   }
 
+  /** Whether the parent directory of a path exists, and has nothing of that name. */
+  public boolean isVacant(byte[] path) {
+    byte[] name = HostPath.lastName(path);
+    int directory = directoryOf(path, name);
+    if (directory < 0) {
+      return false;
+    }
+    int existing = posix.openPath(directory, name, false);
+    if (existing >= 0) {
+      posix.close(existing);
+    }
+    return existing == -Posix.ENOENT;
+  }
+
   /** Removes a file or an empty directory. A missing path is not an error. */
   public void remove(byte[] path) throws IOException {
     byte[] name = HostPath.lastName(path);

@@ -19,6 +19,18 @@ final class MergeApplier {
   }
 
   void run(MergePlan plan, Path root, Progress progress) throws IOException {
+    run(plan, root, true, progress);
+  }
+
+  /** The same, but leaves out the changes to paths that exist. */
+  void runWithoutReplacing(MergePlan plan, Path root, Progress progress) throws IOException {
+    if (!plan.removals().isEmpty() || !plan.changes().isEmpty()) {
+      run(plan, root, false, progress);
+    }
+  }
+
+  private void run(MergePlan plan, Path root, boolean replaces, Progress progress)
+      throws IOException {
     progress.begin("merging files", bytes(plan));
     try (TreePatch patch = theirs.tree().patch(root, progress)) {
       for (Change.Removal removal : plan.removals()) {
@@ -26,6 +38,9 @@ final class MergeApplier {
       }
       for (Change change : plan.changes()) {
         byte[] path = SystemFiles.bytes(change.path());
+        if (!replaces && !patch.isVacant(path)) {
+          continue;
+        }
         switch (change) {
           case Change.Removal _ -> patch.remove(path);
           case Change.Copy copy -> copy(patch, path, copy);

@@ -36,7 +36,8 @@ public record Rebase(Library library, LiveImages images) {
     try (ThreeTrees trees = ThreeTrees.open(library, mergeBase, ours, theirs)) {
       progress.begin("comparing " + mergeBase + ", " + ours + " and " + theirs, -1);
       PackageUpgrade packages = PackageUpgrade.of(trees);
-      MergePlan plan = plan(trees, packages, request, progress);
+      PackageFiles packageFiles = packages.files();
+      MergePlan plan = plan(trees, packageFiles, request, progress);
       progress.end();
       Outcome outcome =
           request.dryRun() && !MountedImage.canRunInside()
@@ -46,11 +47,16 @@ public record Rebase(Library library, LiveImages images) {
         progress.note(ours + ": " + note);
       }
       CheckInResult version = outcome.version;
-      ImageReference newVersion =
-          version == null ? null : new ImageReference(version.image(), version.version());
+      SystemFiles files = trees.ourFiles();
+      if (version != null) {
+        files = trees.files(new ImageReference(version.image(), version.version()));
+        for (String note : LostChanges.warnings(trees, files, packageFiles, plan)) {
+          progress.note(ours + ": " + note);
+        }
+      }
       Conflict.Resolution kept =
           request.resolution() == Conflict.Resolution.OURS ? Conflict.Resolution.OURS : null;
-      List<Conflict> conflicts = trees.conflicts(plan.conflicts(), newVersion, kept);
+      List<Conflict> conflicts = trees.conflicts(plan.conflicts(), files, kept);
       return result(ours, mergeBase, theirs, version, plan, outcome.packages, conflicts);
     }
   }
@@ -58,14 +64,14 @@ public record Rebase(Library library, LiveImages images) {
   private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages) {}
 
   private static MergePlan plan(
-      ThreeTrees trees, PackageUpgrade packages, RebaseRequest request, Progress progress)
+      ThreeTrees trees, PackageFiles packages, RebaseRequest request, Progress progress)
       throws IOException {
     TreeMerge merge =
         new TreeMerge(
             trees.commonFiles(),
             trees.ourFiles(),
             trees.theirFiles(),
-            packages.files(),
+            packages,
             request.resolution() == Conflict.Resolution.THEIRS);
     MergePlan plan = merge.run();
     if (merge.hasSkippedSnaps()) {
@@ -98,7 +104,10 @@ public record Rebase(Library library, LiveImages images) {
         conflicts);
   }
 
-  /** Merges files first, so that packages see the base's accounts, settings and sources. */
+  /**
+   * Merges files first, so that packages see the base's accounts, settings and sources. Only {@link
+   * Migrations} wait.
+   */
   private Outcome apply(
       ThreeTrees trees,
       MergePlan plan,
@@ -107,12 +116,16 @@ public record Rebase(Library library, LiveImages images) {
       Progress progress)
       throws IOException {
     ImageReference ours = trees.ours();
+    Migrations steps =
+        Migrations.of(plan, trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages;
       try (MountedImage mounted = MountedImage.open(library, images, live.name())) {
         upgrade.beforeMerge(mounted);
-        new MergeApplier(trees.theirFiles()).run(plan, mounted.root(), progress);
-        packages = upgrade.run(mounted, plan, request, progress);
+        MergeApplier applier = new MergeApplier(trees.theirFiles());
+        applier.run(steps.before(), mounted.root(), progress);
+        packages = upgrade.run(mounted, steps.before(), request, progress);
+        applier.runWithoutReplacing(steps.after(), mounted.root(), progress);
         mounted.requireBootable();
         if (!request.dryRun()) {
           mounted.relabel(warning -> progress.note(ours + ": " + warning));

@@ -135,16 +135,6 @@ final class RpmChoice {
     return changes;
   }
 
-  /** The image's packages that the changes upgrade or remove. */
-  List<RpmPackage> replacedBy(List<PackageChange> changes) {
-    return ours.packages().values().stream()
-        .filter(pkg ->
-            changes.stream()
-                .anyMatch(
-                    each -> each.name().equals(key(pkg)) && pkg.version().equals(each.from())))
-        .toList();
-  }
-
   /** Whether the changes install this package. */
   boolean isInstalledBy(List<PackageChange> changes, RpmPackage pkg) {
     String key = key(pkg);

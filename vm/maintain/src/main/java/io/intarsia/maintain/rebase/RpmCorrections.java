@@ -1,10 +1,10 @@
 package io.intarsia.maintain.rebase;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.maintain.mount.GuestPath;
 import io.intarsia.packages.rpm.RpmFile;
-import io.intarsia.packages.rpm.RpmPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +33,6 @@ final class RpmCorrections {
   private final List<Change.Removal> removals = new ArrayList<>();
   private final SortedMap<String, Change> changes = new TreeMap<>();
   private final SortedSet<String> incomplete = new TreeSet<>();
-  private final SortedSet<String> replaced = new TreeSet<>();
-  private final SortedSet<String> overwritten = new TreeSet<>();
 
   RpmCorrections(RpmChoice choice, RpmFiles files, MergePlan merge) throws IOException {
     this.theirs = choice.theirs();
@@ -47,7 +45,7 @@ final class RpmCorrections {
   }
 
   /** Carries over what the base changed in the files of a package that was just installed. */
-  void add(RpmArchive archive, Path root) throws IOException {
+  void add(RpmArchive archive) throws IOException {
     Set<RpmFile> altered = archive.altered();
     for (RpmFile file : archive.pkg().files()) {
       String path = theirs.locate(file);
@@ -63,7 +61,7 @@ final class RpmCorrections {
       } else if (file.isConfiguration() && files.isDeletedInImage(path)) {
         removals.add(new Change.Removal(path));
       } else if (file.isConfiguration() && files.isEditedInImage(path)) {
-        keepEdited(file, path, isAltered, root);
+        keepEdited(file, path, isAltered);
       } else if (their == null || file.isDirectory() != (their.type() == FileType.DIRECTORY)) {
         if (!file.isDirectory()) {
           removals.add(new Change.Removal(path));
@@ -73,25 +71,6 @@ final class RpmCorrections {
         }
       } else if ((isAltered && !isGenerated(file, their)) || hasOtherAttributes(file, their)) {
         changes.put(path, new Change.Copy(path, accounts.renumber(their)));
-      }
-    }
-  }
-
-  /**
-   * Notes the image's edits that rpm has discarded in upgrading or removing one of its packages.
-   */
-  void noteLostEdits(RpmPackage former, Path root) throws IOException {
-    for (RpmFile file : former.files()) {
-      String path = ours.resolveParent(SystemFiles.normalize(file.path()));
-      if (!file.isRegular() || file.isGhost() || !files.hasOwnContent(file, path)) {
-        continue;
-      }
-      if (file.isConfiguration()) {
-        if (path.matches("[ -~]*") && GuestPath.file(root, path) == null) {
-          replaced.add(path);
-        }
-      } else if (file.isVerified()) {
-        overwritten.add(path);
       }
     }
   }
@@ -106,25 +85,20 @@ final class RpmCorrections {
 
   private boolean hasOtherAttributes(RpmFile file, DirectoryEntry their) {
     return !file.isSymbolicLink()
-        && ((file.mode() & PERMISSIONS) != (their.mode() & PERMISSIONS)
+        && (!EntryDifference.unlabelled(their).isEmpty() // an ACL or capabilities
+            || (file.mode() & PERMISSIONS) != (their.mode() & PERMISSIONS)
             || !file.user().equals(users.getOrDefault(their.uid(), file.user()))
             || !file.group().equals(groups.getOrDefault(their.gid(), file.group())));
   }
 
   /**
-   * Without {@code noreplace}, rpm replaces an edited file with a new default. That is reported,
-   * but it must not overrule the resolution of a conflict with the base's own edit.
+   * Without {@code noreplace}, rpm replaces an edited file with a new default. That must not
+   * overrule the resolution of a conflict with the base's own edit.
    */
-  private void keepEdited(RpmFile file, String path, boolean isAltered, Path root)
-      throws IOException {
+  private void keepEdited(RpmFile file, String path, boolean isAltered) throws IOException {
     DirectoryEntry our = ours.stored(path);
-    if (file.isNoReplace() || our == null) {
-      return;
-    }
-    if (isAltered) {
+    if (isAltered && !file.isNoReplace() && our != null) {
       changes.put(path, merged.getOrDefault(path, new Change.Copy(path, our)));
-    } else if (!read(root, path).equals(ours.read(path)) && our.type() == FileType.FILE) {
-      replaced.add(path);
     }
   }
 
@@ -167,16 +141,6 @@ final class RpmCorrections {
       warnings.add(
           "these packages are incomplete because the base image lacks some of their files; reinstall them to restore the files: "
               + String.join(", ", incomplete));
-    }
-    if (!replaced.isEmpty()) {
-      warnings.add(
-          "rpm replaced or removed these modified configuration files, and saved the image's copies as .rpmsave or .rpmorig: "
-              + String.join(", ", replaced));
-    }
-    if (!overwritten.isEmpty()) {
-      warnings.add(
-          "rpm discarded the image's changes to these files, because they are not configuration files; the previous version has them: "
-              + String.join(", ", overwritten));
     }
     return warnings;
   }

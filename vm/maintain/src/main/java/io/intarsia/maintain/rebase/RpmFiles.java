@@ -20,7 +20,8 @@ final class RpmFiles implements PackageFiles {
   private static final Pattern STATE =
       Pattern.compile(
           "(/var/lib/(rpm|rpm-state|dnf|yum|zypp)|/var/cache/(dnf|libdnf5|yum|zypp)"
-              + "|/usr/lib/sysimage/(rpm|dnf|libdnf5)|/usr/share/rpm)(/.*)?|.*\\.rpm(new|save|orig)",
+              + "|/usr/lib/sysimage/(rpm|dnf|libdnf5)|/usr/share/rpm)(/.*)?"
+              + "|.*\\.rpm(new|save|orig|moved(\\.\\d+)?(/.*)?)",
           Pattern.DOTALL);
 
   private final RpmChoice choice;
@@ -32,6 +33,10 @@ final class RpmFiles implements PackageFiles {
   /** Files that scriptlets or programs generate, and that therefore never conflict. */
   private final Set<String> ghosts = new HashSet<>();
 
+  /** Files whose content a package ships and no scriptlet rewrites. */
+  private final Set<String> unpacked = new HashSet<>();
+
+  private final Map<String, RpmFile> ourFiles = new HashMap<>();
   private final Map<String, RpmFile> ourConfiguration = new HashMap<>();
 
   /** The configuration files of the base's packages that the image has or will get. */
@@ -50,6 +55,9 @@ final class RpmFiles implements PackageFiles {
     }
     for (RpmPackage each : choice.ours().packages().values()) {
       ourConfiguration.putAll(configuration(choice.ours(), each));
+      for (RpmFile file : each.files()) {
+        ourFiles.put(choice.ours().locate(file), file);
+      }
     }
     for (RpmPackage each : choice.theirs().packages().values()) {
       if (choice.ours().has(each)) {
@@ -71,6 +79,9 @@ final class RpmFiles implements PackageFiles {
       managed.merge(path, file.isGhost() ? isMissingFromBase : differs, Boolean::logicalOr);
       if (file.isGhost() && !file.isConfiguration()) {
         ghosts.add(path);
+      }
+      if (differs && !file.isGhost() && (file.isVerified() || !file.isRegular())) {
+        unpacked.add(path);
       }
       if (isChangedInBase) {
         kernels.notice(path);
@@ -110,13 +121,16 @@ final class RpmFiles implements PackageFiles {
         && choice.common().files().find(path) != null;
   }
 
-  /** Whether the image edited a packaged file in a way that the new base does not share. */
-  boolean hasOwnContent(RpmFile file, String path) throws IOException {
-    DirectoryEntry our = choice.ours().files().stored(path);
-    return our != null
-        && !equalsIgnoringTimes(choice.common().files().stored(path), our)
-        && !equalsIgnoringTimes(choice.theirs().files().stored(path), our)
-        && !choice.ours().isPristine(file);
+  @Override
+  public boolean isUnpacked(String path) {
+    return unpacked.contains(path);
+  }
+
+  @Override
+  public boolean isFromPackageManager(String path) throws IOException {
+    RpmFile shipped = ourFiles.get(path);
+    return STATE.matcher(path).matches()
+        || (shipped != null && !shipped.isGhost() && choice.ours().isPristine(shipped));
   }
 
   @Override

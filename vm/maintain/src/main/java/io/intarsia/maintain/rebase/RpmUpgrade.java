@@ -66,7 +66,7 @@ final class RpmUpgrade implements PackageUpgrade {
       List<PackageChange> changes = changes(directory.output(), request);
       if (!request.dryRun()) {
         archives.removeIf(each -> !choice.isInstalledBy(changes, each.pkg()));
-        finish(archives, choice.replacedBy(changes), mounted, merged, progress);
+        finish(archives, mounted, merged, progress);
       }
       return changes;
     }
@@ -162,20 +162,13 @@ final class RpmUpgrade implements PackageUpgrade {
   }
 
   private void finish(
-      List<RpmArchive> installed,
-      List<RpmPackage> replaced,
-      MountedImage mounted,
-      MergePlan merged,
-      Progress progress)
+      List<RpmArchive> installed, MountedImage mounted, MergePlan merged, Progress progress)
       throws IOException {
     RpmCorrections corrections = new RpmCorrections(choice, files, merged);
     RpmKernels kernels = new RpmKernels();
     for (RpmArchive each : installed) {
-      corrections.add(each, mounted.root());
+      corrections.add(each);
       each.pkg().files().forEach(file -> kernels.notice(file.path()));
-    }
-    for (RpmPackage each : replaced) {
-      corrections.noteLostEdits(each, mounted.root());
     }
     corrections.undoRepeatedAppends(mounted.root());
     new MergeApplier(choice.theirs().files()).run(corrections.plan(), mounted.root(), progress);

@@ -56,13 +56,15 @@ record ThreeTrees(
     return files;
   }
 
-  /** The remaining conflicts, ignoring files regenerated in {@code newVersion}, the new version. */
+  /** The files of another version, which stay readable until this is closed. */
+  SystemFiles files(ImageReference version) throws IOException {
+    return files(library, open, version);
+  }
+
+  /** The remaining conflicts, ignoring files that were regenerated in {@code result}. */
   List<Conflict> conflicts(
-      List<PathConflict> planned,
-      @Nullable ImageReference newVersion,
-      Conflict.@Nullable Resolution resolution)
+      List<PathConflict> planned, SystemFiles result, Conflict.@Nullable Resolution resolution)
       throws IOException {
-    SystemFiles result = newVersion == null ? ourFiles : files(library, open, newVersion);
     List<Conflict> conflicts = new ArrayList<>();
     for (PathConflict conflict : planned) {
       String path = conflict.path();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A three-way merge of the new base's changes into the image, ignoring times. Single use. */
 final class TreeMerge {
-  private static final int MAX_DEPTH = 1000;
+  static final int MAX_DEPTH = 1000;
 
   private final SystemFiles common;
   private final SystemFiles ours;
@@ -184,7 +184,7 @@ final class TreeMerge {
     }
   }
 
-  private static boolean isSameBelow(String path, SystemFiles a, SystemFiles b, int depth)
+  static boolean isSameBelow(String path, SystemFiles a, SystemFiles b, int depth)
       throws IOException {
     if (depth > MAX_DEPTH || !equalsIgnoringTimes(a.stored(path), b.stored(path))) {
       return false;
