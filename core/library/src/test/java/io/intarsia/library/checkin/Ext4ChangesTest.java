@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What changed between two states of a file system is found with all directories around it. */
 class Ext4ChangesTest {
   private static final int BLOCK = 1024;
+  private static final int INODE_SIZE = 256;
 
   @TempDir private Path directory;
   private byte[] before;
@@ -32,7 +35,8 @@ class Ext4ChangesTest {
   @BeforeEach
   void makeImage() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "bytes".repeat(BLOCK));
-    Shell.run(directory, "truncate -s 8M image; mke2fs -q -t ext4 -b " + BLOCK + " image");
+    String options = "-t ext4 -O metadata_csum -b %d -I %d".formatted(BLOCK, INODE_SIZE);
+    Shell.run(directory, "truncate -s 8M image; mke2fs -q " + options + " image");
     debugfs(
         "mkdir a",
         "mkdir a/b",
@@ -73,6 +77,22 @@ class Ext4ChangesTest {
     assertThat(changed(after)).isEmpty();
   }
 
+  /** Linux zeroes a block of the inode table when it reuses one that holds only free inodes. */
+  @Test
+  void zeroedInodeOfADeletedFileIsNoChecksumError() throws IOException {
+    String place = Shell.run(directory, "debugfs -R 'imap c/third' image 2>&1");
+    Matcher found = Pattern.compile("block (\\d+), offset 0x(\\w+)").matcher(place);
+    assertThat(found.find()).as(place).isTrue();
+    int inode = Integer.parseInt(found.group(1)) * BLOCK + Integer.parseInt(found.group(2), 16);
+    debugfs("rm c/third");
+    byte[] after = Files.readAllBytes(directory.resolve("image"));
+    Arrays.fill(after, inode, inode + INODE_SIZE, (byte) 0);
+
+    FileSystem now = open(after);
+    assertThat(changed(now, after)).containsExactlyInAnyOrder("/", "/c");
+    assertThat(now.notes()).isEmpty();
+  }
+
   private void debugfs(String... commands) throws IOException {
     Files.writeString(directory.resolve("script"), String.join("\n", commands) + "\n");
     Shell.run(directory, "debugfs -w -f script image 2>&1");
@@ -83,13 +103,16 @@ class Ext4ChangesTest {
   }
 
   private Iterable<String> changed(byte[] after) throws IOException {
+    return changed(open(after), after);
+  }
+
+  private Iterable<String> changed(FileSystem now, byte[] after) throws IOException {
     RangeList ranges = new RangeList();
     for (int at = 0; at < after.length; at += BLOCK) {
       if (!Arrays.equals(before, at, at + BLOCK, after, at, at + BLOCK)) {
         ranges.add(at, at + BLOCK);
       }
     }
-    FileSystem now = open(after);
     FileSystemChanges changes =
         Objects.requireNonNull(ChangeSearch.find(now, open(before), ranges));
     Map<String, Long> inodes = new HashMap<>();

@@ -225,6 +225,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
         || !Ext4InodeTable.isComparable(volume, before.volume)) {
       return null;
     }
+    volume.ignoreFreeInodeChecksums();
     before.volume.loadOnlyBlocks();
     RangeCollector all = new RangeCollector();
     all.add(changed);

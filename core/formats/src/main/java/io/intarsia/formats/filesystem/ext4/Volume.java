@@ -34,6 +34,8 @@ final class Volume extends AbstractVolume {
   /** Cached because callers make several calls in a row for one inode. */
   private volatile @Nullable RawInode lastInode;
 
+  private volatile boolean verifiesFreeInodes = true;
+
   Volume(ByteSource source, Superblock superblock) {
     super(source);
     this.superblock = superblock;
@@ -49,6 +51,14 @@ final class Volume extends AbstractVolume {
   /** See {@link PagedSource#loadOnlyBlocks}. */
   void loadOnlyBlocks() {
     pages.loadOnlyBlocks();
+  }
+
+  /**
+   * Stops verifying the checksums of free inodes, which Linux may zero. A search for changes reads
+   * them even in an intact file system, whereas a listing reads them only in a damaged one.
+   */
+  void ignoreFreeInodeChecksums() {
+    verifiesFreeInodes = false;
   }
 
   Superblock superblock() {
@@ -151,7 +161,7 @@ final class Volume extends AbstractVolume {
   }
 
   private void verifyChecksum(RawInode inode) {
-    if (verifiedInodes.add(inode.number())) {
+    if ((inode.links() != 0 || verifiesFreeInodes) && verifiedInodes.add(inode.number())) {
       boolean checksumMatches =
           checksums.inodeIsValid(inode.number(), inode.bytes(), inode.extraSize());
       countChecksum(checksumMatches, WrongChecksums.Kind.INODE, inode.number());
