@@ -68,7 +68,8 @@ check 'copy out' $command -q copy 'dev:a b/file' .
 check 'the copy is intact' cmp 'read only/file' file
 check 'shell has a terminal and returns its status' exits 7 /dev/pts/ script -qec "$command shell dev" /dev/null <<<'tty; exit 7'
 
-script -qc "$command shell dev" /dev/null <<<'touch /out/opened; sleep 600' >/dev/null &
+# Under nohup, the shell would inherit an ignored SIGHUP.
+env --default-signal=HUP script -qc "$command shell dev" /dev/null <<<'touch /out/opened; sleep 600' >/dev/null &
 terminal=$!
 check 'another shell opens' eventually '[ -e writable/opened ]'
 kill -KILL $terminal
