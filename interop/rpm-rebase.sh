@@ -68,7 +68,10 @@ lua() { printf '%%%s -p <lua>\n%s\n' "$1" "$2"; }
 append() { echo "local f = io.open('$1', 'a'); f:write($2); f:close()"; }
 
 bootstrap() {
-  mmdebstrap --quiet --variant=essential --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/'{doc,man,locale}'/*' "$@" "$tree"
+  # The host's proxy, and whether it accepts a mirror's snapshot: the Release file of unstable expires after a week.
+  apt-config dump | grep -E '^Acquire::(http|Check-Valid-Until)' >apt.conf || true
+  mmdebstrap --quiet --variant=essential --aptopt="$PWD/apt.conf" --dpkgopt=force-unsafe-io \
+    --dpkgopt='path-exclude=/usr/share/'{doc,man,locale}'/*' "$@" "$tree"
 }
 if [ ! -d "$tree" ]; then
   if [ "$*" = dnf5 ]; then
