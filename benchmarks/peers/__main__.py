@@ -80,6 +80,7 @@ def main():
     title = f"Comparison with other tools: {what} images"
     targets = report.LARGE_TARGETS if args.large else report.SMALL_TARGETS
     command = f"benchmarks/compare.sh {'--large' if args.large else '--corpus DIR'} --runs {args.runs}"
+    command += "".join(f" --{name} {value}" for name, value in (("tools", args.tools), ("only", args.only)) if value)
     text = report.markdown(title, command, rounds, args.runs, every, space, sparse, [*programs, *variants], targets)
     results = os.path.join(tools.HOME, "benchmarks", "results")
     os.makedirs(results, exist_ok=True)
