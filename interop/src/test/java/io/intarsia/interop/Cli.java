@@ -4,7 +4,6 @@ import io.intarsia.cli.InProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.util.OSInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -44,8 +42,7 @@ public final class Cli {
       COMMAND == null && Boolean.getBoolean("intarsia.assemble") ? assemble() : COMMAND;
 
   private static final long DUMP_SECONDS = 10;
-  private static final String SQLITE = "libsqlitejdbc.so";
-  private static final Path NATIVE = unpackSqlite();
+  private static final Path NATIVE = NativeLibraries.unpack();
 
   private final Path store;
 
@@ -189,19 +186,6 @@ public final class Cli {
     return directory.resolve("intarsia").toString();
   }
 
-  /** Unpacks SQLite once: a process that unpacks it itself leaves it behind when it is killed. */
-  private static Path unpackSqlite() {
-    String name =
-        "/org/sqlite/native/" + OSInfo.getNativeLibFolderPathForCurrentOS() + "/" + SQLITE;
-    try (InputStream library = OSInfo.class.getResourceAsStream(name)) {
-      Path directory = Files.createTempDirectory(Path.of("target"), "native").toAbsolutePath();
-      Files.copy(Objects.requireNonNull(library, name), directory.resolve(SQLITE));
-      return directory;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /**
    * The command line as one program, for scripts that start it.
    *
@@ -234,8 +218,9 @@ public final class Cli {
         "--enable-native-access=ALL-UNNAMED",
         "--sun-misc-unsafe-memory-access=allow",
         "-Dorg.sqlite.lib.path=" + NATIVE,
-        "-Dorg.sqlite.lib.name=" + SQLITE,
+        "-Dorg.sqlite.lib.name=" + NativeLibraries.SQLITE,
         "-Dorg.sqlite.tmpdir=" + NATIVE,
+        "-DZstdNativePath=" + NATIVE.resolve(NativeLibraries.ZSTD),
         "-cp",
         CLASS_PATH,
         mainClass);
