@@ -71,6 +71,8 @@ final class SealedBlobs implements BlobStore {
     String newest = files.newest(key);
     for (String file : files.all(key)) {
       if (!file.equals(newest)) {
+        // The writer of the newest file may have been killed before it synced the directory.
+        raw.sync(SealedFiles.folder(key));
         raw.delete(file);
       }
     }

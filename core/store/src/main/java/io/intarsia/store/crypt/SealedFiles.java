@@ -101,7 +101,7 @@ final class SealedFiles {
     return key.substring(0, dot) + "." + epoch + key.substring(dot);
   }
 
-  private static String folder(String key) {
+  static String folder(String key) {
     return key.substring(0, key.lastIndexOf('/') + 1);
   }
 

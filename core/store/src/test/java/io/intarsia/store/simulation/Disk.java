@@ -119,6 +119,16 @@ final class Disk {
     }
   }
 
+  /** Makes only the pending deletions durable: the worst case for the next power failure. */
+  void persistOnlyDeletions() {
+    BitSet deletions = new BitSet();
+    for (int i = 0; i < unsynced.size(); i++) {
+      deletions.set(i, unsynced.get(i).added() == null);
+    }
+    makeDurable(deletions);
+    unsynced.clear();
+  }
+
   /** Power fails: what was not synced remains in part, see docs/internals/fault-model.md. */
   void failPower(Random random) {
     BitSet kept = new BitSet();

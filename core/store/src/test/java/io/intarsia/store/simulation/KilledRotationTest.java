@@ -32,6 +32,7 @@ class KilledRotationTest {
   private World world = new World(new Random(0), Defect.NONE);
   private Keys keys = new Keys(true);
   private long versions;
+  private boolean onlyDeletionsPersist;
 
   /** What the process that is killed does. */
   private enum Change {
@@ -53,6 +54,13 @@ class KilledRotationTest {
   @Test
   void reencrypting() throws IOException {
     beforeOperations(Change.REENCRYPT, LONG ? POWER_FAILURES : 1);
+  }
+
+  /** The killed process may not have synced the new file whose predecessor is deleted. */
+  @Test
+  void resumedReencryptionSurvivesIfOnlyDeletionsPersist() throws IOException {
+    onlyDeletionsPersist = true;
+    beforeOperations(Change.REENCRYPT, 1);
   }
 
   private void beforeOperations(Change change, int powerFailures) throws IOException {
@@ -91,6 +99,9 @@ class KilledRotationTest {
     store.keyChanges().reencrypt((_, _) -> {});
     checkIn(store);
     world.bury(earlier);
+    if (onlyDeletionsPersist) {
+      world.disk().persistOnlyDeletions();
+    }
     world.disk().failPower(world.random());
     assertThatThrownBy(store::close).isInstanceOf(KilledException.class);
     return unharmed;
