@@ -93,6 +93,7 @@ public final class BlobRecordLog implements RecordLog {
   public long append(byte[] payload, int version) throws IOException {
     long number = last() + 1;
     byte[] bytes = encode(number, payload, version);
+    sync(); // the previous record may be unsynced, and losing only that one would leave a gap
     if (!blobs.replace(RecordFile.key(number), BlobStore.ABSENT, bytes)) {
       throw new ChangedException(RecordFile.key(number));
     }

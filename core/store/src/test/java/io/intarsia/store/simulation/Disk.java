@@ -2,10 +2,14 @@ package io.intarsia.store.simulation;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A disk with one file system, and what of it is durable. Names are absolute paths. */
@@ -13,6 +17,9 @@ final class Disk {
   private final TreeMap<String, Node> names = new TreeMap<>();
   private final Map<String, Node> durable = new TreeMap<>();
   private final List<Change> unsynced = new ArrayList<>();
+
+  /** Changes whose process died just before syncing them. */
+  private final Set<Change> abandoned = Collections.newSetFromMap(new IdentityHashMap<>());
 
   Disk() {
     Node root = new Node(true);
@@ -86,6 +93,20 @@ final class Disk {
     return used;
   }
 
+  boolean hasPendingChanges(String directory) {
+    return unsynced.stream().anyMatch(change -> change.isIn(directory));
+  }
+
+  /** Marks a directory's pending changes as those that a power failure should lose first. */
+  void abandonChanges(String directory) {
+    unsynced.stream().filter(change -> change.isIn(directory)).forEach(abandoned::add);
+  }
+
+  boolean hasAbandonedChanges(String directory) {
+    return unsynced.stream()
+        .anyMatch(change -> abandoned.contains(change) && change.isIn(directory));
+  }
+
   /** Makes durable which names a directory holds. */
   void syncDirectory(String directory) {
     BitSet chosen = new BitSet();
@@ -119,18 +140,21 @@ final class Disk {
     }
   }
 
-  /** Makes only the pending deletions durable: the worst case for the next power failure. */
-  void persistOnlyDeletions() {
-    BitSet deletions = new BitSet();
+  /** Decides which pending changes survive the next power failure, with their prerequisites. */
+  void persistOnly(Predicate<Change> survives) {
+    BitSet chosen = new BitSet();
     for (int i = 0; i < unsynced.size(); i++) {
-      deletions.set(i, unsynced.get(i).added() == null);
+      chosen.set(i, survives.test(unsynced.get(i)));
     }
-    makeDurable(deletions);
+    makeDurable(chosen);
     unsynced.clear();
   }
 
   /** Power fails: what was not synced remains in part, see docs/internals/fault-model.md. */
   void failPower(Random random) {
+    if (unsynced.stream().anyMatch(abandoned::contains) && random.nextInt(4) > 0) {
+      persistOnly(change -> !abandoned.contains(change));
+    }
     BitSet kept = new BitSet();
     int count = unsynced.size();
     switch (random.nextInt(4)) {

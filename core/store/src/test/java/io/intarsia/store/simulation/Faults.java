@@ -8,6 +8,8 @@ import java.util.Random;
  *
  * @param switches another process takes the turn
  * @param kills the process dies
+ * @param syncCrashes the process dies just before it syncs a directory with pending changes; counts
+ *     only those syncs
  * @param errors the operation fails
  * @param shortCounts a read or write does less than asked
  * @param damages a read returns a wrong byte
@@ -18,12 +20,13 @@ import java.util.Random;
 record Faults(
     int switches,
     int kills,
+    int syncCrashes,
     int errors,
     int shortCounts,
     int damages,
     int powerFailure,
     int spareBytes) {
-  static final Faults NONE = new Faults(0, 0, 0, 0, 0, 0, 0);
+  static final Faults NONE = new Faults(0, 0, 0, 0, 0, 0, 0, 0);
 
   /** What goes wrong in one life of a run. */
   static Faults random(Random random) {
@@ -31,19 +34,22 @@ record Faults(
     int powerFailure = random.nextInt(3) > 0 ? 1 + random.nextInt(3000) : 0;
     int kills = random.nextInt(3) == 0 ? 100 + random.nextInt(3000) : 0;
     int shortCounts = random.nextInt(3) == 0 ? 10 : 0;
-    return switch (random.nextInt(5)) {
-      case 0 -> new Faults(switches, 0, 0, 0, 0, 0, 0);
-      case 1, 2 -> new Faults(switches, kills, 0, shortCounts, 0, powerFailure, 0);
+    return switch (random.nextInt(7)) {
+      case 0 -> new Faults(switches, 0, 0, 0, 0, 0, 0, 0);
+      case 1, 2 -> new Faults(switches, kills, 0, 0, shortCounts, 0, powerFailure, 0);
       case 3 ->
           new Faults(
               switches,
               kills,
+              0,
               20 + random.nextInt(2000),
               shortCounts,
               random.nextBoolean() ? 50 + random.nextInt(2000) : 0,
               powerFailure,
               0);
-      default -> new Faults(switches, kills, 0, shortCounts, 0, powerFailure, spareBytes(random));
+      case 4, 5 -> new Faults(switches, 0, 5 + random.nextInt(20), 0, 0, 0, powerFailure, 0);
+      default ->
+          new Faults(switches, kills, 0, 0, shortCounts, 0, powerFailure, spareBytes(random));
     };
   }
 

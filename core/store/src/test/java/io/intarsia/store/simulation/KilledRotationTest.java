@@ -100,7 +100,7 @@ class KilledRotationTest {
     checkIn(store);
     world.bury(earlier);
     if (onlyDeletionsPersist) {
-      world.disk().persistOnlyDeletions();
+      world.disk().persistOnly(pending -> pending.added() == null);
     }
     world.disk().failPower(world.random());
     assertThatThrownBy(store::close).isInstanceOf(KilledException.class);

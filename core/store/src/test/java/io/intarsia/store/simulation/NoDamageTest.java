@@ -15,6 +15,7 @@ import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.gc.Gc;
+import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
@@ -83,6 +84,51 @@ class NoDamageTest {
       failed = process.hasFailedOnce();
       world.bury(process);
     }
+  }
+
+  /** A rebuild misreads both a pack and the old segment that lists it. */
+  @Test
+  void transientCorruptionDuringARebuildLeavesEveryPackIndexed() throws IOException {
+    createWithVersions();
+    SimFileSystem process = world.process(null);
+    StoreKeys opened = keys.held(1).open(process);
+    process.misreadOnce(world.disk().children(Run.STORE + "/index"));
+    for (String directory : world.disk().children(Run.STORE + "/packs")) {
+      process.misreadOnce(world.disk().children(directory));
+    }
+    RebuildIndex.run(StoreLocation.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
+    assertThat(verify(process, opened).damaged()).isEmpty();
+    try (Store store = open()) {
+      for (var version : VersionRecord.versions(store.records()).entrySet()) {
+        Checker.readAll(store, version.getKey(), version.getValue());
+      }
+    }
+  }
+
+  /** Two commits crash between the rename and the sync, and then only the second rename is kept. */
+  @Test
+  void aPowerFailureAfterTwoCrashedCommitsLeavesNoGapInTheRecords() throws IOException {
+    create();
+    String first = commitUntilRecordAppears(1);
+    String second = commitUntilRecordAppears(2);
+    assertThat(world.disk().hasPendingChanges(Disk.parent(second))).isTrue();
+    world.disk().persistOnly(change -> second.equals(change.added()));
+    world.disk().failPower(world.random());
+    assertThat(world.disk().children(Disk.parent(second))).containsExactly(first, second);
+  }
+
+  /** Kills one commit after another, each one operation later; returns the record's file. */
+  private String commitUntilRecordAppears(long number) throws IOException {
+    String file = Run.STORE + "/" + RecordFile.key(number);
+    for (int operation = 1; world.disk().get(file) == null; operation++) {
+      SimFileSystem process = world.process(null);
+      Store store = Run.open(process, keys.held(1).open(process));
+      process.dieBefore(operation);
+      assertThatThrownBy(() -> store.commit(null, records -> records.append(new byte[1])))
+          .isInstanceOf(KilledException.class);
+      assertThatThrownBy(store::close).isInstanceOf(KilledException.class);
+    }
+    return file;
   }
 
   /** At each moment at which verify reports its progress. */

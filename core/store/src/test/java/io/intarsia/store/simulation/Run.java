@@ -64,7 +64,7 @@ final class Run {
   /** Now and then power fails while the store is made; then it is made again, as it was or not. */
   private void create() throws Exception {
     int powerFailure = random.nextInt(4) == 0 ? 1 + random.nextInt(60) : 0;
-    Faults faults = new Faults(0, 0, 0, 0, 0, powerFailure, 0);
+    Faults faults = new Faults(0, 0, 0, 0, 0, 0, powerFailure, 0);
     keys = new Keys(random.nextBoolean());
     boolean powerFailed = world.live(faults, List.of(actor -> create(world.process(actor))));
     if (powerFailed && !Store.exists(world.process(null).getPath(STORE))) {

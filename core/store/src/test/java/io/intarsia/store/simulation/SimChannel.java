@@ -12,6 +12,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** An open simulated file or directory. */
@@ -54,7 +55,9 @@ final class SimChannel extends FileChannel {
 
   private void damagePerhaps(byte[] bytes, int count) {
     World world = system.world();
-    if (system.actor() != null && world.chance(world.faults().damages())) {
+    if (system.takeMisread(name)) {
+      Arrays.fill(bytes, 0, count, (byte) 0);
+    } else if (system.actor() != null && world.chance(world.faults().damages())) {
       bytes[world.random().nextInt(count)] ^= (byte) (1 << world.random().nextInt(8));
       system.seeDamage();
     }

@@ -8,6 +8,8 @@ import java.nio.file.PathMatcher;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ final class SimFileSystem extends FileSystem {
   private @Nullable World world;
   private volatile boolean isAlive = true;
   private volatile boolean sawDamage;
+  private final Set<String> misread = new HashSet<>();
   private int operationsToLive = Integer.MAX_VALUE;
   private int operationsToFailure = Integer.MAX_VALUE;
 
@@ -63,6 +66,16 @@ final class SimFileSystem extends FileSystem {
 
   boolean hasFailedOnce() {
     return operationsToFailure < 0;
+  }
+
+  /** Corrupts the next read of each of these files. */
+  void misreadOnce(Collection<String> files) {
+    misread.addAll(files);
+  }
+
+  /** Called for each read; whether {@link #misreadOnce} applies to it. */
+  boolean takeMisread(String file) {
+    return misread.remove(file);
   }
 
   void forget() {

@@ -59,12 +59,6 @@ class SimulationTest {
     }
   }
 
-  /** With this seed, a rebuild misreads both a pack and the old segment that lists it. */
-  @Test
-  void transientCorruptionDuringARebuildLeavesEveryPackIndexed() {
-    assertThat(failure(202_612_270_017_193L)).isEmpty();
-  }
-
   @Test
   void aSeedDecidesEverything() {
     for (long seed = 1; seed <= (LONG ? 20 : 3); seed++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** What cannot be looked at is not taken for absent. */
 class UnreadableTest {
-  private static final Faults ALL_FAILS = new Faults(0, 0, 1, 0, 0, 0, 0);
+  private static final Faults ALL_FAILS = new Faults(0, 0, 0, 1, 0, 0, 0, 0);
 
   @Test
   void isAnError() throws Exception {
@@ -37,7 +37,7 @@ class UnreadableTest {
       disk.create(name, true);
     }
     world.live(
-        new Faults(0, 0, 2, 0, 0, 0, 0),
+        new Faults(0, 0, 0, 2, 0, 0, 0, 0),
         List.of(actor -> {
           SimFileSystem process = world.process(actor);
           DirectoryBlobs blobs = new DirectoryBlobs(process.getPath("/store"), "test");

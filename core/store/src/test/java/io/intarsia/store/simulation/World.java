@@ -199,9 +199,17 @@ final class World {
       return;
     }
     trace = (trace * 31 + actor.number()) * 31 + operation.hashCode() + file.hashCode();
-    if (++steps > powerFailsAt) {
+    boolean isSync = operation.equals("sync");
+    // This is the last moment at which a power failure can lose what a crashed process left.
+    boolean isLastMoment = isSync && disk.hasAbandonedChanges(file);
+    if (++steps > powerFailsAt || (isLastMoment && chance(2))) {
       powerFailed = true;
       notifyAll();
+      throw new KilledException();
+    }
+    if (isSync && disk.hasPendingChanges(file) && chance(faults.syncCrashes())) {
+      disk.abandonChanges(file);
+      bury(process);
       throw new KilledException();
     }
     if (chance(faults.kills())) {
