@@ -6,6 +6,7 @@ import io.intarsia.store.Store;
 import io.intarsia.store.StoreParts;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.index.Compaction;
+import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Condemned;
@@ -71,6 +72,8 @@ final class GcRun {
   private boolean begin(GcPlan plan) throws IOException {
     Condemned before = Condemned.read(parts.blobs());
     try {
+      // the only copy that the plan keeps may be in an unsynced segment
+      parts.blobs().sync(IndexLayout.PREFIX);
       before.change(plan.changes(), parts.blobs());
     } catch (StoreFullException e) {
       return false;

@@ -144,6 +144,9 @@ public final class PendingIndex {
     if (chosen.isEmpty()) {
       return 0;
     }
+    if (all) {
+      blobs.sync(IndexLayout.PREFIX); // these packs may reference data in an unsynced segment
+    }
     FrameTable chosenFrames = new FrameTable();
     int[] frameNumbers = new int[frames.size()];
     for (int i = 0; i < frameNumbers.length; i++) {

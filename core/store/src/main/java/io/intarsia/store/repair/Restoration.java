@@ -7,6 +7,7 @@ import io.intarsia.store.StoreParts;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Anchor;
+import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.index.SegmentPack;
@@ -271,6 +272,8 @@ public final class Restoration implements AutoCloseable {
           }
         }
       }
+      // the intact copies may be in an unsynced segment
+      parts.blobs().sync(IndexLayout.PREFIX);
       now.change(changes, parts.blobs());
     }
     view = parts.index().refresh();

@@ -73,9 +73,12 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     return new Condemned(epoch + 1, changed);
   }
 
-  /** Applies any changes and returns the current list. Requires the commit lock. */
+  /**
+   * Applies any changes and returns the current list, which is durable. Requires the commit lock.
+   */
   public Condemned change(Map<PackId, Byte> changes, BlobStore blobs) throws IOException {
     if (changes.isEmpty()) {
+      blobs.sync(""); // a dead process may have made the same changes without syncing them
       return this;
     }
     Condemned next = next(changes);

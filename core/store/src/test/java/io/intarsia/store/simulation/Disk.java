@@ -150,10 +150,14 @@ final class Disk {
     unsynced.clear();
   }
 
+  void persistAllButAbandoned() {
+    persistOnly(change -> !abandoned.contains(change));
+  }
+
   /** Power fails: what was not synced remains in part, see docs/internals/fault-model.md. */
   void failPower(Random random) {
     if (unsynced.stream().anyMatch(abandoned::contains) && random.nextInt(4) > 0) {
-      persistOnly(change -> !abandoned.contains(change));
+      persistAllButAbandoned();
     }
     BitSet kept = new BitSet();
     int count = unsynced.size();

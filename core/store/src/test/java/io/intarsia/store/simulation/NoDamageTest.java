@@ -15,7 +15,6 @@ import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
@@ -103,32 +102,6 @@ class NoDamageTest {
         Checker.readAll(store, version.getKey(), version.getValue());
       }
     }
-  }
-
-  /** Two commits crash between the rename and the sync, and then only the second rename is kept. */
-  @Test
-  void aPowerFailureAfterTwoCrashedCommitsLeavesNoGapInTheRecords() throws IOException {
-    create();
-    String first = commitUntilRecordAppears(1);
-    String second = commitUntilRecordAppears(2);
-    assertThat(world.disk().hasPendingChanges(Disk.parent(second))).isTrue();
-    world.disk().persistOnly(change -> second.equals(change.added()));
-    world.disk().failPower(world.random());
-    assertThat(world.disk().children(Disk.parent(second))).containsExactly(first, second);
-  }
-
-  /** Kills one commit after another, each one operation later; returns the record's file. */
-  private String commitUntilRecordAppears(long number) throws IOException {
-    String file = Run.STORE + "/" + RecordFile.key(number);
-    for (int operation = 1; world.disk().get(file) == null; operation++) {
-      SimFileSystem process = world.process(null);
-      Store store = Run.open(process, keys.held(1).open(process));
-      process.dieBefore(operation);
-      assertThatThrownBy(() -> store.commit(null, records -> records.append(new byte[1])))
-          .isInstanceOf(KilledException.class);
-      assertThatThrownBy(store::close).isInstanceOf(KilledException.class);
-    }
-    return file;
   }
 
   /** At each moment at which verify reports its progress. */

@@ -22,6 +22,7 @@ final class SimFileSystem extends FileSystem {
   private volatile boolean isAlive = true;
   private volatile boolean sawDamage;
   private final Set<String> misread = new HashSet<>();
+  private @Nullable String fatalSync;
   private int operationsToLive = Integer.MAX_VALUE;
   private int operationsToFailure = Integer.MAX_VALUE;
 
@@ -59,6 +60,11 @@ final class SimFileSystem extends FileSystem {
     operationsToLive = operation - 1;
   }
 
+  /** Lets the process die just before it syncs a change to this directory. */
+  void dieBeforeSyncing(String directory) {
+    fatalSync = directory;
+  }
+
   /** Lets one operation fail: the one of that number, counted from now and from 1. */
   void failOnce(int operation) {
     operationsToFailure = operation - 1;
@@ -93,6 +99,10 @@ final class SimFileSystem extends FileSystem {
 
   /** Before an operation; see {@link World#step}. */
   void step(String operation, String file) throws IOException {
+    if (operation.equals("sync") && file.equals(fatalSync) && disk().hasPendingChanges(file)) {
+      disk().abandonChanges(file);
+      world().bury(this);
+    }
     if (operationsToLive-- == 0) {
       world().bury(this);
     }
