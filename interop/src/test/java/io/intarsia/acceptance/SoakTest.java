@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +40,9 @@ class SoakTest {
   private static final int STEPS = MINUTES > 0 ? Integer.MAX_VALUE : Sample.count(4, 20);
   private static final int KILL_PERCENT = 30;
 
-  @TempDir Path directory = Path.of("");
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a failure needs its store to be diagnosed
+  Path directory = Path.of("");
+
   private final AtomicBoolean failed = new AtomicBoolean();
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ import io.intarsia.store.index.SegmentPack;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.repair.Restoration;
+import io.intarsia.store.verify.LossWalk;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
 import io.intarsia.store.verify.VerifyResult;
@@ -304,6 +305,26 @@ class DependentFramesTest {
         .allMatch(VerifyResult.Damage::isLeftBehind);
     gc();
     assertThat(verify(VerifyOptions.full()).damaged()).isEmpty();
+  }
+
+  @Test
+  void leftoversAreLostOnlyUntilACheckInStoresThemAgain() throws IOException {
+    leaveBehind();
+    RebuildIndex.run(StoreLocation.of(directory));
+    List<VerifyResult.Damage> found = verify(VerifyOptions.full()).damaged();
+    List<Fingerprint> chunks = second.stream().map(Samples::fingerprint).toList();
+    Fingerprint root;
+    try (Store store = open();
+        Inserter inserter = store.inserter()) {
+      root = inserter.fingerprint(Samples.object('F', List.of(), chunks));
+      LossWalk walk = LossWalk.of(store, found);
+      assertThat(walk.walk(root)).isTrue();
+      assertThat(walk.lostChunks()).containsAll(found.getFirst().lost()).isNotEmpty();
+    }
+    checkIn(second, first);
+    try (Store store = open()) {
+      assertThat(LossWalk.of(store, found).walk(root)).isFalse();
+    }
   }
 
   @Test

@@ -163,7 +163,7 @@ public final class Reindex {
   }
 
   private boolean isComplete() throws IOException {
-    return !LossWalk.of(workspace.store(), Set.of()).walk(found.manifest());
+    return !LossWalk.of(workspace.store()).walk(found.manifest());
   }
 
   private ReadProgress begin(ImagePlan plan) throws IOException {

@@ -12,8 +12,8 @@ import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +38,7 @@ class AffectedVersionsTest {
         other.remove(ImageReference.parse("removed"), false);
         assertThat(other.gc(false, Progress.none()).freedBytes()).isPositive();
       }
-      AffectedVersions.Loss loss = touched.loss(Set.of());
+      AffectedVersions.Loss loss = touched.loss(List.of());
       assertThat(loss.versions()).isEmpty();
       assertThat(loss.walk().lostObjects()).isEmpty();
       assertThat(loss.walk().lostChunks()).isEmpty();

@@ -19,6 +19,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,15 +115,16 @@ public final class AffectedVersions implements AutoCloseable {
   /**
    * Follows the references of all versions.
    *
-   * @param damaged chunks and objects of which no copy is intact
+   * @param found the damage that a verification found
    * @throws StoreException if the store cannot be opened, or its index is damaged
    */
-  Loss loss(Set<Fingerprint> damaged) throws IOException {
+  Loss loss(List<VerifyResult.Damage> found) throws IOException {
     Store store = workspace.store(); // its session protects the current versions from gc
     while (true) {
-      LossWalk walk = LossWalk.of(store, damaged);
+      List<Root> roots = presentRoots();
+      LossWalk walk = LossWalk.of(store, found);
       List<Root> affected = new ArrayList<>();
-      for (Root root : presentRoots()) {
+      for (Root root : roots) {
         if (walk.walk(Fingerprint.read(root.manifest(), 0))) {
           affected.add(root);
         }
@@ -136,7 +138,7 @@ public final class AffectedVersions implements AutoCloseable {
   /** Whether versions need packs that are not in the index. */
   public boolean isIndexIncomplete() throws IOException {
     try {
-      loss(Set.of());
+      loss(List.of());
       return false;
     } catch (DamagedException e) {
       if (Index.isDamaged(e)) {

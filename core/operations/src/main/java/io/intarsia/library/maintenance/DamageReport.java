@@ -97,10 +97,8 @@ final class DamageReport {
 
   /** Null if no version is readable, because the store or its index cannot be opened. */
   private AffectedVersions.@Nullable Loss loss(AffectedVersions affected) throws IOException {
-    Set<Fingerprint> lost = new HashSet<>();
-    checked.damaged().forEach(damage -> lost.addAll(damage.lost()));
     try {
-      return affected.loss(lost);
+      return affected.loss(checked.damaged());
     } catch (DamagedException e) {
       lacksIndex = Index.isDamaged(e);
       if (lacksIndex && !isReported(e.file())) { // only lookups reveal a missing segment

@@ -57,7 +57,7 @@ final class VersionRoots implements RootsSource {
     for (Version removed : new RemovedVersions(workspace).retained(catalog)) {
       Fingerprint manifest = Fingerprint.read(removed.manifest(), 0);
       if (losses == null) {
-        losses = LossWalk.of(workspace.store(), Set.of());
+        losses = LossWalk.of(workspace.store());
       }
       // An incomplete one would stop gc. It was damaged, or freed under a shorter retention.
       if (!without.contains(removed.id())

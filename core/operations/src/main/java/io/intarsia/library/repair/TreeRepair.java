@@ -43,7 +43,7 @@ record TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Pro
 
   /** Whether a version still has lost data; repairing another version may have restored it. */
   private boolean isAffected(Fingerprint manifest) throws IOException {
-    LossWalk now = LossWalk.of(workspace.store(), Set.of());
+    LossWalk now = LossWalk.of(workspace.store());
     return now.walk(manifest) && !now.lostObjects().isEmpty();
   }
 

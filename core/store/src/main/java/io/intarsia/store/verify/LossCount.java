@@ -19,17 +19,12 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/**
- * Finds out which of the chunks that some damage affects have an intact copy elsewhere.
- *
- * <p>Takes the condemned list as read before the index and, as {@code now}, after it.
- */
+/** Finds out which of the chunks that some damage affects have an intact copy elsewhere. */
 record LossCount(
     BlobStore blobs,
     PackReader reader,
     SegmentCheck index,
     Condemned condemned,
-    Condemned now,
     FrameSet damagedFrames) {
   /** The damages with what is lost, after all packs were checked. */
   List<VerifyResult.Damage> of(Damages damages, Iterable<PackId> packs) throws IOException {
@@ -71,7 +66,7 @@ record LossCount(
   /** Adds frames of retired packs whose bases are gone. */
   private void addLeftBehind(Damages damages) throws IOException {
     addDependents(
-        frame -> !now.isLive(frame.pack()) && !hasBases(frame, this::isAvailable),
+        frame -> !condemned.isLive(frame.pack()) && !hasBases(frame, this::isAvailable),
         (pack, chunks) -> {
           String what = chunks.size() + " chunk(s) depend on a missing delta base";
           damages.add(new Damages.Found(PackLayout.key(pack), what, chunks, true));
@@ -117,7 +112,7 @@ record LossCount(
   }
 
   private boolean isAvailable(FrameId frame) {
-    return !now.isCondemned(frame.pack());
+    return !condemned.isCondemned(frame.pack());
   }
 
   /** Ignores condemned packs, which may be deleted at any time. */

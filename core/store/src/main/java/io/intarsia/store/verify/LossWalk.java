@@ -11,6 +11,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -52,14 +53,40 @@ public final class LossWalk {
   }
 
   /**
-   * Walks a store, given the entries known to have no intact copy. Fails if the index is damaged,
-   * since absence then proves nothing.
+   * A walk of the store as it is now. Read the roots first: a later version may need packs that the
+   * walk does not see. Fails if the index is damaged, since absence then proves nothing.
    */
-  public static LossWalk of(Store store, Set<Fingerprint> damaged) throws IOException {
-    store.parts().index().refresh();
+  public static LossWalk of(Store store) throws IOException {
+    return of(store, List.of());
+  }
+
+  /** Like {@link #of(Store)}, but also counts what a verification found to be lost. */
+  public static LossWalk of(Store store, List<VerifyResult.Damage> found) throws IOException {
+    Set<Fingerprint> lost = stillLost(found, store.parts().index().refresh());
     return new LossWalk(
         object -> read(object, store.reader()),
-        fingerprint -> damaged.contains(fingerprint) || !isAvailable(fingerprint, store));
+        fingerprint -> lost.contains(fingerprint) || !isAvailable(fingerprint, store));
+  }
+
+  /** A retried check-in may have stored again what its first attempt left behind. */
+  private static Set<Fingerprint> stillLost(List<VerifyResult.Damage> found, IndexView view)
+      throws IOException {
+    Set<PackId> damaged = new HashSet<>();
+    for (VerifyResult.Damage damage : found) {
+      PackId pack = PackLayout.id(damage.file());
+      if (pack != null) {
+        damaged.add(pack);
+      }
+    }
+    Set<Fingerprint> lost = new HashSet<>();
+    for (VerifyResult.Damage damage : found) {
+      for (Fingerprint fingerprint : damage.lost()) {
+        if (!damage.isLeftBehind() || isOnlyIn(damaged, fingerprint, view)) {
+          lost.add(fingerprint);
+        }
+      }
+    }
+    return lost;
   }
 
   /** A walk that counts everything held only by the {@code damaged} packs as lost. */
@@ -67,10 +94,14 @@ public final class LossWalk {
     IndexView view = store.parts().index().refresh();
     return new LossWalk(
         object -> read(object, store.reader()),
-        fingerprint ->
-            view.places(fingerprint).stream()
-                .map(place -> place.frame().pack())
-                .allMatch(pack -> damaged.contains(pack) || view.isCondemned(pack)));
+        fingerprint -> isOnlyIn(damaged, fingerprint, view));
+  }
+
+  private static boolean isOnlyIn(Set<PackId> packs, Fingerprint fingerprint, IndexView view)
+      throws IOException {
+    return view.places(fingerprint).stream()
+        .map(place -> place.frame().pack())
+        .allMatch(pack -> packs.contains(pack) || view.isCondemned(pack));
   }
 
   /** Whether something is lost at a root or below. */

@@ -25,8 +25,10 @@ import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +107,7 @@ public final class Verify {
     index.packs().forEach(all::add);
     all.removeIf(condemned::isCondemned);
     checked(index.bytes());
-    Condemned now = readAgain(condemned);
+    Condemned states = withRetiredSince(condemned);
     FrameSample choice =
         new FrameSample(options.percent(), state.sampleStart(), options.suspects());
     try (FrameCodec codec = new FrameCodec(1);
@@ -116,7 +118,7 @@ public final class Verify {
                 reader,
                 fingerprints,
                 index,
-                now,
+                states,
                 choice,
                 damages,
                 damagedFrames,
@@ -132,7 +134,7 @@ public final class Verify {
       ParityCheck parity = new ParityCheck(location.blobs(), damages);
       parity.check(all, options.percent() >= 100);
       List<VerifyResult.Damage> damaged =
-          new LossCount(blobs, reader, index, condemned, now, damagedFrames).of(damages, all);
+          new LossCount(blobs, reader, index, states, damagedFrames).of(damages, all);
       return new VerifyResult(
           check.checkedChunks(),
           checkedBytes.get(),
@@ -199,13 +201,23 @@ public final class Verify {
     }
   }
 
-  /** Rereads after the index, to see packs that were retired before they were published. */
-  private Condemned readAgain(Condemned before) throws IOException {
+  /**
+   * The pack states that match an index read after {@code before}. That index may list packs that
+   * were published as retired since then. Packs condemned since then count as retired too: the
+   * session keeps their files, and the index may not list the packs that replace them.
+   */
+  private Condemned withRetiredSince(Condemned before) throws IOException {
+    Map<PackId, Byte> changes = new HashMap<>();
     try {
-      return Condemned.read(blobs);
+      for (PackId pack : Condemned.read(blobs).packs().keySet()) {
+        if (before.isLive(pack)) {
+          changes.put(pack, Condemned.RETIRED);
+        }
+      }
     } catch (StoreException e) {
       return before; // already reported, unless it was damaged just now
     }
+    return before.next(changes);
   }
 
   private void checkRecords() throws IOException {

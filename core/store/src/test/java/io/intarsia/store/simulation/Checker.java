@@ -12,14 +12,18 @@ import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.ReferenceWalk;
 import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.verify.LossWalk;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
+import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Holds the store against the model while nobody disturbs. */
 final class Checker {
@@ -105,6 +109,21 @@ final class Checker {
                     .isEqualTo(chunk);
               }
             });
+  }
+
+  /** The versions that need lost data, except those that are removed meanwhile. */
+  static Set<Long> affectedVersions(Store store, List<VerifyResult.Damage> found)
+      throws IOException {
+    Map<Long, Fingerprint> versions = VersionRecord.versions(store.records());
+    LossWalk walk = LossWalk.of(store, found);
+    Set<Long> affected = new HashSet<>();
+    for (Map.Entry<Long, Fingerprint> version : versions.entrySet()) {
+      if (walk.walk(version.getValue())) {
+        affected.add(version.getKey());
+      }
+    }
+    affected.retainAll(VersionRecord.versions(store.records()).keySet());
+    return affected;
   }
 
   void checkIntact() throws IOException {

@@ -15,7 +15,9 @@ import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.gc.Gc;
+import io.intarsia.store.index.Index;
 import io.intarsia.store.repair.RebuildIndex;
+import io.intarsia.store.session.Condemned;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
 import io.intarsia.store.verify.VerifyResult;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What verify once took for damage and is none, each as the operations that led to it. */
 class NoDamageTest {
@@ -157,6 +160,53 @@ class NoDamageTest {
   @CsvSource({"1, false", "1, true", "2, false", "2, true"})
   void whatACheckInLeftBehindIsNoDamage(int collectionsBefore, boolean indexIsRebuilt)
       throws IOException {
+    createWithLeftovers(collectionsBefore);
+    SimFileSystem process = world.process(null);
+    StoreKeys opened = keys.held(1).open(process);
+    if (indexIsRebuilt) {
+      RebuildIndex.run(StoreLocation.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
+    }
+    for (int collections = 0; collections < 4; collections++) {
+      assertThat(verify(process, opened).damaged())
+          .as("after %s collections", collections)
+          .allMatch(VerifyResult.Damage::isLeftBehind);
+      collect();
+    }
+    assertThat(verify(process, opened).damaged()).isEmpty();
+  }
+
+  /** Gc moves delta bases to new packs, or deletes those that only leftovers depend on. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void gcAtAnyPointOfVerifyCausesNoDamage(boolean hasLeftovers) throws IOException {
+    boolean collected = true;
+    for (int operation = 1; collected; operation++) {
+      world.dispose();
+      world = new World(new Random(1), Defect.NONE);
+      if (hasLeftovers) {
+        createWithLeftovers(1);
+      } else {
+        createWithVersions();
+        retireAllPacks();
+      }
+      SimFileSystem process = world.process(null);
+      StoreKeys opened = keys.held(1).open(process);
+      process.pauseBefore(operation, this::collect);
+      assertThat(verify(process, opened).damaged())
+          .as("gc before operation %s", operation)
+          .allMatch(damage -> hasLeftovers && damage.isLeftBehind());
+      collected = process.hasPaused();
+    }
+  }
+
+  private void retireAllPacks() throws IOException {
+    try (Store store = open()) {
+      Condemned.NONE.retire(Index.covered(store.parts().index().refresh()), store.parts().blobs());
+    }
+  }
+
+  /** The leftovers of a check-in whose delta bases gc condemned. */
+  private void createWithLeftovers(int collectionsBefore) throws IOException {
     create();
     List<byte[]> chunks = new ArrayList<>();
     for (int i = 0; i < CHUNKS; i++) {
@@ -187,18 +237,6 @@ class NoDamageTest {
       }
       assertThatThrownBy(inserter::seal).isInstanceOf(CondemnedException.class);
     }
-    SimFileSystem process = world.process(null);
-    StoreKeys opened = keys.held(1).open(process);
-    if (indexIsRebuilt) {
-      RebuildIndex.run(StoreLocation.of(process.getPath(Run.STORE)), opened, (_, _) -> {});
-    }
-    for (int collections = 0; collections < 4; collections++) {
-      assertThat(verify(process, opened).damaged())
-          .as("after %s collections", collections)
-          .allMatch(VerifyResult.Damage::isLeftBehind);
-      collect();
-    }
-    assertThat(verify(process, opened).damaged()).isEmpty();
   }
 
   private static Fingerprint name(Store store, byte[] chunk) {

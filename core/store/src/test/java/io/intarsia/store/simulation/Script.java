@@ -20,6 +20,7 @@ import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
+import io.intarsia.store.verify.VerifyResult;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /** What an actor does: a few processes, one after the other, each with a few operations. */
 final class Script implements World.Task {
@@ -205,9 +207,22 @@ final class Script implements World.Task {
     var damaged =
         Verify.run(StoreLocation.of(directory), opened, options, (done, of) -> {}).damaged();
     if (!process.sawDamage()) {
-      // that no version needs what is left behind is seen when all versions are read
       assertThat(damaged)
           .allMatch(damage -> damage.isLeftBehind() || damage.what().contains("(injected)"));
+      if (!damaged.isEmpty()) {
+        checkNoVersionIsAffected(process, opened, damaged);
+      }
+    }
+  }
+
+  /** Decides as the verify command does whether leftovers are damage. */
+  private static void checkNoVersionIsAffected(
+      SimFileSystem process, StoreKeys opened, List<VerifyResult.Damage> found) throws IOException {
+    try (Store store = SerialStores.open(process.getPath(Run.STORE), Access.READ, opened)) {
+      Set<Long> affected = Checker.affectedVersions(store, found);
+      if (!process.sawDamage() && !process.sawError()) {
+        assertThat(affected).as("versions affected by %s", found).isEmpty();
+      }
     }
   }
 

@@ -21,10 +21,13 @@ final class SimFileSystem extends FileSystem {
   private @Nullable World world;
   private volatile boolean isAlive = true;
   private volatile boolean sawDamage;
+  private volatile boolean sawError;
   private final Set<String> misread = new HashSet<>();
   private @Nullable String fatalSync;
   private int operationsToLive = Integer.MAX_VALUE;
   private int operationsToFailure = Integer.MAX_VALUE;
+  private int operationsToPause = Integer.MAX_VALUE;
+  private Meanwhile meanwhile = () -> {};
 
   SimFileSystem(World world, int number, @Nullable Actor actor) {
     this.world = world;
@@ -74,6 +77,21 @@ final class SimFileSystem extends FileSystem {
     return operationsToFailure < 0;
   }
 
+  @FunctionalInterface
+  interface Meanwhile {
+    void run() throws IOException;
+  }
+
+  /** Lets other processes work before the operation of that number, counted from now and from 1. */
+  void pauseBefore(int operation, Meanwhile others) {
+    operationsToPause = operation - 1;
+    meanwhile = others;
+  }
+
+  boolean hasPaused() {
+    return operationsToPause < 0;
+  }
+
   /** Corrupts the next read of each of these files. */
   void misreadOnce(Collection<String> files) {
     misread.addAll(files);
@@ -93,6 +111,11 @@ final class SimFileSystem extends FileSystem {
     return sawDamage;
   }
 
+  /** Whether an operation of this process was made to fail at random. */
+  boolean sawError() {
+    return sawError;
+  }
+
   void seeDamage() {
     sawDamage = true;
   }
@@ -102,6 +125,9 @@ final class SimFileSystem extends FileSystem {
     if (operation.equals("sync") && file.equals(fatalSync) && disk().hasPendingChanges(file)) {
       disk().abandonChanges(file);
       world().bury(this);
+    }
+    if (operationsToPause-- == 0) {
+      meanwhile.run();
     }
     if (operationsToLive-- == 0) {
       world().bury(this);
@@ -120,6 +146,7 @@ final class SimFileSystem extends FileSystem {
       throw new InjectedException(operation, file);
     }
     if (actor != null && world().chance(world().faults().errors())) {
+      sawError = true;
       throw new InjectedException(operation, file);
     }
   }

@@ -60,11 +60,10 @@ public final class KnownDamage {
     VerifyOptions options = VerifyOptions.quick().withSuspects(suspects);
     List<VerifyResult.Damage> found =
         Verify.run(workspace.location(), workspace.keys(), options, (_, _) -> {}).damaged();
-    Set<Fingerprint> lost = new HashSet<>();
-    found.forEach(damage -> lost.addAll(damage.lost()));
     try (Workspace own = new Workspace(workspace)) {
-      LossWalk walk = LossWalk.of(own.store(), lost);
-      Map<VersionId, Long> versions = losses(walk, own.catalog().roots());
+      List<Root> roots = own.catalog().roots();
+      LossWalk walk = LossWalk.of(own.store(), found);
+      Map<VersionId, Long> versions = losses(walk, roots);
       Set<PackId> packs = new HashSet<>();
       for (VerifyResult.Damage damage : found) {
         PackId pack = PackLayout.id(damage.file());

@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Brings back a removed version. To gc this is a check-in of the same data: it references what is
@@ -86,7 +85,7 @@ public record Undelete(Workspace workspace, Progress progress) {
 
   private void requireIntact(
       Store store, Fingerprint manifest, Version version, ImageReference name) throws IOException {
-    if (LossWalk.of(store, Set.of()).walk(manifest)) {
+    if (LossWalk.of(store).walk(manifest)) {
       throw new LibraryException(
           "cannot undelete " + name + ": some of its data has been freed by gc or is lost");
     }
