@@ -1,5 +1,6 @@
 """Runs the benchmarks of layers and of the live directory on images from the collection."""
 import os
+import re
 
 import measure, tools
 from bench import megabytes
@@ -15,7 +16,9 @@ def layers(bench, collection):
     disks = [collection.check_out(name + "@1") for name in (image.parent, image.name)]
     options = ["--only", "layer-store,layer-write", "--rounds", str(len(bench.rounds)), "--directory", bench.scratch()]
     output = bench.run(script("waits.sh"), *disks, *options)
-    return output[output.index("|"):] + f"\n{image.name}@1 as a layer on {image.parent}@1."
+    # The last column has the options of waits.sh, which are not those of papers.sh.
+    table = re.sub(r"(?m)(?<=\|)[^|\n]*\|$", "", output[output.index("|"):])
+    return table + f"\n{image.name}@1 as a layer on {image.parent}@1."
 
 
 def live_directory(bench, collection):

@@ -8,7 +8,7 @@ import measure
 from rounds import AGAIN, FIRST, OPERATIONS, QCOW2, RESTORE, SECOND
 
 MB = 1e6
-HEADS = {FIRST: "first", SECOND: "second, similar", AGAIN: "already there", RESTORE: "to raw", QCOW2: "to qcow2"}
+HEADS = {FIRST: "first check-in", SECOND: "similar image", AGAIN: "same image again", RESTORE: "restore to raw", QCOW2: "restore to qcow2"}
 # Goals: operation, peer, the largest ratio of our wall time to the peer's.
 SMALL_TARGETS = [(FIRST, "restic", 0.6), (SECOND, "restic", 0.5), (AGAIN, "openssl dgst -sha256", 3.0), (RESTORE, "cp --sparse=always", 2.5)]
 LARGE_TARGETS = [
@@ -122,9 +122,9 @@ def markdown(title, command, rounds, count, images, space, sparse, programs, tar
     text += "## Goals\n\n" + ratios(rounds, space, targets, sparse)
     text += "\n## Times\n\nMedian wall seconds, in brackets CPU seconds (user and system).\n\n" + speed_table(rounds) + "\n" + stolen(rounds)
     if space:
-        text += "\n## Stored bytes\n\nSizes of all files of a fresh store. The ext4 images alone: " + space_table(space.ext4, space.ext4_bytes)
+        text += "\n## Stored bytes\n\nTotal size of a fresh store; [Programs](#programs) gives the options of each row. The ext4 images alone: " + space_table(space.ext4, space.ext4_bytes)
         if len(space.images) > len(space.ext4):
-            text += "\nWith the others: " + space_table(space.images, space.bytes)
+            text += "\nAll images: " + space_table(space.images, space.bytes)
     if sparse:
         text += f"\n## Sparse image\n\n{sparse.size / MB:,.0f} MB, {sparse.data / MB:,.0f} MB of them allocated.\n\n" + sparse_table(sparse)
     text += "\n## Programs\n\n| program | version | settings |\n|---|---|---|\n"
