@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.library.workspace.LowSpace;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups on hosts whose clock the test sets. */
 class BackupSafetyTest {
@@ -110,6 +114,24 @@ class BackupSafetyTest {
     assertThat(backUp(other, WEB, false, "--adopt")).contains("web@3");
     assertThat(backUp(other, WEB, false, "")).contains("web@4");
     assertThat(backUp(host, WEB, false, "")).contains("came from host kvm2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aVmKeepsItsImageWhenNoneOfItsBackupsIsReadable(boolean isVerified) throws IOException {
+    backUp(host, WEB, true, "");
+    try (Stream<Path> files = Files.walk(home.resolve("store/packs"))) {
+      for (Path pack : files.filter(Files::isRegularFile).toList()) {
+        Files.delete(pack);
+      }
+    }
+    if (isVerified) {
+      assertThat(run(host, "verify")).contains("affects web@1");
+    }
+    Vm namesake = new Vm("0badcafe" + WEB.uuid().substring(8), "web");
+    assertThat(backUp(new SimulatedHost("kvm2", stores), namesake, true, ""))
+        .contains("web-0badcafe@1");
+    assertThat(backUp(host, WEB, true, "")).contains("web@2");
   }
 
   @Test

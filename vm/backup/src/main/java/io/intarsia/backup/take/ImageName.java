@@ -1,7 +1,12 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Chooses the image for a VM's backups. Retention there must never remove anything else. */
@@ -32,11 +37,29 @@ public final class ImageName {
     String plain = plain(vm);
     String own = plain + "-" + vm.uuid().substring(0, UUID_DIGITS);
     if (!LastBackup.versions(library, own).isEmpty()) {
-      return LastBackup.find(library, own, vm) != null ? own : plain + "-" + vm.uuid();
+      return holdsBackupsOf(vm, library, own) ? own : plain + "-" + vm.uuid();
     }
-    return LastBackup.versions(library, plain).isEmpty()
-            || LastBackup.find(library, plain, vm) != null
+    return LastBackup.versions(library, plain).isEmpty() || holdsBackupsOf(vm, library, plain)
         ? plain
         : own;
+  }
+
+  /**
+   * A VM's backups share one copy of its definition, so a single lost pack can hide the UUID in all
+   * of them. The backup list then decides, unless it names the image for several VMs.
+   */
+  private static boolean holdsBackupsOf(Vm vm, Library library, String image) throws IOException {
+    List<VersionSummary> unreadable = new ArrayList<>();
+    if (LastBackup.find(library, image, vm, unreadable::add) != null) {
+      return true;
+    }
+    String message = BackupRun.MESSAGE + vm.name() + ", ";
+    if (unreadable.stream().noneMatch(each -> String.valueOf(each.message()).startsWith(message))) {
+      return false;
+    }
+    List<BackupStatus> listed =
+        library.backups().list().stream().filter(each -> each.image().equals(image)).toList();
+    return !listed.isEmpty()
+        && listed.stream().allMatch(each -> each.uuid().equalsIgnoreCase(vm.uuid()));
   }
 }

@@ -10,6 +10,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The newest version of an image that is a backup of a VM. */
@@ -30,6 +31,13 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
 
   /** Finds it; null if the image has none. */
   static @Nullable LastBackup find(Library library, String image, Vm vm) throws IOException {
+    return find(library, image, vm, _ -> {});
+  }
+
+  /** Also passes on the newer versions that cannot be read. */
+  static @Nullable LastBackup find(
+      Library library, String image, Vm vm, Consumer<VersionSummary> unreadable)
+      throws IOException {
     for (VersionSummary each : versions(library, image)) {
       try {
         VersionDetails version = library.show(new ImageReference(image, each.version()));
@@ -40,6 +48,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
       } catch (IOException e) {
         // Damage in an old backup must not stop the next one. An unreachable store does.
         library.image(image);
+        unreadable.accept(each);
       }
     }
     return null;
