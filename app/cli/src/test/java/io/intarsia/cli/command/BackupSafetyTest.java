@@ -118,7 +118,8 @@ class BackupSafetyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aVmKeepsItsImageWhenNoneOfItsBackupsIsReadable(boolean isVerified) throws IOException {
+  void aVmKeepsItsImageAndHostWhenNoneOfItsBackupsIsReadable(boolean isVerified)
+      throws IOException {
     backUp(host, WEB, true, "");
     try (Stream<Path> files = Files.walk(home.resolve("store/packs"))) {
       for (Path pack : files.filter(Files::isRegularFile).toList()) {
@@ -131,6 +132,8 @@ class BackupSafetyTest {
     Vm namesake = new Vm("0badcafe" + WEB.uuid().substring(8), "web");
     assertThat(backUp(new SimulatedHost("kvm2", stores), namesake, true, ""))
         .contains("web-0badcafe@1");
+    assertThat(backUp(new SimulatedHost("kvm2", stores), WEB, false, ""))
+        .contains("came from host kvm1");
     assertThat(backUp(host, WEB, true, "")).contains("web@2");
   }
 

@@ -5,6 +5,8 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +44,21 @@ public final class OtherHost {
    * renamed VM. It lags behind if a job was killed, and forgets the host when an attempt fails.
    */
   private static String lastHost(Library library, String image, Vm vm) throws IOException {
-    LastBackup last = LastBackup.find(library, image, vm);
+    List<VersionSummary> unreadable = new ArrayList<>();
+    LastBackup last = LastBackup.find(library, image, vm, unreadable::add);
     String stored = last == null ? "" : last.machine().origin().host();
     for (BackupStatus listed : library.backups().list()) {
       GoodBackup good = listed.lastGood();
-      if (listed.uuid().equalsIgnoreCase(vm.uuid()) && !listed.failed() && good != null) {
+      if (!listed.uuid().equalsIgnoreCase(vm.uuid()) || listed.failed()) {
+        continue;
+      }
+      if (good != null) {
         return last != null && !stored.isEmpty() && isNewer(last.version().summary(), good)
             ? stored
             : listed.host();
+      }
+      if (!unreadable.isEmpty()) {
+        return listed.host();
       }
     }
     return stored;
