@@ -2,7 +2,7 @@
 """kills.py DIR [--kills N] [--seed N] [--pause SECONDS] -- COMMAND...
 
 COMMAND mounts a file system on DIR and stays in the foreground. It is killed again and again while files change.
-After each new start, what was synced must be there. Of what changed since, each block of 4 KiB is old or new.
+After each new start, what was synced must be there. Of what changed since, each block of 4 KiB is as some write left it.
 """
 import argparse
 import os
@@ -38,6 +38,19 @@ class SyncedFile(File):
         self.sizes.add(self.size())
         for states, block in zip(self.states, self.blocks(self.content)):
             states.add(block)
+
+    def copy_range(self, source, start, offset, length):
+        """The kernel copies in writes that end at the source's page boundaries, which may be inside this file's blocks."""
+        old, size = self.blocks(self.content), self.size()
+        ends = range(offset + BLOCK - start % BLOCK, offset + length, BLOCK)
+        self.sizes.update(end for end in ends if end > size)
+        try:
+            super().copy_range(source, start, offset, length)
+        except OSError:
+            new = self.blocks(self.content)
+            for number, split in (divmod(end, BLOCK) for end in ends):
+                self.states[number].add(new[number][:split] + old[number][split:])
+            raise
 
     def sync(self):
         super().sync()

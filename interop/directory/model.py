@@ -150,6 +150,10 @@ class File:
             return "nothing"
         if not length:
             return "nothing"
+        self.copy_range(source, start, offset, length)
+        return source.path, start, offset, length
+
+    def copy_range(self, source, start, offset, length):
         self.put(offset, bytes(source.content[start : start + length]))
         done = 0
         while done < length:
@@ -157,7 +161,6 @@ class File:
             if not part:
                 raise Difference(f"copy_file_range ended after {done} of {length} bytes")
             done += part
-        return source.path, start, offset, length
 
     def holes(self):
         """What is reported as a hole must be zeros."""
