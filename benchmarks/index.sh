@@ -4,7 +4,7 @@
 # 10 GB for 100 million entries, and is deleted at the end.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/app/cli/src/build/toolchain.sh"
+. "$home/build/toolchain.sh"
 find_jdk
 
 parent=${TMPDIR:-/tmp}

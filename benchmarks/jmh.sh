@@ -3,7 +3,7 @@
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 cd "$home"
-. app/cli/src/build/toolchain.sh
+. build/toolchain.sh
 find_jdk
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package
 exec "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \

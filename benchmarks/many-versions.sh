@@ -6,7 +6,7 @@
 #            changed each time; 300 MB).
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/app/cli/src/build/toolchain.sh"
+. "$home/build/toolchain.sh"
 find_jdk
 cd "$home"
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package

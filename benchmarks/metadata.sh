@@ -4,7 +4,7 @@
 # With --profile also where the time of reading goes: the methods that most samples of the processor's time were taken in.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/app/cli/src/build/toolchain.sh"
+. "$home/build/toolchain.sh"
 find_jdk
 
 dir=

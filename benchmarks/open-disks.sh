@@ -3,7 +3,7 @@
 set -eu
 image=$(realpath -- "$1")
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/app/cli/src/build/toolchain.sh"
+. "$home/build/toolchain.sh"
 find_jdk
 cd "$home"
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package

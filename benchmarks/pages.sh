@@ -12,7 +12,7 @@ server=
 trap '[ -z "$server" ] || { kill "$server"; wait "$server" || :; }; rm -rf "$work"' EXIT
 PATH=$PATH:/usr/sbin
 seed() {
-  . "$home/app/cli/src/build/toolchain.sh"
+  . "$home/build/toolchain.sh"
   find_jdk
   (cd "$home" && mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package)
   class=$1

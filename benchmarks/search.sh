@@ -16,7 +16,7 @@ else
   store=$dir/store
 fi
 if [ ! -e "$store" ]; then
-  . "$home/app/cli/src/build/toolchain.sh"
+  . "$home/build/toolchain.sh"
   find_jdk
   (cd "$home" && mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package)
   "$intarsia" --store "$store" init >/dev/null

@@ -4,7 +4,7 @@
 # Each round prints its seed, and -Dintarsia.seed=N repeats its choices.
 set -eu
 cd -- "$(dirname -- "$0")/.."
-. app/cli/src/build/toolchain.sh
+. build/toolchain.sh
 find_jdk
 minutes=${1:-20}
 [ $# = 0 ] || shift

@@ -6,7 +6,7 @@
 set -eu
 home=$1
 cd "$home"
-. app/cli/src/build/toolchain.sh
+. build/toolchain.sh
 
 find_jdk
 need_packages maven:mvn

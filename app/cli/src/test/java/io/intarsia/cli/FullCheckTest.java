@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code ./check --full} resumes and reports truthfully, shown with stand-in parts. */
 class FullCheckTest {
   private static final Path SOURCES = Path.of("../..");
-  private static final String BUILD = "app/cli/src/build/";
+  private static final String BUILD = "build/";
 
   @TempDir Path tree = Path.of("");
 

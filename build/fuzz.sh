@@ -18,8 +18,8 @@ while :; do
   esac
 done
 export seconds passed keep
-cd -- "$(dirname -- "$0")/../../../.."
-. app/cli/src/build/toolchain.sh
+cd -- "$(dirname -- "$0")/.."
+. build/toolchain.sh
 find_jdk
 
 # Prints MODULE CLASS#METHOD of each fuzz test.
@@ -42,7 +42,7 @@ targets=$(echo "$targets" | grep -vxFf "$passed") || exit 0
 modules=$(echo "$targets" | cut -d ' ' -f 1 | uniq | paste -s -d ,)
 mvn -B -ntp -q -pl "$modules" -am test-compile dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/fuzz-classpath
 mkdir -p target/fuzz
-"$JAVA_HOME/bin/javac" -cp "$(cat "${modules%%,*}/target/fuzz-classpath")" -d target/fuzz app/cli/src/build/Fuzz.java
+"$JAVA_HOME/bin/javac" -cp "$(cat "${modules%%,*}/target/fuzz-classpath")" -d target/fuzz build/Fuzz.java
 
 # one.sh MODULE CLASS#METHOD
 cat >target/fuzz/one.sh <<'END'

@@ -11,7 +11,7 @@
 # Results and logs are in target/full/PART/.
 set -u
 here=$(cd -- "$(dirname -- "$0")" && pwd -P)
-cd "$here/../../../../.." || exit 1
+cd "$here/../.." || exit 1
 results=$PWD/target/full
 
 names=()

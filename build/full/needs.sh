@@ -1,6 +1,6 @@
 # Provides what a part needs, or skips the part; sourced by run.sh.
-. app/cli/src/build/toolchain.sh
-. app/cli/src/build/prerequisites.sh
+. build/toolchain.sh
+. build/prerequisites.sh
 
 # describe_needs NEED...
 describe_needs() {

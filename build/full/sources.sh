@@ -40,7 +40,7 @@ source_files() {
   case $1 in
   program)
     main_files app/cli
-    files_in intarsia app/cli/src/launch app/cli/src/build | grep -vE '/build/(full/|(fuzz|test-report|changed-modules|prerequisites)\.sh$|Fuzz\.java$)'
+    files_in intarsia app/cli/src/launch app/cli/src/build build/toolchain.sh
     ;;
   tests:*)
     main_files "${1#*:}"

@@ -47,7 +47,7 @@ junit() {
   touch "$1/target/tested"
   mvn -B -ntp -pl "$1" -am -Dintarsia.partial -Dspotless.check.skip -Dmaven.source.skip -DfailIfNoTests \
     -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:2}" verify || status=$?
-  app/cli/src/build/test-report.sh "$work/test-times.tsv" "$1"
+  build/test-report.sh "$work/test-times.tsv" "$1"
   [ $status = 0 ] || exit $status
   skip_if_incomplete "$1"
 }
@@ -195,6 +195,6 @@ part soak tools 'program tests:interop benchmarks/soak.sh' 'program benchmarks/s
 
 for module in $modules; do
   ! grep -rqs --include='*Test.java' '^ *@FuzzTest' "$module/src/test" ||
-    part "fuzz/${module##*/}" tools "tests:$module app/cli/src/build/fuzz.sh app/cli/src/build/Fuzz.java" \
-      "app/cli/src/build/fuzz.sh --passed \"\$progress\" '^$module '"
+    part "fuzz/${module##*/}" tools "tests:$module build/fuzz.sh build/Fuzz.java" \
+      "build/fuzz.sh --passed \"\$progress\" '^$module '"
 done

@@ -17,7 +17,7 @@ fi
 
 affected=$(echo "${files:-pom.xml}" | while read -r file; do
   case $file in
-  pom.xml | .mvn/* | check | app/cli/src/build/prerequisites.sh | app/cli/src/launch/compiler.options) printf '%s\n' "$@" ;;
+  pom.xml | .mvn/* | check | build/prerequisites.sh | app/cli/src/launch/compiler.options) printf '%s\n' "$@" ;;
   docs/reference/json.md) echo app/server ;; # the source of the API's schemas
   *)
     owner=app/cli # tests the manual
