@@ -45,16 +45,6 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
     <forkCount>1</forkCount>
-    <!-- Test JVMs run much code a few thousand times, and little of it often enough to be optimized. So they leave the interpreter at the
-         usual thresholds, and their first compiler does not collect profiles, which would slow its code down. Without profiles little is inlined,
-         so Argon2's innermost methods are named. -->
-    <test-jvm.compiler>
-      -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
-      -XX:Tier3BackEdgeThreshold=20000 -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches
-      -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:CompileCommand=inline,org.bouncycastle.util.Longs::rotateRight
-      -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::quarterRound
-      -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::F
-    </test-jvm.compiler>
     <!-- ./check sets the first to an option that moves temporary files into memory. Modules whose tests need no disk copy it to the second. -->
     <test-jvm.tmpfs/>
     <test-jvm.tmpdir/>
@@ -235,6 +225,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -269,10 +260,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
-            <!-- Bytecode verification is off: each test JVM would verify the same libraries again. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" ${test-jvm.compiler} ${test-jvm.tmpdir} -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" "@${maven.multiModuleProjectDirectory}/build/test-jvm.options" ${test-jvm.tmpdir}</argLine>
             <environmentVariables>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
@@ -322,18 +311,19 @@
   <profiles>
     <profile>
       <!-- Compiles without Error Prone, which takes most of the time, and keeps the result apart from checked classes. Builds the program
-           for its users, and the modules that a partial build of ./check has not marked with target/tested. -->
+           for its users, the quick tests, and the modules that a partial build of ./check has not marked with target/tested. -->
       <id>program</id>
       <activation>
         <property><name>intarsia.partial</name></property>
         <file><missing>${basedir}/target/tested</missing></file>
       </activation>
       <properties>
+        <intarsia.output>program</intarsia.output>
         <skipTests>true</skipTests>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
-        <directory>${project.basedir}/target/program</directory>
+        <directory>${project.basedir}/target/${intarsia.output}</directory>
         <pluginManagement>
           <plugins>
             <plugin>

@@ -37,3 +37,18 @@ set_test_environment() {
   # Each module loads Error Prone anew, so the optimizing JIT compiler would cost more CPU time than it saves.
   export MAVEN_OPTS="${MAVEN_OPTS:--XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote}"
 }
+
+# Whether /dev/shm has 4 GiB free and may hold native libraries. In a container, it is often small or mounted noexec.
+has_tmpfs() {
+  [ -w /dev/shm ] && [ "$(df -Pk /dev/shm | awk 'NR == 2 { print $4 }')" -ge $((4 << 20)) ] && ! grep -q ' /dev/shm .*noexec' /proc/mounts
+}
+
+# Tests that create and sync many small files are cheaper in memory. Sets tmpfs_option to the JVM option for that, if it is possible.
+use_tmpfs() {
+  tmpfs_option=
+  has_tmpfs || return 0
+  tmpfs=$(mktemp -d /dev/shm/intarsia.XXXXXX)
+  trap 'rm -rf "$tmpfs"' EXIT
+  chmod 1777 "$tmpfs"
+  tmpfs_option=-Djava.io.tmpdir=$tmpfs
+}

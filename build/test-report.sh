@@ -5,7 +5,7 @@ set -eu
 times=$1
 shift
 mkdir -p "$(dirname "$times")"
-reports=$(for module in "$@"; do find "$module/target/surefire-reports" -name 'TEST-*.xml' 2>/dev/null || true; done)
+reports=$(find "$@" -name "TEST-*.xml" 2>/dev/null || true)
 
 # shellcheck disable=SC2086 # the paths have no spaces
 awk -v times="$times" '

@@ -47,7 +47,7 @@ junit() {
   touch "$1/target/tested"
   mvn -B -ntp -pl "$1" -am -Dintarsia.partial -Dspotless.check.skip -Dmaven.source.skip -DfailIfNoTests \
     -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:2}" verify || status=$?
-  build/test-report.sh "$work/test-times.tsv" "$1"
+  build/test-report.sh "$work/test-times.tsv" "$1/target/surefire-reports"
   [ $status = 0 ] || exit $status
   skip_if_incomplete "$1"
 }
