@@ -16,10 +16,12 @@
     <module>core/catalog</module>
     <module>core/packages</module>
     <module>core/versions</module>
+    <module>core/host</module>
     <module>core/disks</module>
     <module>core/inspect</module>
     <module>core/operations</module>
     <module>core/library</module>
+    <module>core/mirror</module>
     <module>vm/live</module>
     <module>vm/nbd</module>
     <module>vm/backup</module>
@@ -32,6 +34,7 @@
     <module>app/remote</module>
     <module>app/command</module>
     <module>app/server</module>
+    <module>app/nightly</module>
     <module>core/cluster</module>
     <module>app/cli</module>
     <module>interop</module>
@@ -164,6 +167,9 @@
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-packages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-maintain</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-text</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-mirror</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nightly</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-remote</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-command</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-server</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,8 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-text</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-server</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-mirror</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nightly</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -6,6 +6,7 @@
   <name>Intarsia: server</name>
   <description>The library for several users: HTTP API, web pages, OpenStack</description>
   <dependencies>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-command</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

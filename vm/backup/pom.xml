@@ -7,6 +7,6 @@
   <description>Backs up and restores VMs of libvirt</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nbd</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>
   </dependencies>
 </project>

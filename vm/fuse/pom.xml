@@ -6,6 +6,7 @@
   <name>Intarsia: fuse</name>
   <description>The library as a directory tree</description>
   <dependencies>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
   </dependencies>
 </project>

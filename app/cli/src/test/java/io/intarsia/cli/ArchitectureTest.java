@@ -77,6 +77,7 @@ class ArchitectureTest {
     "catalog, sqlite",
     "packages, bytes",
     "library, bytes formats store catalog packages",
+    "mirror, bytes store catalog library",
     "live, bytes formats store catalog packages library",
     "nbd, bytes formats store catalog packages library live",
     "backup, bytes formats store catalog packages library live nbd",
@@ -90,8 +91,9 @@ class ArchitectureTest {
     "command, bytes formats store catalog packages library live pictures remote",
     "server, bytes formats store catalog packages library live pictures remote command",
     "cluster, bytes store sqlite",
+    "nightly, bytes store catalog library mirror backup remote command server",
     "cli, bytes formats store catalog packages library live nbd fuse directory pictures maintain"
-        + " text remote command server cluster backup boot",
+        + " text remote command server cluster backup boot mirror nightly",
   })
   void modulesKnowOnlyWhatLiesBelow(String module, String lower) {
     forbid(
@@ -100,11 +102,11 @@ class ArchitectureTest {
         "dependencies point down the layers");
   }
 
-  /** These five modules share a package prefix, so their directories tell them apart. */
+  /** These six modules share a package prefix, so their directories tell them apart. */
   @Test
   void libraryModulesKnowOnlyWhatLiesBelow() throws IOException {
     Set<String> above = new HashSet<>();
-    for (String module : List.of("library", "operations", "inspect", "disks", "versions")) {
+    for (String module : List.of("library", "operations", "inspect", "disks", "host", "versions")) {
       Set<String> own = packagesIn(SOURCES.resolve("core/" + module + "/src/main/java"));
       assertThat(own).as("no package is split between modules").noneMatch(above::contains);
       forbid(

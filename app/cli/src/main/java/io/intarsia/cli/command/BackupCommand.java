@@ -2,14 +2,15 @@ package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.policy.BackupRecorder;
+import io.intarsia.backup.policy.BackupRetention;
+import io.intarsia.backup.policy.VmSettings;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.cli.nightly.VmSteps;
-import io.intarsia.cli.process.BackupHooks;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -21,11 +22,11 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.workspace.Threads;
+import io.intarsia.nightly.VmSteps;
+import io.intarsia.nightly.process.BackupHooks;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -170,7 +171,7 @@ final class BackupCommand extends LibraryCommand {
   protected Library open() throws IOException {
     List<Vm> candidates = all.get() ? host().vms() : List.of(host().find(vm.get()));
     for (String word : exclude.get()) {
-      if (candidates.stream().noneMatch(each -> each.is(word) || each.is(vmOf(word)))) {
+      if (candidates.stream().noneMatch(each -> each.is(word) || each.is(VmSettings.vmOf(word)))) {
         unmatched.add("--exclude " + word + " does not match any VM to back up");
       }
     }
@@ -182,16 +183,12 @@ final class BackupCommand extends LibraryCommand {
     return program.stores().openOrCreateDefault();
   }
 
-  static String vmOf(String disk) {
-    return disk.substring(0, Math.max(0, disk.lastIndexOf(':')));
-  }
-
   /** A mistake must neither stop the backups nor remove those that the setting was to keep. */
   private void checkSettings(Library library) throws IOException {
     List<Vm> known = Vm.known(host().vms(), library.backups().list());
     for (String word : set.get()) {
       boolean valid = VmSettings.isValid(word);
-      if (!valid || known.stream().noneMatch(each -> each.is(vmOf(word)))) {
+      if (!valid || known.stream().noneMatch(each -> each.is(VmSettings.vmOf(word)))) {
         String why =
             valid
                 ? " does not match any VM"
@@ -207,7 +204,7 @@ final class BackupCommand extends LibraryCommand {
   private Set<String> excludedDisks(Vm of) {
     Set<String> disks = new HashSet<>();
     for (String word : exclude.get()) {
-      if (of.is(vmOf(word))) {
+      if (of.is(VmSettings.vmOf(word))) {
         disks.add(word.substring(word.lastIndexOf(':') + 1));
       }
     }
@@ -331,13 +328,11 @@ final class BackupCommand extends LibraryCommand {
               log.get() ? line -> program.hint(each.name() + ": " + line) : _ -> {},
               adopt.get());
       result = host().backUp(library, request, warnings);
-      Retention kept = own.retention(retention.get()).in(retention.zone()).withGrace();
-      List<Integer> removed = List.of();
-      if (result != null && !misconfigured && !kept.equals(Retention.NOTHING)) {
-        RemoveResult removal = library.removeAllBut(image, kept, false);
-        removal.warnings().forEach(warnings::note);
-        removed = removal.versions();
-      }
+      Retention kept = own.retention(retention.get()).in(retention.zone());
+      List<Integer> removed =
+          result == null || misconfigured
+              ? List.of()
+              : BackupRetention.apply(library, image, kept, warnings);
       String error = result == null ? null : result.error();
       return new BackupReport(each, image, result, removed, error, warnings.all());
     } catch (IOException | UncheckedIOException e) {
@@ -352,22 +347,9 @@ final class BackupCommand extends LibraryCommand {
     if (result == null && report.error() == null && report.warnings().isEmpty()) {
       return report;
     }
-    List<BackupResult.Disk> disks = result == null ? List.of() : result.disks();
     try {
-      library
-          .backups()
-          .report(
-              new BackupAttempt(
-                  report.vm().name(),
-                  report.vm().uuid(),
-                  host,
-                  report.image(),
-                  result == null ? null : result.version().version(),
-                  report.error(),
-                  report.warnings(),
-                  result == null ? null : result.consistency().key(),
-                  millis,
-                  disks.stream().mapToLong(BackupResult.Disk::readBytes).sum()));
+      new BackupRecorder(library, host)
+          .record(report.vm(), report.image(), result, report.error(), report.warnings(), millis);
       isRecorded = true;
       return report;
     } catch (IOException e) {

@@ -1,11 +1,6 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.cli.mirror.Mirror;
-import io.intarsia.cli.mirror.MirrorRestore;
-import io.intarsia.cli.mirror.MirrorResult;
-import io.intarsia.cli.mirror.Rclone;
-import io.intarsia.cli.mirror.Remote;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -19,6 +14,11 @@ import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.mirror.Mirror;
+import io.intarsia.mirror.MirrorRestore;
+import io.intarsia.mirror.MirrorResult;
+import io.intarsia.mirror.Rclone;
+import io.intarsia.mirror.Remote;
 import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.nio.file.Files;

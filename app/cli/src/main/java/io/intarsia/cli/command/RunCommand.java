@@ -7,7 +7,6 @@ import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
 import io.intarsia.bytes.ShellQuoting;
-import io.intarsia.cli.process.BackgroundCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;

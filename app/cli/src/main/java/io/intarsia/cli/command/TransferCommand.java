@@ -1,5 +1,8 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.offsite.OffsiteCopy;
+import io.intarsia.backup.offsite.OffsiteImage;
+import io.intarsia.backup.offsite.Retry;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
@@ -44,6 +47,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
+  private static final Retry RETRY =
+      new Retry() {
+        @Override
+        public <T> T whileBroken(Call<T> call) throws IOException {
+          return Retries.whileBroken(call::run);
+        }
+      };
+
   private final boolean isPush;
   private final Argument<List<String>> words;
   private final Argument<Boolean> all =
@@ -168,8 +179,13 @@ final class TransferCommand extends LibraryCommand {
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
       if (backups.get()) {
-        OffsiteCopy copy = new OffsiteCopy(library, other, store, rate, progress, done);
-        status = copy.run(retention.get(), verifyPercent.get());
+        OffsiteCopy copy = new OffsiteCopy(library, other, RETRY, store, rate, progress, done);
+        status =
+            switch (copy.run(retention.get(), verifyPercent.get())) {
+              case DONE -> ExitStatus.DONE;
+              case FAILED -> ExitStatus.FAILED;
+              case DAMAGE_FOUND -> ExitStatus.DAMAGE_FOUND;
+            };
         if (!retention.get().equals(Retention.NOTHING)) {
           gcIfDue(other);
         }
@@ -219,7 +235,7 @@ final class TransferCommand extends LibraryCommand {
       if (image.details().protectedVersions().isEmpty()) {
         continue;
       }
-      for (int number : OffsiteImage.read(from, to, image.name()).copiesOfProtected()) {
+      for (int number : OffsiteImage.read(from, to, RETRY, image.name()).copiesOfProtected()) {
         try {
           RecoveryService.of(to).setProtected(new ImageReference(image.name(), number), true);
         } catch (NotAllowedException e) {

@@ -1,10 +1,10 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.cli.nightly.settings.SettingsText;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NearestName;
+import io.intarsia.nightly.settings.SettingsText;
 import io.intarsia.remote.download.Source;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,6 @@ package io.intarsia.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.command.SimulatedHost.Guest;
-import io.intarsia.cli.nightly.NightlyJob;
-import io.intarsia.cli.nightly.settings.NightlySettings;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
@@ -16,6 +14,8 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.workspace.LowSpace;
+import io.intarsia.nightly.NightlyJob;
+import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.intarsia.backup.libvirt;
 
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.List;
 

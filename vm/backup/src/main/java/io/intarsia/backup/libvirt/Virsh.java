@@ -3,6 +3,7 @@ package io.intarsia.backup.libvirt;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.Json;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
 import java.nio.file.FileStore;

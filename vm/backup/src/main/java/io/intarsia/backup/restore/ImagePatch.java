@@ -1,12 +1,12 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.CoarseRanges;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Batch;
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.intarsia.boot.probe;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.boot.qemu.JsonChannel;
+import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.intarsia.boot.qemu;
 
-import io.intarsia.backup.libvirt.Json;
+import io.intarsia.library.host.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

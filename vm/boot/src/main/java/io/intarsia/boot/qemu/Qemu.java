@@ -1,9 +1,9 @@
 package io.intarsia.boot.qemu;
 
-import io.intarsia.backup.libvirt.Json;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.Json;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.io.InterruptedIOException;

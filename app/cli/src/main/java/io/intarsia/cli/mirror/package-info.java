@@ -1,5 +1,0 @@
-/** Copies a store's files to and from rclone remotes; see docs/internals/formats/mirror.md. */
-@NullMarked
-package io.intarsia.cli.mirror;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The nightly job: its steps, its record in the store, and its notifications. */
-@NullMarked
-package io.intarsia.cli.nightly;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The settings of the nightly job, from nightly.toml and the INTARSIA_BACKUP variables. */
-@NullMarked
-package io.intarsia.cli.nightly.settings;
-
-import org.jspecify.annotations.NullMarked;

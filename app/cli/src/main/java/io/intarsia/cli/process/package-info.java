@@ -1,5 +1,0 @@
-/** Child processes that are ended when they stop making progress. */
-@NullMarked
-package io.intarsia.cli.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.ImageName;
+import io.intarsia.backup.take.OtherHost;
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.report.NightlyRunReport;
+import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.RetentionPlan;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.store.error.NoSuchStoreException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the job would do now. It runs no hook and changes nothing. */
+public final class DryRun {
+  /**
+   * @param skipped why the VM would not be backed up, or null
+   * @param removed the versions that would be removed after its backup, as {@code NAME@V}
+   */
+  private record Plan(Vm vm, String retention, @Nullable String skipped, List<String> removed) {}
+
+  private final NightlySettings settings;
+  private final NightlyHost host;
+  private final List<String> steps = new ArrayList<>();
+  private final List<Plan> plans = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  public DryRun(NightlySettings settings, NightlyHost host) throws IOException {
+    this.settings = settings;
+    this.host = host;
+    Notifier.mail(settings);
+    try (StoreConnection store = NightlyJob.link(settings, host, NightlyJob.STORE_TIMEOUT)) {
+      planSteps(new StoreSteps(settings, new StepCommands(settings, host), store));
+      boolean hasStore = canOpen(store);
+      List<Vm> vms = vms(store);
+      for (Vm vm : vms) {
+        Plan plain = new Plan(vm, settings.retentionText(vm), null, List.of());
+        if (settings.isOn(Key.SKIP, vm)) {
+          plans.add(new Plan(vm, "all", "excluded by the settings", List.of()));
+        } else {
+          plans.add(hasStore ? store.call(library -> withHistory(plain, library)) : plain);
+        }
+      }
+    }
+    errors.addAll(0, settings.problems());
+    warnings.addAll(0, settings.warnings());
+  }
+
+  private void planSteps(StoreSteps storeSteps) {
+    if (settings.isOn(Key.BEFORE_JOB)) {
+      steps.add(Key.BEFORE_JOB.text());
+    }
+    steps.addAll(storeSteps.beforeBackups().keySet());
+    steps.add("backup");
+    steps.addAll(storeSteps.afterBackups(true).keySet());
+    if (settings.isOn(Key.AFTER_JOB)) {
+      steps.add(Key.AFTER_JOB.text());
+    }
+  }
+
+  private boolean canOpen(StoreConnection store) {
+    try {
+      return store.call(_ -> true);
+    } catch (IOException e) {
+      String why = Failure.of(e).message();
+      if (settings.isOn(Key.BEFORE_JOB)) {
+        warnings.add("removals are not shown, because before-job has not run: " + why);
+      } else if (e instanceof NoSuchStoreException && settings.isDefault(Key.STORE)) {
+        warnings.add("the store " + settings.get(Key.STORE) + " does not exist yet");
+      } else {
+        errors.add(why);
+      }
+      return false;
+    }
+  }
+
+  private List<Vm> vms(StoreConnection store) {
+    try {
+      List<Vm> vms = host.vms();
+      NightlyJob.checkSettings(settings, host, vms, store);
+      return vms;
+    } catch (IOException e) {
+      errors.add(Failure.of(e).message());
+      return List.of();
+    }
+  }
+
+  private Plan withHistory(Plan plan, Library library) throws IOException {
+    Vm vm = plan.vm();
+    String image = ImageName.of(library, vm);
+    String other = OtherHost.of(library, image, vm, host.name());
+    if (other != null && !host.isRunning(vm)) {
+      String why = "it is off, and its newest backup came from " + other;
+      return new Plan(vm, plan.retention(), why, List.of());
+    }
+    try {
+      List<Integer> numbers =
+          RetentionPlan.afterBackup(
+              library.versions(image),
+              library.removed(image),
+              settings.retention(vm),
+              Instant.now());
+      List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();
+      return new Plan(vm, plan.retention(), null, removed);
+    } catch (NotFoundException e) {
+      return plan; // this would be its first backup
+    }
+  }
+
+  /** What would make the job fail. */
+  public List<String> errors() {
+    return errors;
+  }
+
+  public List<String> warnings() {
+    return warnings;
+  }
+
+  public void text(TextOutput text) throws IOException {
+    NightlyRunReport.settings(text, settings.inForce(true));
+    text.line().line("steps: " + String.join(", ", steps));
+    if (!plans.isEmpty()) {
+      text.line();
+      new Columns<Plan>()
+          .left("VM", plan -> MessageLine.of(plan.vm().name()))
+          .left("KEEP", Plan::retention)
+          .left(
+              "WOULD REMOVE",
+              plan -> plan.removed().isEmpty() ? "-" : String.join(" ", plan.removed()))
+          .left(
+              "ACTION",
+              plan ->
+                  plan.skipped() == null ? "back up" : MessageLine.of("skip: " + plan.skipped()))
+          .print(text, plans);
+    }
+  }
+
+  public void json(JsonOutput json) {
+    json.object();
+    NightlyRunReport.settings(json, settings.inForce(true));
+    json.put("steps", steps).put("errors", errors).array("vms");
+    for (Plan plan : plans) {
+      json.object()
+          .put("vm", plan.vm().name())
+          .put("uuid", plan.vm().uuid())
+          .put("retention", plan.retention())
+          .put("skipped", plan.skipped())
+          .put("removed", plan.removed())
+          .endObject();
+    }
+    json.endArray().endObject();
+  }
+}

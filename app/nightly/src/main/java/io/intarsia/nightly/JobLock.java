@@ -1,0 +1,97 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps this host from running two jobs on one store. The file is empty unless a job is running or
+ * was killed; it then lists the VMs that the job was working on.
+ */
+public final class JobLock implements AutoCloseable {
+  private static final String RUNNING = "running";
+
+  /** Unlike a channel, it is not closed when a thread is interrupted. */
+  private final RandomAccessFile file;
+
+  private JobLock(RandomAccessFile file) {
+    this.file = file;
+  }
+
+  /** Returns null if another job holds the lock. */
+  public static @Nullable JobLock tryLock(String store, Map<String, String> environment)
+      throws IOException {
+    Path directory =
+        Files.isWritable(Path.of("/run"))
+            ? Path.of("/run/intarsia-nightly")
+            : Path.of(environment.getOrDefault("HOME", "/"), ".local/state/intarsia/nightly");
+    String name = UUID.nameUUIDFromBytes(store.getBytes(StandardCharsets.UTF_8)) + ".lock";
+    Path path = Files.createDirectories(directory).resolve(name);
+    RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
+    try {
+      // Whoever can read the file can lock it.
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+      if (file.getChannel().tryLock() != null) {
+        return new JobLock(file);
+      }
+    } catch (OverlappingFileLockException e) {
+      // Another thread holds it.
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+    file.close();
+    return null;
+  }
+
+  /** The VMs that a killed job was working on; null if the last job ended in order. */
+  public synchronized @Nullable List<Vm> leftovers() throws IOException {
+    byte[] bytes = new byte[Math.toIntExact(file.length())];
+    file.seek(0);
+    file.readFully(bytes);
+    return bytes.length == 0
+        ? null
+        : new String(bytes, StandardCharsets.UTF_8)
+            .lines()
+            .map(line -> line.split(" ", 2))
+            .filter(words -> words.length == 2)
+            .map(words -> new Vm(words[0], words[1]))
+            .toList();
+  }
+
+  /** Marks the job as unfinished until {@link #markEnded}. */
+  public void markRunning(List<Vm> active) {
+    StringBuilder text = new StringBuilder(RUNNING + "\n");
+    active.forEach(vm -> text.append(vm.uuid()).append(' ').append(vm.name()).append('\n'));
+    write(text.toString());
+  }
+
+  public void markEnded() {
+    write("");
+  }
+
+  private synchronized void write(String text) {
+    try {
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      file.seek(0);
+      file.write(bytes);
+      file.setLength(bytes.length);
+    } catch (IOException e) {
+      // The backups matter more. The next one also cleans up after a killed one.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

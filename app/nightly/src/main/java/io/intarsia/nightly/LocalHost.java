@@ -1,0 +1,112 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.Budget;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.KeyInput;
+import io.intarsia.command.terminal.ProgressTicks;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.nightly.process.Launcher;
+import io.intarsia.nightly.process.SupervisedProcess;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.client.ServerAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This machine. Each command runs in a process of its own, so that it has its own heap and can be
+ * killed if it hangs.
+ *
+ * @param program has the job's environment
+ * @param lock null in a dry run
+ */
+public record LocalHost(NightlySettings settings, Intarsia program, @Nullable JobLock lock)
+    implements NightlyHost {
+
+  @Override
+  public String name() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException e) {
+      return "localhost";
+    }
+  }
+
+  public Virsh virsh() {
+    String uri =
+        settings.isOn(Key.CONNECT)
+            ? settings.get(Key.CONNECT)
+            : settings.environment().get("LIBVIRT_DEFAULT_URI");
+    return uri == null ? Virsh.forDefaultUri() : new Virsh(uri);
+  }
+
+  @Override
+  public List<Vm> vms() throws IOException {
+    return Vm.all(virsh());
+  }
+
+  @Override
+  public boolean isRunning(Vm vm) throws IOException {
+    return !virsh().lists(vm.uuid(), "--state-shutoff");
+  }
+
+  @Override
+  public List<String> diskTargets(Vm vm) throws IOException {
+    return vm.diskTargets(virsh());
+  }
+
+  @Override
+  public Library openStore() throws IOException {
+    String store = settings.get(Key.STORE);
+    ServerAddress server = ServerAddress.parse(store);
+    if (server != null) {
+      return program.stores().open(server);
+    }
+    Path keyFile = settings.isOn(Key.KEY_FILE) ? Path.of(settings.get(Key.KEY_FILE)) : null;
+    return Libraries.open(
+        program.stores().place(Path.of(store)),
+        new KeyInput(keyFile, program.streams()),
+        Principal.ofProcess());
+  }
+
+  @Override
+  public int intarsia(
+      List<String> words, Duration timeout, Consumer<String> out, Consumer<String> err)
+      throws IOException {
+    List<String> command = new ArrayList<>(Launcher.words());
+    command.addAll(words);
+    Map<String, String> environment = settings.environment();
+    environment.put(ProgressTicks.VARIABLE, "1");
+    int jobs = Integer.parseInt(settings.get(Key.JOBS));
+    if (jobs > 1 && words.getFirst().equals("backup")) {
+      environment.put("INTARSIA_THREADS", "" + Math.max(1, Budget.threadLimit() / jobs));
+    }
+    return new SupervisedProcess(
+            "'intarsia " + words.getFirst() + "'", SupervisedProcess.Kind.COMMAND, timeout)
+        .run(command, environment, out, err);
+  }
+
+  @Override
+  public @Nullable Instant nextRun() {
+    return SystemdTimer.nextRun();
+  }
+
+  @Override
+  public void setActive(List<Vm> vms) {
+    if (lock != null) {
+      lock.markRunning(vms);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.library.Library;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The host that the job runs on. The job takes the date from the store, never from here. */
+public interface NightlyHost {
+  String name();
+
+  /** The VMs that libvirt knows. */
+  List<Vm> vms() throws IOException;
+
+  boolean isRunning(Vm vm) throws IOException;
+
+  /** The target names of a VM's disks, such as {@code vda}. */
+  List<String> diskTargets(Vm vm) throws IOException;
+
+  Library openStore() throws IOException;
+
+  /**
+   * Runs a command of Intarsia on the job's store, and returns its exit status.
+   *
+   * @param timeout the longest time without progress
+   * @param out receives the lines of standard output, and {@code err} those of standard error
+   */
+  int intarsia(List<String> words, Duration timeout, Consumer<String> out, Consumer<String> err)
+      throws IOException;
+
+  /** The earliest time of the next run, if a timer is known. */
+  default @Nullable Instant nextRun() {
+    return null;
+  }
+
+  /** Learns which VMs need cleaning up if the job is killed now. */
+  default void setActive(List<Vm> vms) {}
+}

@@ -1,0 +1,337 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyRun.State;
+import io.intarsia.library.workspace.Threads;
+import io.intarsia.nightly.process.SupervisedProcess;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of the nightly job. A step that fails or hangs does not prevent the others. An
+ * interruption or the time limit stops the run, which still cleans up, records itself and notifies.
+ */
+public final class NightlyJob {
+  /** Clients give up on a dead server sooner, with a better message. */
+  static final Duration STORE_TIMEOUT = Duration.ofSeconds(390);
+
+  /** For a store that the job's own commands may not have made available yet, or any more. */
+  private static final Duration ABSENT_STORE_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The job's result, and its exit status. */
+  public record Result(NightlyRun run, int status) {}
+
+  /** Ends what a killed backup has left running in a VM. */
+  @FunctionalInterface
+  public interface Release {
+    void run(Vm vm) throws IOException;
+  }
+
+  private final NightlySettings settings;
+  private final NightlyHost host;
+  private final JobOutput output;
+  private final RunRecorder recorder;
+  private final Notifier notifier;
+  private volatile boolean isStoreOpen;
+
+  public NightlyJob(NightlySettings settings, NightlyHost host, JobOutput output) {
+    this.settings = settings;
+    this.host = host;
+    this.output = output;
+    this.recorder = new RunRecorder(settings, host, output);
+    this.notifier = new Notifier(settings);
+  }
+
+  public Result run() {
+    List<String> warnings = new ArrayList<>();
+    try (StoreConnection store = link(STORE_TIMEOUT)) {
+      String stop = runWithinLimit(store);
+      if (stop != null) {
+        recorder.add("job").fail(stop);
+      }
+      recorder.end(stop == null ? State.SUCCEEDED : State.STOPPED);
+      recordEnd(store, warnings);
+      if (!settings.isOn(Key.AFTER_JOB)) {
+        return finish(warnings, store);
+      }
+    }
+    afterJob();
+    try (StoreConnection store = link(ABSENT_STORE_TIMEOUT)) {
+      return finish(warnings, store);
+    }
+  }
+
+  /** Does what a killed run could not do. Its record already counts as killed. */
+  public Result cleanUp(List<Vm> active, Release release) {
+    recorder.add("job").fail("the job was killed");
+    for (Vm vm : active) {
+      Step step = recorder.add("backup " + vm.name(), vm, null);
+      step.run(_ -> release.run(vm));
+      step.run(_ -> VmSteps.hooks(settings, vm, step).after(vm, "failed"));
+    }
+    recorder.end(State.KILLED);
+    if (settings.isOn(Key.AFTER_JOB)) {
+      afterJob();
+    }
+    return finish(List.of(), null);
+  }
+
+  /** Fails and notifies without touching the store, whose record may belong to another job. */
+  public Result refuse(String why) {
+    recorder.add("start").fail(why);
+    recorder.end(State.FAILED);
+    return finish(List.of(), null);
+  }
+
+  private StoreConnection link(Duration timeout) {
+    return link(settings, host, timeout);
+  }
+
+  static StoreConnection link(NightlySettings settings, NightlyHost host, Duration timeout) {
+    return new StoreConnection(
+        host,
+        settings.get(Key.STORE),
+        Collections.min(List.of(timeout, settings.duration(Key.STEP_TIMEOUT, null))));
+  }
+
+  /** Returns why the steps were stopped, or null. */
+  private @Nullable String runWithinLimit(StoreConnection store) {
+    Duration limit = settings.duration(Key.TIMEOUT, null);
+    String stop = null;
+    try (ExecutorService threads = Threads.start("nightly", 2)) {
+      Future<?> heartbeat = threads.submit(() -> beat(store));
+      Future<?> steps = threads.submit(() -> runSteps(store));
+      try {
+        steps.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        stop = "stopped by a signal";
+      } catch (TimeoutException e) {
+        stop = "timed out: the job's time limit is " + Durations.brief(limit);
+      } catch (ExecutionException e) {
+        stop = "internal error: " + e.getCause();
+      }
+      steps.cancel(true);
+      heartbeat.cancel(true);
+    }
+    return Thread.interrupted() && stop == null ? "stopped by a signal" : stop;
+  }
+
+  private void beat(StoreConnection store) {
+    try {
+      while (true) {
+        Thread.sleep(NightlyRun.HEARTBEAT);
+        if (isStoreOpen) {
+          recorder.beat(store);
+        } else if (recorder.wasRecorded()) {
+          recordEarly();
+        }
+      }
+    } catch (InterruptedException e) {
+      // The steps have ended.
+    }
+  }
+
+  private void runSteps(StoreConnection store) {
+    StoreSteps storeSteps = new StoreSteps(settings, new StepCommands(settings, host), store);
+    Step check = recorder.add("settings");
+    boolean isPrepared = !settings.isOn(Key.BEFORE_JOB) || beforeJob();
+    isStoreOpen =
+        start(
+            recorder.add("store"),
+            step -> {
+              if (isPrepared) {
+                storeSteps.createIfDefault(step);
+              }
+              store.call(_ -> true);
+            });
+    List<Vm> vms = new ArrayList<>();
+    if (isStoreOpen) {
+      recorder.update(store);
+      start(recorder.add("list VMs"), step -> listVms(step, store, vms));
+    }
+    check.run(this::reportSettings);
+    if (isStoreOpen) {
+      List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
+      planned.add(new VmSteps(vms, settings, host, store, recorder)::run);
+      planned.addAll(plan(storeSteps.afterBackups(isPrepared), store));
+      recorder.update(store);
+      planned.forEach(Runnable::run);
+    }
+  }
+
+  private List<Runnable> plan(Map<String, Step.Work> works, StoreConnection store) {
+    List<Runnable> planned = new ArrayList<>();
+    works.forEach((name, work) -> {
+      Step step = recorder.add(name);
+      planned.add(() ->
+          start(
+              step,
+              _ -> {
+                recorder.update(store);
+                work.run(step);
+              }));
+    });
+    return planned;
+  }
+
+  /** Leaves the step pending if the job is stopping. */
+  private static boolean start(Step step, Step.Work work) {
+    return !Thread.currentThread().isInterrupted() && step.run(work);
+  }
+
+  private boolean beforeJob() {
+    return start(
+        recorder.add("before-job"),
+        step -> {
+          recordEarly();
+          hook(step, Key.BEFORE_JOB, SupervisedProcess.Kind.HOOK, "");
+        });
+  }
+
+  /** If the store is already there, it learns of a run that is killed during before-job. */
+  private void recordEarly() {
+    try (StoreConnection early = link(ABSENT_STORE_TIMEOUT)) {
+      recordIfReachable(early);
+    }
+  }
+
+  private void afterJob() {
+    String result = recorder.snapshot().state().isFailure() ? "failed" : "ok";
+    recorder
+        .add("after-job")
+        .run(step -> hook(step, Key.AFTER_JOB, SupervisedProcess.Kind.CLEANUP, result));
+    Thread.interrupted(); // the notifications are still due
+  }
+
+  private void hook(Step step, Key key, SupervisedProcess.Kind kind, String result)
+      throws IOException {
+    Map<String, String> environment = settings.environment();
+    environment.put("INTARSIA_RESULT", result);
+    new SupervisedProcess("the command", kind, settings.duration(Key.HOOK_TIMEOUT, null))
+        .runShell(settings.get(key), environment, step::err);
+  }
+
+  private void listVms(Step step, StoreConnection store, List<Vm> vms) throws IOException {
+    vms.addAll(host.vms());
+    if (vms.isEmpty()) {
+      step.note("libvirt has no VMs to back up");
+    }
+    for (Vm vm : vms) {
+      if (settings.isOn(Key.SKIP, vm)) {
+        step.note(vm.name() + ": skipped, because the settings exclude it");
+      }
+    }
+    checkSettings(settings, host, vms, store);
+    Map<String, Long> millis = durationsInStoppedRun(store);
+    vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
+  }
+
+  /** A VM that used up the previous run's time goes last, so that the others get their turn. */
+  private Map<String, Long> durationsInStoppedRun(StoreConnection store) {
+    Map<String, Long> millis = new HashMap<>();
+    try {
+      store.call(library -> library.backups().runsOn(host.name())).stream()
+          .filter(run -> run.state() != State.RUNNING)
+          .limit(1)
+          .filter(run -> run.state() == State.STOPPED || run.state() == State.KILLED)
+          .flatMap(run -> run.steps().stream())
+          .forEach(step -> millis.put(String.valueOf(step.vm()), step.millis()));
+    } catch (IOException e) {
+      // The usual order will do.
+    }
+    return millis;
+  }
+
+  /** Compares the settings with the host's VMs. */
+  static void checkSettings(
+      NightlySettings settings, NightlyHost host, List<Vm> vms, StoreConnection store) {
+    settings.checkSkipped(vms);
+    settings.checkVms(withVmsOfOtherHosts(vms, store));
+    for (Vm vm : vms) {
+      if (!settings.isOn(Key.SKIP, vm) && !settings.list(Key.EXCLUDE_DISKS, vm).isEmpty()) {
+        try {
+          settings.checkExcludedDisks(vm, host.diskTargets(vm));
+        } catch (IOException e) {
+          // The VM's backup reports that libvirt cannot describe it.
+        }
+      }
+    }
+  }
+
+  private static List<Vm> withVmsOfOtherHosts(List<Vm> own, StoreConnection store) {
+    try {
+      return Vm.known(own, store.call(it -> it.backups().list()));
+    } catch (IOException e) {
+      return own; // the others' settings then count as wrong, which only suspends retention
+    }
+  }
+
+  private void reportSettings(Step step) {
+    settings.warnings().forEach(step::note);
+    for (String problem : settings.problems()) {
+      step.note(problem);
+      step.failQuietly(problem, ExitStatus.FAILED);
+    }
+    if (!settings.problems().isEmpty()) {
+      step.note("no backups are removed until the settings are corrected");
+    }
+  }
+
+  /** A run fails if its store hangs, or if it would look killed because its end is not recorded. */
+  private void recordEnd(StoreConnection store, List<String> warnings) {
+    try {
+      recorder.record(store);
+      for (BackupStatus vm : store.call(library -> library.backups().list())) {
+        if (NightlyRun.of(List.of(recorder.snapshot()), vm) != null) {
+          vm.warnings().forEach(warning -> warnings.add(vm.vm() + ": " + warning));
+        }
+      }
+    } catch (IOException e) {
+      if (isStoreOpen && (recorder.wasRecorded() || store.hasTimedOut())) {
+        recorder.add("record").fail(Failure.of(e).message());
+      }
+    }
+  }
+
+  /**
+   * @param store receives the steps that follow the end of the run; null to record nothing
+   */
+  private Result finish(List<String> warnings, @Nullable StoreConnection store) {
+    notifier.send(recorder, warnings);
+    if (store != null && (notifier.isConfigured() || settings.isOn(Key.AFTER_JOB))) {
+      recordIfReachable(store);
+    }
+    NightlyRun run = recorder.snapshot();
+    if (run.state().isFailure()) {
+      output.note("the nightly job " + run.summary());
+    }
+    return new Result(run, recorder.exitStatus());
+  }
+
+  private void recordIfReachable(StoreConnection store) {
+    try {
+      recorder.record(store);
+    } catch (IOException e) {
+      // The job's commands may mount and unmount the store.
+    }
+  }
+}

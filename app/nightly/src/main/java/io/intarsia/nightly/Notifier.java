@@ -1,0 +1,128 @@
+package io.intarsia.nightly;
+
+import io.intarsia.command.terminal.PasswordInput;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.workspace.Threads;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.client.OutboundConnections;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.notify.Mail;
+import io.intarsia.server.notify.Message;
+import io.intarsia.server.notify.Webhook;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the result of a run. It needs nothing from the store, which may be what failed. */
+final class Notifier {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int PING_ATTEMPTS = 3;
+  private static final Duration PING_PAUSE = Duration.ofSeconds(2);
+
+  private final NightlySettings settings;
+  private final OutboundConnections outward;
+  private final @Nullable Mail mail;
+
+  /** Adds mail settings that do not fit together to the problems, before anything is removed. */
+  Notifier(NightlySettings settings) {
+    this.settings = settings;
+    this.outward = new OutboundConnections(settings.environment());
+    this.mail = mail(settings);
+  }
+
+  static @Nullable Mail mail(NightlySettings settings) {
+    List<String> to = settings.list(Key.MAIL, null);
+    if (to.isEmpty()) {
+      return null;
+    }
+    boolean hasPassword = settings.isOn(Key.SMTP_PASSWORD_FILE);
+    try {
+      return Mail.of(
+          to,
+          settings.isOn(Key.MAIL_FROM) ? settings.get(Key.MAIL_FROM) : to.getFirst(),
+          settings.get(Key.SMTP),
+          hasPassword ? PasswordInput.choose(Path.of(settings.get(Key.SMTP_PASSWORD_FILE))) : null);
+    } catch (IOException e) {
+      String source = settings.source(hasPassword ? Key.SMTP_PASSWORD_FILE : Key.SMTP);
+      settings.addProblem(source + ": " + Failure.of(e).message());
+      return null;
+    }
+  }
+
+  boolean isConfigured() {
+    return mail != null
+        || settings.isOn(Key.WEBHOOK)
+        || settings.isOn(Key.PING)
+        || settings.isOn(Key.PING_FAILURE);
+  }
+
+  /** Adds a step for each channel. The ping is last, so that it also covers the others. */
+  void send(RunRecorder recorder, List<String> warnings) {
+    NightlyRun run = recorder.snapshot();
+    if (run.state().isFailure() || settings.get(Key.NOTIFY).equals("always")) {
+      Message message = Message.of(run, warnings);
+      if (settings.isOn(Key.WEBHOOK)) {
+        Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
+        deliver(recorder.add("webhook"), _ -> webhook.send(message, outward));
+      }
+      if (mail != null) {
+        Mail channel = mail;
+        deliver(recorder.add("mail"), _ -> channel.send(message, outward));
+      }
+    }
+    String url = recorder.snapshot().state().isFailure() ? failureUrl() : settings.get(Key.PING);
+    if (!url.isEmpty()) {
+      deliver(recorder.add("ping"), _ -> ping(new Webhook(url)));
+    }
+  }
+
+  /** Healthchecks and compatible services take a request for URL/fail as a failure. */
+  private String failureUrl() {
+    return settings.isSet(Key.PING_FAILURE) || !settings.isOn(Key.PING)
+        ? settings.get(Key.PING_FAILURE)
+        : settings.get(Key.PING).replaceFirst("/*(\\?|$)", "/fail$1");
+  }
+
+  /** Unlike a message, a ping does no harm if it arrives twice. */
+  private void ping(Webhook monitor) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        monitor.ping(outward);
+        return;
+      } catch (IOException e) {
+        if (attempt == PING_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(PING_PAUSE.toNanos());
+      }
+    }
+  }
+
+  /** A peer that trickles its answer would outlast the timeouts of the connection. */
+  private static void deliver(Step step, Step.Work work) {
+    step.run(_ -> {
+      FutureTask<Boolean> sending =
+          new FutureTask<>(() -> {
+            work.run(step);
+            return true;
+          });
+      Threads.ahead("notify", sending);
+      try {
+        sending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+      } catch (TimeoutException | InterruptedException e) {
+        throw new LibraryException("the recipient did not respond in time", e);
+      }
+    });
+  }
+}

@@ -1,0 +1,120 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.library.backup.JobProcess;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyRun.State;
+import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.backup.NightlyStep.Outcome;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the steps of a run, and records them in the store. Thread-safe. */
+final class RunRecorder {
+  private final String id = UUID.randomUUID().toString().substring(0, 8);
+  private final String process = JobProcess.current();
+  private final Instant started = now();
+  private final List<Step> steps = new CopyOnWriteArrayList<>();
+  private final NightlySettings settings;
+  private final String host;
+  private final JobOutput output;
+  private final @Nullable Instant next;
+  private volatile State state = State.RUNNING;
+  private volatile boolean wasRecorded;
+  private volatile boolean hasFailed;
+
+  RunRecorder(NightlySettings settings, NightlyHost host, JobOutput output) {
+    this.settings = settings;
+    this.host = host.name();
+    this.next = host.nextRun();
+    this.output = output;
+  }
+
+  /** Only for the job's own report. The store dates the record by its clock. */
+  private static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  Step add(String name) {
+    return add(name, null, null);
+  }
+
+  Step add(String name, @Nullable Vm vm, @Nullable String retention) {
+    Step step = new Step(name, vm, retention, output);
+    steps.add(step);
+    return step;
+  }
+
+  /**
+   * @param result {@code SUCCEEDED} stands unless a step has failed, or fails later
+   */
+  void end(State result) {
+    state = result;
+  }
+
+  NightlyRun snapshot() {
+    State now = state;
+    List<NightlyStep> all =
+        steps.stream()
+            .map(step -> step.snapshot(settings::withoutSecrets))
+            .map(step -> now == State.RUNNING ? step : step.abandoned())
+            .toList();
+    boolean hasFailure = all.stream().anyMatch(step -> step.outcome() == Outcome.FAILED);
+    State result = now == State.SUCCEEDED && hasFailure ? State.FAILED : now;
+    return new NightlyRun(
+        id, host, process, started, now(), result, next, settings.inForce(false), all);
+  }
+
+  /** That of the last step that failed: 3 for damage, otherwise 1. */
+  int exitStatus() {
+    int last = ExitStatus.FAILED;
+    for (Step step : steps) {
+      last = step.status() == ExitStatus.DONE ? last : step.status();
+    }
+    return snapshot().state().isFailure() ? last : ExitStatus.DONE;
+  }
+
+  void record(StoreConnection store) throws IOException {
+    store.call(library -> {
+      library.backups().recordRun(snapshot());
+      return true;
+    });
+    wasRecorded = true;
+    hasFailed = false;
+  }
+
+  /** Whether the store has a record of this run. */
+  boolean wasRecorded() {
+    return wasRecorded;
+  }
+
+  /** Records the run between two steps. After a failure, only the heartbeat tries again. */
+  void update(StoreConnection store) {
+    if (!hasFailed) {
+      beat(store);
+    }
+  }
+
+  /** The backups continue even if the store is full, or its server is of an older release. */
+  void beat(StoreConnection store) {
+    try {
+      record(store);
+    } catch (InterruptedIOException e) {
+      // The job is ending, and records itself once more.
+    } catch (IOException e) {
+      if (!hasFailed) {
+        output.note("cannot record this run in the store: " + Failure.of(e).message());
+      }
+      hasFailed = true;
+    }
+  }
+}

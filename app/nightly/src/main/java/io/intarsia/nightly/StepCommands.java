@@ -1,0 +1,114 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.library.history.Retention;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the settings into commands of Intarsia, and runs them for a step. */
+record StepCommands(NightlySettings settings, NightlyHost host) {
+
+  List<String> backup(Vm vm) {
+    List<String> words = new ArrayList<>(List.of("backup", vm.uuid(), "--log-disks"));
+    option(words, "--connect", Key.CONNECT, null);
+    option(words, "--scratch", Key.SCRATCH, vm);
+    option(words, "--limit-rate", Key.LIMIT_RATE, vm);
+    settings
+        .list(Key.EXCLUDE_DISKS, vm)
+        .forEach(disk -> words.add("--exclude=" + vm.uuid() + ":" + disk));
+    if (!settings.isOn(Key.FREEZE, vm)) {
+      words.add("--no-freeze");
+    }
+    if (!settings.get(Key.CHECKPOINT, vm).equals("memory")) {
+      words.add(settings.isOn(Key.CHECKPOINT, vm) ? "--checkpoint" : "--no-checkpoint");
+    }
+    keep(words, settings.retention(vm));
+    return words;
+  }
+
+  List<String> push() {
+    List<String> words = new ArrayList<>(List.of("push", "--backups", settings.get(Key.PUSH)));
+    option(words, "--limit-rate", Key.PUSH_LIMIT_RATE, null);
+    option(words, "--from-key-file", Key.PUSH_KEY_FILE, null);
+    option(words, "--verify", Key.PUSH_VERIFY, null);
+    keep(words, settings.pushRetention());
+    return words;
+  }
+
+  List<String> mirror() {
+    List<String> words = new ArrayList<>(List.of("mirror", settings.get(Key.MIRROR)));
+    option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE, null);
+    return words;
+  }
+
+  List<String> testBoot(String version) {
+    List<String> words = new ArrayList<>(List.of("test-boot", version));
+    words.add("--timeout=" + settings.duration(Key.TEST_BOOT_TIMEOUT, null).toSeconds());
+    option(words, "--memory", Key.TEST_BOOT_MEMORY, null);
+    option(words, "--cpus", Key.TEST_BOOT_CPUS, null);
+    option(words, "--firmware", Key.TEST_BOOT_FIRMWARE, null);
+    option(words, "--output", Key.TEST_BOOT_OUTPUT, null);
+    if (!settings.isOn(Key.TEST_BOOT_KVM)) {
+      words.add("--no-kvm");
+    }
+    return words;
+  }
+
+  private void option(List<String> words, String option, Key key, @Nullable Vm vm) {
+    if (settings.isOn(key, vm)) {
+      words.add(option + "=" + settings.get(key, vm));
+    }
+  }
+
+  private void keep(List<String> words, Retention kept) {
+    List<String> periods = List.of("last", "daily", "weekly", "monthly");
+    List<Integer> counts = List.of(kept.last(), kept.daily(), kept.weekly(), kept.monthly());
+    for (int i = 0; i < periods.size(); i++) {
+      if (counts.get(i) > 0) {
+        words.add("--keep-" + periods.get(i) + "=" + counts.get(i));
+      }
+    }
+    if (!kept.equals(Retention.NOTHING)) {
+      option(words, "--time-zone", Key.TIME_ZONE, null);
+    }
+  }
+
+  /** Runs a command, and fails the step unless its status is 0. Returns the status. */
+  int require(Step step, List<String> words) throws IOException {
+    int status = run(step, words);
+    if (status != ExitStatus.DONE) {
+      fail(step, words, status);
+    }
+    return status;
+  }
+
+  int run(Step step, List<String> words) throws IOException {
+    List<String> whole = new ArrayList<>(words);
+    option(whole, "--key-file", Key.KEY_FILE, null);
+    Duration timeout = settings.duration(Key.STEP_TIMEOUT, null);
+    if (words.getFirst().equals("test-boot")) {
+      timeout = timeout.plus(settings.duration(Key.TEST_BOOT_TIMEOUT, null));
+    }
+    step.takeLastError();
+    return host.intarsia(whole, timeout, step::out, step::err);
+  }
+
+  static void fail(Step step, List<String> words, int status) {
+    String lastError = step.takeLastError();
+    if (status == ExitStatus.DAMAGE_FOUND) {
+      step.failQuietly(lastError.isEmpty() ? "damage was found" : lastError, status);
+    } else if (lastError.isEmpty() || status > 128) {
+      String how =
+          status > 128 ? "was ended by signal " + (status - 128) : "exited with status " + status;
+      step.fail("'intarsia " + words.getFirst() + "' " + how);
+    } else {
+      step.failQuietly(lastError, ExitStatus.FAILED);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.intarsia.nightly;
+
+import io.intarsia.library.host.HostProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Asks systemd when the packaged timer next elapses. */
+final class SystemdTimer {
+  private static final Pattern CALENDAR = Pattern.compile("OnCalendar=(.*?) ;");
+  private static final Pattern TIME = Pattern.compile("([\\d-]{10}) ([\\d:]{8}) UTC");
+
+  private SystemdTimer() {}
+
+  /** The time before the timer's random delay; null if the timer is not active. */
+  static @Nullable Instant nextRun() {
+    if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+      return null;
+    }
+    try {
+      // A timer does not compute its next time while its service is running.
+      String timer =
+          output(
+              "systemctl",
+              "show",
+              "--property=ActiveState,TimersCalendar",
+              "intarsia-backup.timer");
+      if (timer.lines().noneMatch("ActiveState=active"::equals)) {
+        return null;
+      }
+      List<Instant> times = new ArrayList<>();
+      for (MatchResult calendar : CALENDAR.matcher(timer).results().toList()) {
+        Matcher time = TIME.matcher(output("systemd-analyze", "calendar", calendar.group(1)));
+        while (time.find()) {
+          times.add(Instant.parse(time.group(1) + "T" + time.group(2) + "Z"));
+        }
+      }
+      return times.stream().min(Comparator.naturalOrder()).orElse(null);
+    } catch (IOException | TimeoutException | DateTimeParseException e) {
+      return null;
+    }
+  }
+
+  private static String output(String... words) throws IOException, TimeoutException {
+    return HostProgram.await(new ProcessBuilder(words).start(), "", Duration.ofSeconds(30))
+        .output();
+  }
+}

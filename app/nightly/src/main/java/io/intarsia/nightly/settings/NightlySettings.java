@@ -1,0 +1,309 @@
+package io.intarsia.nightly.settings;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.library.backup.NightlyRun.Setting;
+import io.intarsia.library.history.Retention;
+import io.intarsia.library.reference.NearestName;
+import io.intarsia.nightly.settings.Assignments.Assignment;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings in force. Options override variables, and variables override nightly.toml. A wrong
+ * setting is left out and becomes a {@link #problems problem}.
+ */
+public final class NightlySettings {
+  private final List<Assignment> all = new ArrayList<>();
+  private final List<Assignment> ofFile;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final Map<String, String> requiredVms = new LinkedHashMap<>();
+  private final Map<String, String> environment;
+
+  /**
+   * Reads the settings. A missing file is empty.
+   *
+   * @param variables a file like /etc/default/intarsia-backup, or null
+   */
+  public NightlySettings(Path toml, @Nullable Path variables, Map<String, String> environment) {
+    Variables read = new Variables(variables, environment);
+    this.environment = read.environment;
+    add(TomlFile.read(toml));
+    this.ofFile = List.copyOf(all);
+    add(read.found);
+    for (Assignment earlier : ofFile) {
+      read.found.valid.stream()
+          .filter(later -> isSameSetting(earlier, later))
+          .reduce((_, last) -> last)
+          .filter(later -> !later.values().equals(earlier.values()) && !later.key().isList())
+          .ifPresent(later -> resolve(earlier, later));
+    }
+  }
+
+  private static boolean isSameSetting(Assignment one, Assignment other) {
+    return one.key() == other.key() && Objects.equals(one.vm(), other.vm());
+  }
+
+  /** Whichever of two retention counts was meant, the larger one loses nothing. */
+  private void resolve(Assignment ofFile, Assignment ofVariable) {
+    Key key = ofFile.key();
+    boolean keepsMore =
+        (Key.KEEP.contains(key) || Key.PUSH_KEEP.contains(key))
+            && number(ofFile.values().getFirst()) > number(ofVariable.values().getFirst());
+    if (keepsMore) {
+      all.remove(ofFile);
+      all.add(ofFile);
+    }
+    warnings.add(
+        "%s is set in both %s and %s; the %s applies"
+            .formatted(
+                name(ofFile),
+                ofFile.source(),
+                ofVariable.source(),
+                keepsMore ? "first" : "second"));
+  }
+
+  private void add(Assignments found) {
+    all.addAll(found.valid);
+    problems.addAll(found.problems);
+    found.requiredVms.forEach(requiredVms::putIfAbsent);
+  }
+
+  /** Overrides a general setting. */
+  public void set(Key key, String value, String source) {
+    Assignments found = new Assignments();
+    found.add(null, key, key.text(), List.of(value), source);
+    add(found);
+  }
+
+  /** Notes a mistake that was found elsewhere. */
+  public void addProblem(String text) {
+    problems.add(text);
+  }
+
+  /**
+   * Checks that the settings name only VMs that exist.
+   *
+   * @param known the VMs of this host, and those of other hosts that use the store
+   */
+  public void checkVms(List<Vm> known) {
+    List<String> names = known.stream().map(Vm::name).toList();
+    requiredVms.forEach((vm, source) -> {
+      if (known.stream().noneMatch(each -> each.is(vm))) {
+        problems.add(source + ": there is no VM '" + vm + "'" + NearestName.question(vm, names));
+      }
+    });
+    for (Assignment each : all) {
+      String vm = each.vm();
+      if (vm != null && !requiredVms.containsKey(vm) && known.stream().noneMatch(it -> it.is(vm))) {
+        warnings.add(each.source() + ": --exclude " + vm + " does not match any VM to back up");
+      }
+    }
+  }
+
+  /** Checks that a general {@code skip} leaves some VM of this host to back up. */
+  public void checkSkipped(List<Vm> own) {
+    if (isOn(Key.SKIP) && !own.isEmpty() && own.stream().allMatch(vm -> isOn(Key.SKIP, vm))) {
+      problems.add(source(Key.SKIP) + ": skip is outside a [vm.NAME] table, so no VM is backed up");
+    }
+  }
+
+  /**
+   * Checks that {@code exclude-disks} leaves a VM something to back up. An unknown disk is only a
+   * warning, because it may be detached for a while. So is anything about the option {@code
+   * --exclude} in a variable, as it is for {@code backup}.
+   *
+   * @param targets the VM's disks
+   */
+  public void checkExcludedDisks(Vm vm, List<String> targets) {
+    List<Assignment> exclusions = own(Key.EXCLUDE_DISKS, vm);
+    for (Assignment each : exclusions) {
+      each.values().stream()
+          .filter(disk -> !targets.contains(disk))
+          .forEach(disk ->
+              warnings.add("%s: %s has no disk '%s'".formatted(each.source(), vm.name(), disk)));
+    }
+    if (!targets.isEmpty() && list(Key.EXCLUDE_DISKS, vm).containsAll(targets)) {
+      (ofFile.contains(exclusions.getFirst()) ? problems : warnings)
+          .add(
+              "%s: every disk of %s is excluded; to leave the VM out, use skip"
+                  .formatted(exclusions.getFirst().source(), vm.name()));
+    }
+  }
+
+  /** What is wrong, each with its file and line or its variable. */
+  public List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** The environment of the job's commands, which selects the store. */
+  public Map<String, String> environment() {
+    Map<String, String> whole = new HashMap<>(environment);
+    whole.put("INTARSIA_STORE", get(Key.STORE));
+    return whole;
+  }
+
+  /** The assignments that apply to a VM or, for null, to the job. The last one counts. */
+  private List<Assignment> find(Key key, @Nullable Vm vm) {
+    List<Assignment> own = own(key, vm);
+    return own.isEmpty()
+        ? all.stream().filter(each -> each.key() == key && each.vm() == null).toList()
+        : own;
+  }
+
+  private List<Assignment> own(Key key, @Nullable Vm vm) {
+    return all.stream()
+        .filter(each -> each.key() == key && vm != null && each.vm() != null && vm.is(each.vm()))
+        .toList();
+  }
+
+  public boolean isSet(Key key) {
+    return !find(key, null).isEmpty();
+  }
+
+  public boolean isDefault(Key key) {
+    return get(key).equals(key.defaultValue);
+  }
+
+  /** Whether the store is behind a server or SSH. Other stores have absolute paths. */
+  public boolean hasRemoteStore() {
+    return !get(Key.STORE).startsWith("/");
+  }
+
+  /** The file and line, or the variable, of a general setting. */
+  public String source(Key key) {
+    return isSet(key) ? find(key, null).getLast().source() : "default";
+  }
+
+  public String get(Key key) {
+    return get(key, null);
+  }
+
+  public String get(Key key, @Nullable Vm vm) {
+    List<Assignment> found = find(key, vm);
+    return found.isEmpty() ? key.defaultValue : String.join(", ", found.getLast().values());
+  }
+
+  public List<String> list(Key key, @Nullable Vm vm) {
+    return find(key, vm).stream().flatMap(each -> each.values().stream()).distinct().toList();
+  }
+
+  /** Whether a setting is neither empty nor {@code no}. */
+  public boolean isOn(Key key, @Nullable Vm vm) {
+    return !get(key, vm).isEmpty() && !get(key, vm).equals(Values.NO);
+  }
+
+  public boolean isOn(Key key) {
+    return isOn(key, null);
+  }
+
+  public Duration duration(Key key, @Nullable Vm vm) {
+    return Durations.parse(get(key, vm));
+  }
+
+  /** A VM's own rules replace the general policy as a whole. A wrong setting suspends both. */
+  public Retention retention(Vm vm) {
+    boolean hasOwn = Key.KEEP.stream().anyMatch(key -> !own(key, vm).isEmpty());
+    return retention(
+        Key.KEEP.stream().map(key -> hasOwn && own(key, vm).isEmpty() ? "" : get(key, vm)));
+  }
+
+  /** A VM's policy in words, such as {@code 7 daily, 4 weekly}. */
+  public String retentionText(Vm vm) {
+    Retention kept = retention(vm);
+    if (kept.equals(Retention.NOTHING)) {
+      return problems.isEmpty() ? "all" : "all (wrong setting)";
+    }
+    return Stream.of(
+            kept.last() + " last",
+            kept.daily() + " daily",
+            kept.weekly() + " weekly",
+            kept.monthly() + " monthly")
+        .filter(rule -> !rule.startsWith("0"))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The policy for the store that {@link Key#PUSH} names. */
+  public Retention pushRetention() {
+    return retention(Key.PUSH_KEEP.stream().map(this::get));
+  }
+
+  private Retention retention(Stream<String> values) {
+    int[] counts = values.mapToInt(NightlySettings::number).toArray();
+    return problems.isEmpty()
+        ? new Retention(counts[0], counts[1], counts[2], counts[3])
+            .in(Retention.zone(get(Key.TIME_ZONE)))
+        : Retention.NOTHING;
+  }
+
+  private static int number(String value) {
+    return value.isEmpty() ? 0 : Integer.parseInt(value);
+  }
+
+  /** The settings in force. Commands and the URLs of monitoring services may hold credentials. */
+  public List<Setting> inForce(boolean withCommands) {
+    Map<String, Setting> shown = new LinkedHashMap<>();
+    for (Key key : Key.values()) {
+      if (isSet(key) || (!key.defaultValue.isEmpty() && isRelevant(key))) {
+        String value = key.isList() ? String.join(", ", list(key, null)) : get(key);
+        shown.put(
+            key.text(), new Setting(key.text(), shown(key, value, withCommands), source(key)));
+      }
+    }
+    for (Assignment each : all) {
+      if (each.vm() != null) {
+        List<String> values =
+            each.key().isList() ? list(each.key(), new Vm("", each.vm())) : each.values();
+        String value = shown(each.key(), String.join(", ", values), withCommands);
+        shown.put(name(each), new Setting(name(each), value, each.source()));
+      }
+    }
+    return List.copyOf(shown.values());
+  }
+
+  private boolean isRelevant(Key key) {
+    return switch (key) {
+      case PUSH_VERIFY -> isOn(Key.PUSH);
+      case TEST_BOOT_TIMEOUT, TEST_BOOT_KVM -> isOn(Key.TEST_BOOT);
+      case SMTP -> isOn(Key.MAIL);
+      case NOTIFY -> isOn(Key.MAIL) || isOn(Key.WEBHOOK);
+      default -> key != Key.SKIP;
+    };
+  }
+
+  private static String name(Assignment each) {
+    return (each.vm() == null ? "" : "vm." + each.vm() + ".") + each.key().text();
+  }
+
+  private String shown(Key key, String value, boolean withCommands) {
+    boolean isHidden = key.isSecret() && !(withCommands && key.isCommand()) && !value.isEmpty();
+    return isHidden ? "(hidden)" : withoutSecrets(value);
+  }
+
+  /** Hides the secrets that the job knows of, in text that others may read. */
+  public String withoutSecrets(String text) {
+    // An rclone remote may have credentials as parameters, as in :s3,secret_access_key=abc:bucket.
+    String remote = get(Key.MIRROR);
+    String safe =
+        remote.isEmpty() ? text : text.replace(remote, remote.replaceFirst(",.*=.*:", ",...:"));
+    String token = environment.getOrDefault("INTARSIA_TOKEN", "");
+    for (String secret : List.of(token, get(Key.WEBHOOK), get(Key.PING_FAILURE), get(Key.PING))) {
+      safe = secret.isEmpty() ? safe : safe.replace(secret, "...");
+    }
+    return safe;
+  }
+}

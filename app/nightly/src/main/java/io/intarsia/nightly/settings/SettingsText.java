@@ -1,0 +1,53 @@
+package io.intarsia.nightly.settings;
+
+import io.intarsia.bytes.WrittenText;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/** Reads a settings file. */
+public final class SettingsText {
+  private SettingsText() {}
+
+  /** A missing file is empty. So is an unreadable one, which is also a problem. */
+  static String read(Path file, Assignments found) {
+    try {
+      return read(file);
+    } catch (IOException e) {
+      found.problems.add(String.valueOf(e.getMessage()));
+      return "";
+    }
+  }
+
+  /** A missing file is empty. Errors name the file. */
+  public static String read(Path file) throws IOException {
+    try {
+      return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
+          ? ""
+          : decode(file).replaceAll("\r\n?", "\n").replace('\u00A0', ' ');
+    } catch (IOException e) {
+      String why = Failure.of(e).message();
+      throw new IOException(why.startsWith(file.toString()) ? why : file + ": " + why, e);
+    }
+  }
+
+  /** A comment in a legacy encoding must not make the whole file unreadable. */
+  private static String decode(Path file) throws IOException {
+    try {
+      return WrittenText.read(file);
+    } catch (IOException e) {
+      if (!(e.getCause() instanceof CharacterCodingException)) {
+        throw e;
+      }
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      if (text.indexOf('\0') >= 0) {
+        throw e;
+      }
+      return text;
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.DirectoryOwner;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The destinations that have held a mirror of a store. Nothing else tells a new destination from
+ * the mount point of a missing disk.
+ */
+public record KnownMirrors(Path store) {
+  /**
+   * @param destination in rclone's syntax
+   */
+  public boolean contains(String destination) {
+    return files(destination).stream().anyMatch(Files::exists);
+  }
+
+  void add(String destination) throws IOException {
+    for (Path file : files(destination)) {
+      if (!Files.exists(file)) {
+        DirectoryOwner.createDirectories(store.resolve("mirrors"));
+        DirectoryOwner.give(Files.createFile(file));
+      }
+    }
+  }
+
+  private List<Path> files(String destination) {
+    return Remote.canonicalNames(destination).stream()
+        .map(name -> UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)))
+        .map(id -> store.resolve("mirrors").resolve(id.toString()))
+        .toList();
+  }
+}

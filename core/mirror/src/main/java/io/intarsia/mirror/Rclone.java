@@ -1,0 +1,184 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.DurationText;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.host.Json;
+import io.intarsia.library.progress.Progress;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs rclone, and kills it when it stops making progress.
+ *
+ * @param environment the user's, which may configure remotes
+ * @param stall how long it may neither print a result nor advance its statistics
+ */
+public record Rclone(Map<String, String> environment, Duration stall) {
+  /** Below rclone's own idle timeout, after which it would send the same bytes again and again. */
+  public static final Duration STALL = Duration.ofMinutes(4);
+
+  static final int DIRECTORY_NOT_FOUND = 3;
+
+  private static final int CHECKS_PER_STALL = 20;
+  private static final int MAX_ERRORS = 50;
+  private static final int MAX_TEXT = 4096;
+  private static final int MAX_LINES = 20_000_000;
+  private static final List<String> COUNTERS =
+      List.of("bytes", "checks", "transfers", "deletes", "renames", "listed");
+
+  /** The user's settings that would hide the statistics, or skip files. */
+  private static final String IGNORED_VARIABLES =
+      "RCLONE_(LOG_.*|SYSLOG|PROGRESS|QUIET|VERBOSE|INTERACTIVE|DRY_RUN|(MIN|MAX)_(AGE|SIZE)"
+          + "|(EXCLUDE|INCLUDE|FILTER|FILES_FROM|IGNORE_EXISTING|UPDATE|BACKUP_DIR).*)";
+
+  /** A store is private to its owner, and so are its copies. */
+  private static final List<String> PROGRAM =
+      List.of("/bin/sh", "-c", "umask 077; exec rclone \"$@\"", "rclone");
+
+  private static final List<String> OPTIONS =
+      List.of("--use-json-log", "--stats=1s", "--stats-log-level=NOTICE", "--ask-password=false");
+
+  /**
+   * @param error why it failed; null if it succeeded
+   */
+  record Outcome(int status, List<String> lines, @Nullable String error) {}
+
+  /**
+   * Runs a command.
+   *
+   * @param progress receives the bytes transferred
+   */
+  Outcome run(List<String> words, Progress progress) throws IOException {
+    List<String> command = new ArrayList<>(PROGRAM);
+    command.addAll(OPTIONS);
+    command.addAll(words);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    builder.environment().keySet().removeIf(name -> name.matches(IGNORED_VARIABLES));
+    Process process = builder.start();
+    try {
+      process.getOutputStream().close();
+      return await(process, new Output(progress));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for rclone");
+    } finally {
+      HostProgram.kill(process);
+    }
+  }
+
+  private Outcome await(Process process, Output output) throws InterruptedException {
+    Thread results = read(process.inputReader(StandardCharsets.UTF_8), output::result);
+    Thread log = read(process.errorReader(StandardCharsets.UTF_8), output::log);
+    long seen = 0;
+    int idleChecks = 0;
+    while (!process.waitFor(stall.dividedBy(CHECKS_PER_STALL))) {
+      long steps = output.steps.get();
+      idleChecks = steps == seen ? idleChecks + 1 : 0;
+      seen = steps;
+      if (idleChecks == CHECKS_PER_STALL) {
+        return output.failed(-1, "rclone made no progress for " + DurationText.of(stall));
+      }
+      if (output.errors.get() > MAX_ERRORS) {
+        return output.failed(-1, "rclone was stopped after " + MAX_ERRORS + " errors");
+      }
+    }
+    if (!results.join(stall)) {
+      return output.failed(-1, "rclone's output did not end");
+    }
+    log.join(stall.dividedBy(CHECKS_PER_STALL)); // its ssh may keep the pipe open
+    int status = process.exitValue();
+    return status == 0 ? output.succeeded() : output.failed(status, "rclone failed");
+  }
+
+  private static Thread read(BufferedReader in, Consumer<String> lines) {
+    return Thread.ofPlatform()
+        .daemon()
+        .name("rclone")
+        .start(() -> {
+          try {
+            in.lines().forEach(lines);
+          } catch (UncheckedIOException e) {
+            // The process was killed.
+          }
+        });
+  }
+
+  /** Collects what one process prints. */
+  private static final class Output {
+    private final Progress progress;
+    private final AtomicLong steps = new AtomicLong();
+    private final AtomicLong errors = new AtomicLong();
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, Long> counters = new HashMap<>();
+    private String firstError = "";
+    private String plainText = "";
+
+    Output(Progress progress) {
+      this.progress = progress;
+    }
+
+    synchronized void result(String line) {
+      if (lines.size() < MAX_LINES) {
+        steps.incrementAndGet();
+        lines.add(line);
+      }
+    }
+
+    synchronized void log(String line) {
+      Json entry;
+      try {
+        entry = Json.parse(line);
+      } catch (LibraryException e) {
+        // Fatal errors are plain text, after a timestamp, and may span several lines.
+        plainText += " " + line.replaceFirst("^[\\d/]+ [\\d:]+ ", "");
+        plainText = plainText.substring(Math.max(0, plainText.length() - MAX_TEXT));
+        return;
+      }
+      if (entry.members().containsKey("stats")) {
+        count(entry.at("stats"));
+      } else if (entry.text("level").matches("error|critical|fatal")) {
+        if (errors.incrementAndGet() == 1) {
+          firstError = entry.text("msg"); // later ones only sum up
+        }
+      }
+    }
+
+    /** Failed attempts reset some counters, so only a new maximum is progress. */
+    private void count(Json stats) {
+      for (String name : COUNTERS) {
+        long before = counters.getOrDefault(name, 0L);
+        long now = stats.text(name).matches("\\d{1,18}") ? Long.parseLong(stats.text(name)) : 0;
+        if (now > before) {
+          counters.put(name, now);
+          steps.incrementAndGet();
+          progress.advance(name.equals("bytes") ? now - before : 0);
+        }
+      }
+    }
+
+    synchronized Outcome succeeded() {
+      return lines.size() < MAX_LINES
+          ? new Outcome(0, lines, null)
+          : failed(-1, "rclone listed too many files");
+    }
+
+    synchronized Outcome failed(int status, String what) {
+      String reason =
+          (firstError.isEmpty() ? plainText : firstError).strip().replaceAll("\\s+", " ");
+      return new Outcome(status, List.of(), reason.isEmpty() ? what : what + ": " + reason);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.store.PackId;
+import io.intarsia.store.Store;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.heal.StoreParity;
+import io.intarsia.store.index.Index;
+import io.intarsia.store.index.IndexView;
+import io.intarsia.store.session.Coordination;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * A store's files at one moment. The metadata is held as hard links, because other commands replace
+ * and delete it. The packs stay where they are: the store's session keeps gc from deleting them.
+ *
+ * @param directory has the metadata under its usual names
+ * @param metadata the size of each file in that directory
+ * @param packs the size of each pack that the index needs and the store has
+ * @param hasAllPacks false if one is lost, or was being re-encrypted
+ */
+record Snapshot(
+    Path directory, Map<String, Long> metadata, Map<String, Long> packs, boolean hasAllPacks) {
+
+  /** While a pack is re-encrypted it has two files, and the newer has the higher key epoch. */
+  private static final Comparator<String> BY_EPOCH =
+      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+  /** Holds up commits only while it creates the links. */
+  static Snapshot take(Store store, Path directory) throws IOException {
+    BlobStore raw = store.location().blobs();
+    Coordination locks = store.parts().coordination();
+    try (var _ = locks.lock(Coordination.Lock.INDEX);
+        var _ = locks.lock(Coordination.Lock.COMMIT)) {
+      // What the mirror gets must survive a power failure here, or the mirror would be ahead.
+      raw.sync("records/");
+      raw.sync("");
+      List<String> files = new ArrayList<>(Layout.HEADERS);
+      files.addAll(Layout.KEYS);
+      files.addAll(List.of(Layout.SETTINGS, Layout.CONDEMNED));
+      for (String folder : List.of("index/", "records/", "service/")) {
+        files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
+      }
+      Map<String, Long> metadata = new TreeMap<>();
+      for (String file : files) {
+        if (raw.exists(file)) {
+          metadata.put(file, link(store.directory().resolve(file), directory.resolve(file)));
+        }
+      }
+      IndexView index = store.parts().index().refresh();
+      Set<PackId> needed = Index.covered(index);
+      needed.removeIf(index::isCondemned);
+      Map<String, Long> packs = packs(raw, needed);
+      return new Snapshot(directory, metadata, packs, packs.size() == needed.size());
+    }
+  }
+
+  private static long link(Path file, Path link) throws IOException {
+    DirectoryOwner.createDirectories(Objects.requireNonNull(link.getParent()));
+    try {
+      Files.createLink(link, file);
+    } catch (FileSystemException e) {
+      Files.copy(file, link); // not every file system has hard links
+    }
+    return Files.size(link);
+  }
+
+  private static Map<String, Long> packs(BlobStore raw, Set<PackId> needed) throws IOException {
+    Map<PackId, String> newest = new HashMap<>();
+    Map<String, Long> sizes = new TreeMap<>();
+    for (String file : Layout.select(raw.list("packs/"), Layout::isPack)) {
+      PackId id = StoreParity.pack(file);
+      if (id != null && needed.contains(id)) {
+        newest.merge(id, file, BinaryOperator.maxBy(BY_EPOCH));
+      }
+    }
+    for (String file : newest.values()) {
+      try {
+        sizes.put(file, raw.size(file));
+      } catch (NoSuchFileException e) {
+        // re-encrypted since the listing
+      }
+    }
+    return sizes;
+  }
+
+  List<String> records() {
+    return Layout.select(metadata.keySet(), Layout::isRecord);
+  }
+}

@@ -1,0 +1,109 @@
+package io.intarsia.backup.offsite;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.VersionSummary;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The versions of one image in this store and off-site, including removed ones. Their numbers may
+ * differ, so a copy is recognized by its creation time. Times are never compared for order, because
+ * the clock may have been wrong.
+ */
+public record OffsiteImage(String name, List<VersionSummary> local, List<VersionSummary> remote) {
+  public static OffsiteImage read(Library from, Library to, Retry retry, String name)
+      throws IOException {
+    return new OffsiteImage(name, history(from, retry, name), history(to, retry, name));
+  }
+
+  private static List<VersionSummary> history(Library store, Retry retry, String name)
+      throws IOException {
+    List<VersionSummary> all = new ArrayList<>();
+    try {
+      all.addAll(retry.whileBroken(() -> store.removed(name)));
+      all.addAll(retry.whileBroken(() -> store.versions(name)));
+    } catch (NoSuchVersionException e) {
+      // The image is new there, or all its versions were removed.
+    }
+    return all;
+  }
+
+  /** The copies that exist, oldest first. */
+  List<VersionSummary> copies() {
+    return present(remote);
+  }
+
+  void requireSameImage() throws LibraryException {
+    Set<String> originals = times(local);
+    if (!copies().isEmpty() && times(copies()).stream().noneMatch(originals::contains)) {
+      throw new LibraryException(
+          "the name '"
+              + name
+              + "' belongs to a different image at the destination; rename the image there with"
+              + " 'intarsia rename', or push to another store");
+    }
+  }
+
+  /**
+   * The versions to send, oldest first: those that follow the last one that the destination has
+   * received, up to the last good backup, and protected ones that it never had.
+   */
+  List<Integer> unsent(int lastGood) {
+    Set<String> received = times(remote);
+    int lastReceived =
+        local.stream()
+            .filter(each -> received.contains(each.created()))
+            .mapToInt(VersionSummary::version)
+            .max()
+            .orElse(0);
+    return present(local).stream()
+        .filter(each -> each.lost() == 0 && each.version() <= lastGood)
+        .filter(each ->
+            each.version() > lastReceived
+                || (each.version() == lastReceived && lastReceived == lastGood)
+                || (each.isProtected() && !received.contains(each.created()) && isFree(each)))
+        .map(VersionSummary::version)
+        .toList();
+  }
+
+  /** An old version that has to take a new number would become the newest. */
+  private boolean isFree(VersionSummary version) {
+    return remote.stream().noneMatch(each -> each.version() == version.version());
+  }
+
+  /** The copies that are known to be damaged. */
+  List<VersionSummary> damagedCopies() {
+    return copies().stream().filter(each -> each.lost() > 0).toList();
+  }
+
+  /** The numbers of the intact originals of some copies. */
+  List<Integer> originalsOf(List<VersionSummary> copies) {
+    Set<String> wanted = times(copies);
+    return present(local).stream()
+        .filter(each -> each.lost() == 0 && wanted.contains(each.created()))
+        .map(VersionSummary::version)
+        .toList();
+  }
+
+  /** The numbers of the copies whose originals are protected. */
+  public List<Integer> copiesOfProtected() {
+    Set<String> wanted = times(local.stream().filter(VersionSummary::isProtected).toList());
+    return copies().stream()
+        .filter(each -> wanted.contains(each.created()))
+        .map(VersionSummary::version)
+        .toList();
+  }
+
+  private static List<VersionSummary> present(List<VersionSummary> versions) {
+    return versions.stream().filter(each -> each.removed() == null).toList();
+  }
+
+  private static Set<String> times(List<VersionSummary> versions) {
+    return versions.stream().map(VersionSummary::created).collect(Collectors.toSet());
+  }
+}
