@@ -1,0 +1,105 @@
+package io.intarsia.library.mirror;
+
+import io.intarsia.library.mirror.MirrorStatus.Result;
+import io.intarsia.library.mirror.MirrorStatus.Run;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.error.DamagedException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Properties;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files in which a store keeps the status of its mirrors. A damaged one counts as missing.
+ * Specified in docs/internals/formats/mirror.md.
+ */
+public record MirrorStatuses(Workspace workspace) {
+  private static final String FOLDER = "mirrors/";
+  private static final String SUFFIX = ".status";
+  private static final int MAX_BYTES = 1 << 20;
+
+  /** Sorted by destination. Checks no permissions, and does not contact the mirrors. */
+  public List<MirrorStatus> list() throws IOException {
+    List<MirrorStatus> all = new ArrayList<>();
+    for (String key : workspace.location().blobs().list(FOLDER)) {
+      MirrorStatus status = key.endsWith(SUFFIX) ? read(key) : null;
+      if (status != null) {
+        all.add(status);
+      }
+    }
+    all.sort(Comparator.comparing(MirrorStatus::destination));
+    return all;
+  }
+
+  public @Nullable MirrorStatus find(String destination) throws IOException {
+    return read(key(destination));
+  }
+
+  /** The caller must hold the mirror lock. */
+  public void save(MirrorStatus status) throws IOException {
+    Properties values = new Properties();
+    values.setProperty("destination", status.destination());
+    values.setProperty("next-sample", Double.toString(status.nextSample()));
+    Instant updated = status.updated();
+    if (updated != null) {
+      values.setProperty("updated", updated.toString());
+    }
+    put(values, "update", status.lastUpdate());
+    put(values, "check", status.lastCheck());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    values.store(bytes, null);
+    Blobs.write(workspace.store().parts().blobs(), key(status.destination()), bytes.toByteArray());
+  }
+
+  private static void put(Properties values, String name, @Nullable Run run) {
+    if (run != null) {
+      values.setProperty(name, run.time() + " " + run.result() + " " + run.message());
+    }
+  }
+
+  private @Nullable MirrorStatus read(String key) throws IOException {
+    BlobStore blobs = workspace.keys().blobs(workspace.location().blobs());
+    Properties values = new Properties();
+    try {
+      values.load(new ByteArrayInputStream(Blobs.readAll(blobs, key, MAX_BYTES)));
+      String destination = values.getProperty("destination", "");
+      String updated = values.getProperty("updated");
+      Run update = run(values.getProperty("update"));
+      return update == null || !key.equals(key(destination))
+          ? null
+          : new MirrorStatus(
+              destination,
+              updated == null ? null : Instant.parse(updated),
+              update,
+              run(values.getProperty("check")),
+              Double.parseDouble(values.getProperty("next-sample", "0")));
+    } catch (NoSuchFileException
+        | DamagedException
+        | IllegalArgumentException
+        | DateTimeException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable Run run(@Nullable String text) {
+    String[] fields = text == null ? new String[0] : text.split(" ", 3);
+    return fields.length < 3
+        ? null
+        : new Run(Instant.parse(fields[0]), Result.valueOf(fields[1]), fields[2]);
+  }
+
+  private static String key(String destination) {
+    return FOLDER + UUID.nameUUIDFromBytes(destination.getBytes(StandardCharsets.UTF_8)) + SUFFIX;
+  }
+}
