@@ -13,6 +13,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.AttachedDisks;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -94,7 +95,12 @@ final class ExpireCommand extends LibraryCommand {
   private RemoveResult expire(Library library, String name, ArrivalRetention policy)
       throws IOException {
     RemoveResult plan =
-        policy.plan(name, library.versions(name), library.log(name, null), Instant.now());
+        policy.plan(
+            name,
+            library.versions(name),
+            library.log(name, null),
+            AttachedDisks.of(library::cat, name),
+            Instant.now());
     if (dryRun.get()) {
       return plan;
     }

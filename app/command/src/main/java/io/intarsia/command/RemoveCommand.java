@@ -15,6 +15,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.AttachedDisks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +92,12 @@ final class RemoveCommand extends LibraryCommand {
   private static RemoveResult byArrival(
       Library library, String name, ArrivalRetention policy, boolean dryRun) throws IOException {
     RemoveResult plan =
-        policy.plan(name, library.versions(name), library.log(name, null), Instant.now());
+        policy.plan(
+            name,
+            library.versions(name),
+            library.log(name, null),
+            AttachedDisks.of(library::cat, name),
+            Instant.now());
     for (int version : plan.versions()) {
       library.remove(new ImageReference(name, version), dryRun);
     }

@@ -5,26 +5,27 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.history.Retention;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The {@code --keep} options and {@code --time-zone} of a command. */
 public final class RetentionOptions implements Supplier<Retention> {
-  private final Argument<Integer> last;
-  private final Argument<Integer> daily;
-  private final Argument<Integer> weekly;
-  private final Argument<Integer> monthly;
+  private final Map<String, Argument<Integer>> counts = new HashMap<>();
   private final Argument<ZoneId> zone;
 
   RetentionOptions(Command command) {
-    last =
-        keep(
-            command,
-            "--keep-last",
-            "Keep the newest N versions, and remove older ones. You can combine --keep options to keep more. Damaged"
-                + " and protected versions do not count. The default version is always kept.");
-    daily = keep(command, "--keep-daily", each("day"));
-    weekly = keep(command, "--keep-weekly", each("week"));
-    monthly = keep(command, "--keep-monthly", each("month"));
+    keep(
+        command,
+        "last",
+        "Keep the newest N versions, and remove older ones. You can combine --keep options to keep more. Damaged"
+            + " and protected versions do not count. The default version is always kept.");
+    keep(command, "hourly", each("hour"));
+    keep(command, "daily", each("day"));
+    keep(command, "weekly", each("week"));
+    keep(command, "monthly", each("month"));
+    keep(command, "yearly", each("year"));
     zone =
         command.option(
             "--time-zone",
@@ -38,16 +39,20 @@ public final class RetentionOptions implements Supplier<Retention> {
         .formatted(period, period);
   }
 
-  private static Argument<Integer> keep(Command command, String name, String description) {
-    return command.option(
-        name, "N", Converters.number(1, "a number of versions to keep, at least 1"), description);
+  private void keep(Command command, String rule, String description) {
+    counts.put(
+        rule,
+        command.option(
+            "--keep-" + rule,
+            "N",
+            Converters.number(1, "a number of versions to keep, at least 1"),
+            description));
   }
 
   /** The policy; {@link Retention#NOTHING} without a {@code --keep} option. */
   @Override
   public Retention get() {
-    return new Retention(last.orElse(0), daily.orElse(0), weekly.orElse(0), monthly.orElse(0))
-        .in(zone());
+    return Retention.of(rule -> Objects.requireNonNull(counts.get(rule)).orElse(0)).in(zone());
   }
 
   public ZoneId zone() {

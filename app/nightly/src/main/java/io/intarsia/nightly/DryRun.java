@@ -11,6 +11,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.RetentionPlan;
+import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the job would do now. It runs no hook and changes nothing. */
@@ -109,6 +111,8 @@ public final class DryRun {
           RetentionPlan.afterBackup(
               library.versions(image),
               library.removed(image),
+              AttachedDisks.of(library::cat, image),
+              Set.copyOf(settings.list(Key.EXCLUDE_DISKS, vm)),
               settings.retention(vm),
               Instant.now());
       List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();

@@ -15,6 +15,7 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.GivenMachine.Changes;
 import io.intarsia.library.checkin.GivenMachine.Disk;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -212,6 +213,28 @@ class MachineThroughServerTest {
         Library remote = at("http://127.0.0.1:" + proxy.port())) {
       assertThatThrownBy(() -> remote.checkIn(machine, REQUEST, Progress.none()))
           .hasMessageContainingAll("does not support this operation", "upgrade the server");
+    }
+  }
+
+  /** The proxy hides the operation that older servers lack. They ignore unknown rules. */
+  @ParameterizedTest
+  @ValueSource(strings = {"hourly", "yearly", "zones"})
+  void newRetentionRulesNeverReachAnOlderServer(String rule) throws IOException {
+    Disk disk = new Disk(new MemorySource("disk", noise(512)), 512, null);
+    Retention daily = new Retention(0, 1, 0, 0);
+    Retention policy =
+        rule.equals("zones")
+            ? daily.union(daily.in(Retention.zone("Asia/Tokyo")))
+            : Retention.of(name -> name.equals(rule) ? 1 : 0);
+    try (WholeMessagesProxy proxy =
+            new WholeMessagesProxy(server.port(), head -> head.replace("-v2", "-later"));
+        Library older = at("http://127.0.0.1:" + proxy.port());
+        Library current = at("http://127.0.0.1:" + server.port())) {
+      current.checkIn(new GivenMachine(List.of(disk), List.of(), null), REQUEST, Progress.none());
+      assertThatThrownBy(() -> older.removeAllBut("vm", policy, false))
+          .hasMessageContaining("upgrade the server");
+      assertThat(older.removeAllBut("vm", daily, false).versions()).isEmpty();
+      assertThat(current.removeAllBut("vm", policy, false).versions()).isEmpty();
     }
   }
 

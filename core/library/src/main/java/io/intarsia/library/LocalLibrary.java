@@ -117,6 +117,7 @@ import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
@@ -589,15 +590,17 @@ final class LocalLibrary
 
   @Override
   public RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException {
-    return workspaces.call(
-        workspace -> new HistoryChanges(workspace).removeAllButLast(name, keep, dryRun));
+    return workspaces.call(workspace ->
+        new HistoryChanges(workspace)
+            .removeAllButLast(name, keep, AttachedDisks.of(workspace, name), dryRun));
   }
 
   @Override
   public RemoveResult removeAllBut(String name, Retention retention, boolean dryRun)
       throws IOException {
-    return workspaces.call(
-        workspace -> new HistoryChanges(workspace).removeAllBut(name, retention, dryRun));
+    return workspaces.call(workspace ->
+        new HistoryChanges(workspace)
+            .removeAllBut(name, retention, AttachedDisks.of(workspace, name), dryRun));
   }
 
   @Override

@@ -79,8 +79,8 @@ final class BackupCommand extends LibraryCommand {
       options(
           "--set",
           "VM:KEY=VALUE",
-          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
-              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. With checkpoint=memory, the dirty"
+          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory"
+              + " and each --keep option, as in keep-daily=N. With checkpoint=memory, the dirty"
               + " bitmaps stay in QEMU's memory, as they do by default. Separate settings with commas. You can repeat"
               + " --set.");
   private final Argument<String> pre =

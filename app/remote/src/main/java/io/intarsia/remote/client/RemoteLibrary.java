@@ -5,6 +5,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -98,6 +99,11 @@ public final class RemoteLibrary implements InvocationHandler {
       }
     }
     Operation operation = Operations.of(method);
+    if (operation == Operation.REMOVE_BUT
+        && arguments[1] instanceof Retention policy
+        && (policy.hourly() > 0 || policy.yearly() > 0 || !policy.otherZones().isEmpty())) {
+      return call(Operation.REMOVE_BUT_V2, arguments);
+    }
     if (operation != null) {
       return arguments.length > 0 && arguments[0] instanceof GivenMachine machine
           ? checkIn(operation, machine, arguments)

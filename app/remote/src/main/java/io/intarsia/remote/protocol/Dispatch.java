@@ -105,7 +105,7 @@ public final class Dispatch {
       case RENAME -> library().rename(arg(), arg());
       case REMOVE -> result = library().remove(arg(), booleanArg());
       case REMOVE_BUT_LAST -> result = library().removeAllButLast(arg(), intArg(), booleanArg());
-      case REMOVE_BUT -> result = library().removeAllBut(arg(), arg(), booleanArg());
+      case REMOVE_BUT, REMOVE_BUT_V2 -> result = library().removeAllBut(arg(), arg(), booleanArg());
       case GC_WITHOUT -> result = library().gcWithout(arg(), arg(), arg());
       case LOCK -> library().setLocked(arg(), booleanArg());
       case LOCK_BY -> library().lock(arg(), arg(), booleanArg());

@@ -35,7 +35,8 @@ final class Routes {
               "DELETE",
               "images/{image}",
               "remove {image}",
-              "all keep-last keep-daily keep-weekly keep-monthly time-zone dry-run"),
+              "all keep-last keep-hourly keep-daily keep-weekly keep-monthly keep-yearly time-zone"
+                  + " dry-run"),
           Route.of("GET", "images/{image}/removed", "versions --removed {image}"),
           Route.of("GET", "images/{image}/log", "log {image}", "since"),
           Route.of("GET", "images/{image}/access", "access {image}"),

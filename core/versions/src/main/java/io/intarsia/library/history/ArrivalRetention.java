@@ -2,6 +2,7 @@ package io.intarsia.library.history;
 
 import io.intarsia.library.history.RetentionPlan.Entry;
 import io.intarsia.library.history.RetentionPlan.State;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -33,7 +34,12 @@ public record ArrivalRetention(Retention periods, Duration within) {
    * @param log the log of the image
    */
   public RemoveResult plan(
-      String image, List<VersionSummary> versions, List<LogEntry> log, Instant now) {
+      String image,
+      List<VersionSummary> versions,
+      List<LogEntry> log,
+      BackupDisks disks,
+      Instant now)
+      throws IOException {
     Map<Integer, VersionSummary> present = new HashMap<>();
     versions.forEach(version -> present.put(version.version(), version));
     List<Entry> history = new ArrayList<>();
@@ -50,11 +56,13 @@ public record ArrivalRetention(Retention periods, Duration within) {
         created.add(version == null ? Instant.MAX : Instant.parse(version.created()));
       }
     }
-    RetentionPlan plan = new RetentionPlan(history, periods, now);
+    RetentionPlan plan = new RetentionPlan(history, periods, now).considering(disks);
     if (within.isPositive()) {
       keepWithin(plan, history);
     }
-    PeriodRule.of(periods).forEach(rule -> keepBacklogs(plan, history, created, rule));
+    for (PeriodRule rule : PeriodRule.of(periods)) {
+      plan.diskSets().forEach(required -> keepBacklogs(plan, history, created, rule, required));
+    }
     return new RemoveResult(
         image, plan.expired().stream().sorted().toList(), true, plan.warnings(image));
   }
@@ -82,14 +90,21 @@ public record ArrivalRetention(Retention periods, Duration within) {
    * periods by their arrival times alone, which a sender cannot forge.
    */
   private static void keepBacklogs(
-      RetentionPlan plan, List<Entry> history, List<Instant> created, PeriodRule rule) {
+      RetentionPlan plan,
+      List<Entry> history,
+      List<Instant> created,
+      PeriodRule rule,
+      Set<String> required) {
     BitSet reliable = plan.timeline().reliable(rule.harmlessJump());
-    Set<LocalDate> ofLaterDays = new HashSet<>();
+    Set<Instant> ofLaterDays = new HashSet<>();
     for (List<Integer> day : days(history, rule).reversed()) {
-      Set<LocalDate> covered = new HashSet<>(ofLaterDays);
+      Set<Instant> covered = new HashSet<>(ofLaterDays);
       Map<Integer, Instant> times = plausibleTimes(day, history, created);
       for (int i : day.reversed()) {
-        LocalDate period = rule.period(times.getOrDefault(i, history.get(i).time()));
+        if (!plan.hasDisks(i, required)) {
+          continue;
+        }
+        Instant period = rule.period(times.getOrDefault(i, history.get(i).time()));
         if (covered.size() < rule.count() && !covered.contains(period)) {
           plan.keep(i);
           if (plan.counts(i)) {

@@ -115,19 +115,20 @@ public final class HistoryChanges {
   }
 
   /** Removes all but the newest versions, and never a default version that was set. */
-  public RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException {
+  public RemoveResult removeAllButLast(String name, int keep, BackupDisks disks, boolean dryRun)
+      throws IOException {
     if (keep < 1) {
       throw new LibraryException(
           "--keep-last must be at least 1; to remove every version, use --all instead");
     }
-    return removeAllBut(name, new Retention(keep, 0, 0, 0), dryRun);
+    return removeAllBut(name, new Retention(keep, 0, 0, 0), disks, dryRun);
   }
 
   /**
    * Applies a retention policy. An explicit default version is removed only if all versions are,
    * which is refused if any is protected.
    */
-  public RemoveResult removeAllBut(String name, Retention policy, boolean dryRun)
+  public RemoveResult removeAllBut(String name, Retention policy, BackupDisks disks, boolean dryRun)
       throws IOException {
     DamageMarks marks =
         policy.equals(Retention.NOTHING) ? DamageMarks.NONE : KnownDamage.of(workspace);
@@ -148,7 +149,7 @@ public final class HistoryChanges {
       boolean isDefault = Objects.equals(number, image.defaultVersion());
       history.add(new RetentionPlan.Entry((int) number, version.created(), state, isDefault));
     }
-    RetentionPlan plan = new RetentionPlan(history, policy, workspace.now());
+    RetentionPlan plan = new RetentionPlan(history, policy, workspace.now()).considering(disks);
     List<Integer> expired = plan.expired();
     List<String> notes = policy.grace() ? List.of(GracePeriod.NOTE) : List.of();
     for (int number : dryRun ? List.<Integer>of() : expired) {

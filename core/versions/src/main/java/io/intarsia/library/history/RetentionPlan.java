@@ -1,12 +1,17 @@
 package io.intarsia.library.history;
 
+import java.io.IOException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +19,9 @@ import java.util.stream.Stream;
  * Decides which versions of an image a retention policy removes. Only intact, unprotected versions
  * with a reliable date count towards a rule. The others stay until the rule is satisfied by newer
  * ones, so the newest intact version is always kept.
+ *
+ * <p>If the backups of a VM differ in their disks, the rules are also applied to those that have a
+ * given set of the VM's current disks, so that a partial backup never displaces a fuller one.
  */
 public final class RetentionPlan {
   /** What retention needs to know about a version, which may have been removed. */
@@ -40,6 +48,12 @@ public final class RetentionPlan {
   private final Timeline timeline;
   private final BitSet kept = new BitSet();
 
+  /** The disks of each version that counts, by its index. */
+  private final Map<Integer, Set<String>> disks = new HashMap<>();
+
+  /** The sets of disks for which the rules are applied. */
+  private final Set<Set<String>> diskSets = new HashSet<>(Set.of(Set.of()));
+
   /**
    * @param history all versions that the image has or had, oldest first
    */
@@ -47,8 +61,36 @@ public final class RetentionPlan {
     this.history = history;
     this.policy = policy;
     this.timeline = new Timeline(history.stream().map(Entry::time).toList(), now);
-    keepLast(Math.max(1, policy.last()));
-    PeriodRule.of(policy).forEach(this::keepPeriods);
+    applyRules();
+  }
+
+  /** Also keeps the backups that only ones with fewer disks would displace. */
+  RetentionPlan considering(BackupDisks source) throws IOException {
+    if (expired().isEmpty()) {
+      return this;
+    }
+    Set<String> current = new HashSet<>();
+    for (int i = history.size() - 1; i >= 0; i--) {
+      int number = history.get(i).number();
+      Set<String> stored = counts(i) ? source.stored(number) : Set.of();
+      if (current.isEmpty() && !stored.isEmpty()) {
+        current.addAll(stored);
+        current.addAll(source.defined(number));
+      }
+      disks.put(i, stored);
+      diskSets.add(stored.stream().filter(current::contains).collect(Collectors.toSet()));
+    }
+    applyRules();
+    return this;
+  }
+
+  private void applyRules() {
+    int last = policy.ruleSets().stream().mapToInt(Retention::last).max().orElseThrow();
+    diskSets.forEach(required -> keepLast(Math.max(1, last), required));
+    for (PeriodRule rule : PeriodRule.of(policy)) {
+      BitSet reliable = timeline.reliable(rule.harmlessJump());
+      diskSets.forEach(required -> keepPeriods(rule, reliable, required));
+    }
   }
 
   /**
@@ -56,9 +98,16 @@ public final class RetentionPlan {
    *
    * @param versions the existing versions of an image
    * @param removed its removed versions
+   * @param excluded the disks that the backup leaves out
    */
   public static List<Integer> afterBackup(
-      List<VersionSummary> versions, List<VersionSummary> removed, Retention policy, Instant now) {
+      List<VersionSummary> versions,
+      List<VersionSummary> removed,
+      BackupDisks disks,
+      Set<String> excluded,
+      Retention policy,
+      Instant now)
+      throws IOException {
     if (policy.equals(Retention.NOTHING) || versions.isEmpty()) {
       return List.of();
     }
@@ -69,8 +118,27 @@ public final class RetentionPlan {
           boolean isPinned = each.isDefault() && !each.equals(versions.getLast());
           history.add(Entry.of(each, Instant.parse(each.created()), isPinned));
         });
-    history.add(new Entry(history.getLast().number() + 1, now, State.INTACT, false));
-    return new RetentionPlan(history, policy, now).expired();
+    int next = history.getLast().number() + 1;
+    history.add(new Entry(next, now, State.INTACT, false));
+    Set<String> defined = disks.defined(versions.getLast().version());
+    Set<String> included = new HashSet<>(defined);
+    included.removeAll(excluded);
+    return new RetentionPlan(history, policy, now)
+        .considering(new WithNext(disks, next, included, defined))
+        .expired();
+  }
+
+  private record WithNext(BackupDisks earlier, int next, Set<String> included, Set<String> all)
+      implements BackupDisks {
+    @Override
+    public Set<String> stored(int version) throws IOException {
+      return version == next ? included : earlier.stored(version);
+    }
+
+    @Override
+    public Set<String> defined(int version) throws IOException {
+      return version == next ? all : earlier.defined(version);
+    }
   }
 
   /** The numbers of the versions to remove, in the order of the history. */
@@ -92,7 +160,7 @@ public final class RetentionPlan {
   List<String> warnings(String image) {
     int newest = history.size() - 1;
     if (newest < 0
-        || (policy.daily() | policy.weekly() | policy.monthly()) == 0
+        || PeriodRule.of(policy).isEmpty()
         || history.get(newest).state() == State.REMOVED
         || timeline.reliable(Timeline.MONTH).get(newest)) {
       return List.of();
@@ -124,34 +192,58 @@ public final class RetentionPlan {
         && !policy.exempt().contains(entry.number());
   }
 
-  private void keepLast(int count) {
+  Set<Set<String>> diskSets() {
+    return diskSets;
+  }
+
+  boolean hasDisks(int index, Set<String> required) {
+    return disksOf(index).containsAll(required);
+  }
+
+  private Set<String> disksOf(int index) {
+    return disks.getOrDefault(index, Set.of());
+  }
+
+  private void keepLast(int count, Set<String> required) {
     int left = count;
     for (int i = history.size() - 1; i >= 0 && left > 0; i--) {
-      keep(i);
-      left -= counts(i) ? 1 : 0;
+      if (hasDisks(i, required)) {
+        keep(i);
+        left -= counts(i) ? 1 : 0;
+      }
     }
   }
 
-  private void keepPeriods(PeriodRule rule) {
-    BitSet reliable = timeline.reliable(rule.harmlessJump());
+  /**
+   * Keeps the newest version of each period, and any earlier one with a disk that the later ones
+   * lack. A disk that the VM no longer has thus expires with its periods.
+   */
+  private void keepPeriods(PeriodRule rule, BitSet reliable, Set<String> required) {
     int left = rule.count();
-    LocalDate counted = null;
-    boolean isCovered = false;
-    for (int i = history.size() - 1; i >= 0 && left > 0; i--) {
+    Instant counted = null;
+    List<Integer> keptInPeriod = new ArrayList<>();
+    for (int i = history.size() - 1; i >= 0; i--) {
+      Instant period = rule.period(history.get(i).time());
+      boolean isNew = !period.equals(counted);
+      if (left == 0 && (isNew || !reliable.get(i))) {
+        return;
+      }
       if (!reliable.get(i)) {
-        keep(i);
-        isCovered = false; // the clock was changed here, so an equal date may be another day
+        keptInPeriod.clear(); // the clock was changed here, so an equal date may be another day
+      }
+      Set<String> own = disksOf(i);
+      if (!own.containsAll(required)
+          || (!isNew && keptInPeriod.stream().anyMatch(later -> hasDisks(later, own)))) {
         continue;
       }
-      LocalDate period = rule.period(history.get(i).time());
-      boolean isNew = !period.equals(counted);
-      if (isNew || !isCovered) {
-        keep(i);
-        if (counts(i)) {
-          left -= isNew ? 1 : 0;
+      keep(i);
+      if (counts(i) && reliable.get(i)) {
+        if (isNew) {
+          left--;
           counted = period;
-          isCovered = true;
+          keptInPeriod.clear();
         }
+        keptInPeriod.add(i);
       }
     }
   }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * docs/internals/decisions/0051-retention.md.
  */
 final class Timeline {
-  /** A clock that has run steadily for this long is trusted, because no period is longer. */
+  /** A clock that has run steadily for this long is trusted. */
   static final Duration MONTH = Duration.ofDays(31);
 
   private static final Duration DAY = Duration.ofDays(1);

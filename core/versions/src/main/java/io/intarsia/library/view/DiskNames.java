@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * attachments, which are untrusted: an invalid attachment names no disks.
  */
 public final class DiskNames {
+  static final String DEFINITION = "/domain.xml";
+  static final String METADATA = "/backup.xml";
+
   private static final Pattern NUMBER = Pattern.compile("[d+]?\\d{1,9}");
   private static final Pattern TARGET = Pattern.compile("(?:[fhsv]d|xvd|ubd|nvme)\\w{1,30}");
 
@@ -51,7 +54,7 @@ public final class DiskNames {
 
   /** The targets of the stored disks, in their order; empty if the version is not a VM backup. */
   static List<String> stored(ChunkReader reader, StoredImage image) throws IOException {
-    List<String> targets = read(reader, image, "/backup.xml");
+    List<String> targets = read(reader, image.attachments(), METADATA);
     boolean isValid =
         targets.size() == image.disks().size() && Set.copyOf(targets).size() == targets.size();
     return isValid ? targets : List.of();
@@ -59,28 +62,34 @@ public final class DiskNames {
 
   /** The targets of all disks of the VM, including those that were excluded from the backup. */
   static List<String> defined(ChunkReader reader, StoredImage image) throws IOException {
-    return read(reader, image, "/domain.xml");
+    return read(reader, image.attachments(), DEFINITION);
   }
 
-  private static List<String> read(ChunkReader reader, StoredImage image, String attachment)
+  static List<String> read(
+      ChunkReader reader, @Nullable FileSystemManifest attachments, String attachment)
       throws IOException {
-    FileSystemManifest attachments = image.attachments();
     if (attachments == null) {
       return List.of();
     }
     try {
       byte[] path = attachment.getBytes(StandardCharsets.UTF_8);
       TreePath file = TreePath.find(reader::readObject, attachments, path, false);
-      List<String> targets =
-          file == null
-              ? List.of()
-              : targets(ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES));
-      return targets.stream().allMatch(TARGET.asMatchPredicate()) ? targets : List.of();
-    } catch (XMLStreamException
-        | LibraryException
+      return file == null
+          ? List.of()
+          : parse(ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES));
+    } catch (LibraryException
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
+      return List.of();
+    }
+  }
+
+  static List<String> parse(String document) {
+    try {
+      List<String> targets = targets(document);
+      return targets.stream().allMatch(TARGET.asMatchPredicate()) ? targets : List.of();
+    } catch (XMLStreamException e) {
       return List.of();
     }
   }

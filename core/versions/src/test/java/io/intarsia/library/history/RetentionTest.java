@@ -11,7 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,6 +128,85 @@ class RetentionTest {
         .containsExactly(0, 1);
     assertThat(Retention.NOTHING.in(Retention.zone("Asia/Tokyo")).withGrace())
         .isEqualTo(Retention.NOTHING);
+  }
+
+  private static Retention only(String rule, int count) {
+    return Retention.of(name -> name.equals(rule) ? count : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "yearly, 9, UTC, 2025-06-01T00:00 2026-12-31T22:30 2026-12-31T23:30 2027-05-01T00:00, 0 2 3",
+    "yearly, 2, Europe/Berlin, 2025-06-01T00:00 2026-12-31T22:30 2026-12-31T23:30 2027-05-01T00:00, 1 3",
+    "hourly, 2, UTC, 2026-07-01T08:00 2026-07-01T09:00 2026-07-01T09:59 2026-07-02T09:00, 2 3",
+    "hourly, 9, Asia/Kolkata, 2026-07-01T08:20 2026-07-01T08:40 2026-07-01T09:20, 0 2",
+    // The clocks show 02:10, 02:50, and then both again.
+    "hourly, 9, Europe/Berlin, 2026-10-25T00:10 2026-10-25T00:50 2026-10-25T01:10 2026-10-25T01:50, 1 3",
+    "hourly, 2, Europe/Berlin, 2026-03-28T23:30 2026-03-29T00:30 2026-03-29T01:30, 1 2",
+    // This day has its first hour twice.
+    "daily, 9, America/Havana, 2026-11-01T04:30 2026-11-01T05:30 2026-11-01T12:00, 2",
+  })
+  void periodsFollowTheLocalClock(String rule, int count, String zone, String utc, String kept) {
+    List<Instant> times =
+        Stream.of(utc.split(" ", -1)).map(time -> Instant.parse(time + ":00Z")).toList();
+    Retention policy = only(rule, count).in(Retention.zone(zone));
+    assertThat(kept(policy, intact(times))).map(String::valueOf).containsExactly(kept.split(" "));
+  }
+
+  @Test
+  void aUnionKeepsWhatEitherPolicyKeeps() {
+    Random random = new Random(1);
+    List<String> zones = List.of("UTC", "Asia/Kolkata", "America/Los_Angeles");
+    List<Entry> history =
+        intact(
+            random.longs(150, 0, 700L * 86_400).sorted().mapToObj(night(0)::plusSeconds).toList());
+    for (int round = 0; round < 30; round++) {
+      Retention union = Retention.NOTHING;
+      Set<Integer> expected = new TreeSet<>();
+      for (int i = 0; i < 3; i++) {
+        Retention policy =
+            Retention.of(_ -> random.nextInt(2) * random.nextInt(20))
+                .in(Retention.zone(zones.get(random.nextInt(zones.size()))));
+        expected.addAll(kept(policy, history));
+        union = random.nextBoolean() ? union.union(policy) : policy.union(union);
+      }
+      assertThat(kept(union, history)).as("%s", union).containsExactlyElementsOf(expected);
+    }
+  }
+
+  /** Takes two backups a day, and applies the policy after each. See {@link ListedDisks}. */
+  @ParameterizedTest
+  @CsvSource({
+    "excluded once, daily, 2, AB Ab AB AB, 0 1 3",
+    "excluded once, last, 1, AB AB Ab, 1 2",
+    "excluded in turn, daily, 1, AB aB Ab, 0 1 2",
+    "excluded for good, last, 2, AB AB AB Ab Ab Ab Ab, 1 2 5 6",
+    "included again, last, 2, AB AB Ab Ab AB AB, 4 5",
+    "always excluded, daily, 2, Ab Ab Ab Ab Ab Ab, 3 5",
+    "detached for a while, daily, 2, AB A AB AB, 0 1 3",
+    "removed, daily, 2, AB AB AB A A A, 2 3 5",
+    "removed long ago, daily, 2, AB AB AB A A A A A, 5 7",
+    "excluded and then removed, last, 1, AB Ab Ab A, 3",
+    "added, daily, 2, A A A AB AB AB, 3 5",
+  })
+  void partialBackupsDoNotDisplaceFullerOnes(
+      String situation, String rule, int count, String disks, String kept) throws IOException {
+    Map<Integer, String> letters = new HashMap<>();
+    List<Entry> history = new ArrayList<>();
+    for (String each : disks.split(" ", -1)) {
+      Instant now = night(0).plus(Duration.ofHours(12L * history.size()));
+      letters.put(history.size(), each);
+      history.add(new Entry(history.size(), now, State.INTACT, false));
+      RetentionPlan plan = new RetentionPlan(history, only(rule, count), now);
+      for (int number : plan.considering(new ListedDisks(letters)).expired()) {
+        history.set(number, new Entry(number, history.get(number).time(), State.REMOVED, false));
+      }
+    }
+    assertThat(history)
+        .as(situation)
+        .filteredOn(each -> each.state() == State.INTACT)
+        .map(each -> String.valueOf(each.number()))
+        .containsExactly(kept.split(" "));
   }
 
   private static Instant night(int number) {

@@ -11,7 +11,9 @@ import java.util.Map;
 public record VmSettings(Map<String, String> values) {
   private static final String SETTING =
       "((skip|freeze|checkpoint)=(yes|no)|checkpoint=memory"
-          + "|keep-(last|daily|weekly|monthly)=[1-9][0-9]{0,8})";
+          + "|keep-("
+          + String.join("|", Retention.RULES)
+          + ")=[1-9][0-9]{0,8})";
 
   public static VmSettings of(Vm vm, List<String> words) {
     Map<String, String> values = new HashMap<>();
@@ -45,7 +47,7 @@ public record VmSettings(Map<String, String> values) {
 
   /** A VM's own rules replace the general policy as a whole. */
   public Retention retention(Retention general) {
-    Retention own = new Retention(keep("last"), keep("daily"), keep("weekly"), keep("monthly"));
+    Retention own = Retention.of(this::keep);
     return own.equals(Retention.NOTHING) ? general : own;
   }
 

@@ -1,0 +1,16 @@
+package io.intarsia.library.history;
+
+import java.io.IOException;
+import java.util.Set;
+
+/**
+ * Tells retention which disks the versions of one image have, by their libvirt targets ({@code
+ * vda}). Both sets are empty for a version that is damaged or is not a VM backup.
+ */
+public interface BackupDisks {
+  /** The disks that a version contains. */
+  Set<String> stored(int version) throws IOException;
+
+  /** The disks that the VM had, including those that were excluded from the backup. */
+  Set<String> defined(int version) throws IOException;
+}
