@@ -16,7 +16,7 @@
 <dt>30 nights</dt><dd>@template.nights(nights = nights, vm = vm)</dd>
 @if(job != null && retention != null)
 <dt>Retention</dt><dd>keeps ${Shown.name(retention)}</dd>
-<dt>Next backup</dt><dd>@template.nightly-next(run = job)</dd>
+<dt>Next backup</dt><dd>@template.nightly-next(run = job, runs = nightly)</dd>
 <dt>Nightly job</dt><dd><a href="${PageUrl.of("nightly", job.id()).toString()}">${Shown.time(job.started().toString())}</a> @template.nightly-state(run = job)</dd>
 @elseif(job != null)
 <dt>Nightly job</dt><dd><a href="${PageUrl.of("nightly", job.id()).toString()}">The last run</a> did not include this VM</dd>

@@ -9,7 +9,7 @@
 <dl class="facts">
 <dt>Started</dt><dd>${Shown.time(run.started().toString())} <span class="muted">· run ${Shown.name(run.id())}</span></dd>
 <dt>Duration</dt><dd>${Shown.duration(Duration.between(run.started(), run.updated()).abs())}</dd>
-<dt>Next run</dt><dd>@template.nightly-next(run = runs.getFirst())</dd>
+<dt>Next run</dt><dd>@template.nightly-next(run = runs.stream().filter(each -> each.job().equals(run.job())).findFirst().orElse(run), runs = runs)</dd>
 </dl>
 <h2>Steps</h2>
 <table class="cards steps">
@@ -29,7 +29,7 @@
 </tbody>
 </table>
 <h2>Settings</h2>
-<p class="muted">These were in force for this run. Change them in <code>/etc/intarsia/nightly.toml</code> on the host.</p>
+<p class="muted">These were in force for this run. Change them in <code>${Shown.name(run.isDefaultJob() ? NightlyRun.DEFAULT_JOB : run.job())}</code> on the host.</p>
 <table class="cards">
 <thead><tr><th scope="col">Setting</th><th scope="col">Value</th><th scope="col">Source</th></tr></thead>
 <tbody>

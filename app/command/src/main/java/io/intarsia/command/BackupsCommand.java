@@ -29,7 +29,7 @@ final class BackupsCommand extends LibraryCommand {
           "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
       option(
-          "--forget", "VM", "Remove this VM (name or UUID) from the list. Its backups are kept.");
+          "--forget", "VM", "Retire this VM (name or UUID): remove it from the list and keep its backups. To retire a nightly job, specify its host and settings file as HOST:FILE.");
   private final Argument<Double> next =
       option(
           "--next-to-boot",
@@ -52,7 +52,7 @@ final class BackupsCommand extends LibraryCommand {
         "List the backup status of each VM.",
         "Shows each VM's last good backup, retention policy, last error and warnings, and the last and next run of the"
             + " nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"
-            + " if a VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the latest nightly"
+            + " if a VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the latest run of a nightly"
             + " job failed or was killed, or if there are no backups at all.");
     examples(
         "intarsia backups",
@@ -136,7 +136,7 @@ final class BackupsCommand extends LibraryCommand {
     for (NightlyRun each : failed) {
       program.note(
           "the nightly job on %s failed; see 'intarsia backups --run %s'"
-              .formatted(each.host(), each.id()));
+              .formatted(each.where(), each.id()));
     }
     return vms.isEmpty() || unhealthy > 0 || !failed.isEmpty()
         ? ExitStatus.FAILED

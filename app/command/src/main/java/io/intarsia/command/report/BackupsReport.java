@@ -21,14 +21,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The backup list as text and as JSON.
  *
- * @param runs the latest run of the nightly job on each host
+ * @param runs the latest run of each nightly job
  * @param maxAge the age at which a backup becomes too old
  */
 public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Duration maxAge) {
 
-  /** The failure of a host that has been retired stops counting after {@link #maxAge}. */
+  /**
+   * A failure lasts until its job succeeds, whatever other jobs do. That of a host that has been
+   * retired stops counting after {@link #maxAge}.
+   */
   public List<NightlyRun> failedRuns() {
-    return runs.stream().filter(run -> run.state().isFailure() && isRecent(run)).toList();
+    return runs.stream().filter(run -> run.state().isFailure() && isActive(run)).toList();
+  }
+
+  private boolean isActive(NightlyRun run) {
+    return isRecent(run)
+        || (run.isCurrent(runs)
+            && runs.stream().anyMatch(other -> other.host().equals(run.host()) && isRecent(other)));
   }
 
   private boolean isRecent(NightlyRun run) {
@@ -45,7 +54,7 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
       table(text);
     }
     for (NightlyRun run : runs) {
-      if (isRecent(run) || vms.stream().anyMatch(vm -> run.equals(NightlyRun.of(runs, vm)))) {
+      if (isActive(run) || (run.isCurrent(runs) && vms.stream().anyMatch(run::isOnHostOf))) {
         text.line(NightlyRunReport.headline(run));
       }
     }
@@ -133,6 +142,10 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
     if (run != null) {
       NightlyRunReport.summary(json.object("run"), run).endObject();
     }
+    json.array(
+        "runs",
+        runs.stream().filter(each -> each.isOnHostOf(vm) && each.isCurrent(runs)).toList(),
+        (out, each) -> NightlyRunReport.summary(out.object(), each).endObject());
     json.endObject();
   }
 

@@ -24,7 +24,7 @@ public final class NightlyRunReport {
     return MessageLine.of(
         "nightly job on %s: run %s of %s %s%s"
             .formatted(
-                run.host(),
+                run.where(),
                 run.id(),
                 Times.withZone(run.started()),
                 run.summary(),
@@ -34,7 +34,7 @@ public final class NightlyRunReport {
   public static void list(TextOutput text, List<NightlyRun> runs) throws IOException {
     new Columns<NightlyRun>()
         .left("RUN", run -> MessageLine.of(run.id()))
-        .left("HOST", run -> MessageLine.of(run.host()))
+        .left("HOST", run -> MessageLine.of(run.where()))
         .left("STARTED (UTC)", run -> Times.text(run.started()))
         .right("TIME", run -> Duration.between(run.started(), run.updated()).toMinutes() + " min")
         .left("STATE", run -> BackupCheck.text(run.state()))
@@ -91,6 +91,7 @@ public final class NightlyRunReport {
   static JsonOutput summary(JsonOutput json, NightlyRun run) {
     return json.put("id", run.id())
         .put("host", run.host())
+        .put("config", run.job().isEmpty() ? null : run.job())
         .put("state", BackupCheck.text(run.state()))
         .put("started", run.started().toString())
         .put("updated", run.updated().toString())

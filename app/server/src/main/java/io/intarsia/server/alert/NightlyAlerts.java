@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the hosts whose nightly job has failed or has stopped running. */
+/** Finds the nightly jobs that have failed or have stopped running. */
 public final class NightlyAlerts {
   /** Covers the timer's random delay of up to two hours. */
   private static final Duration MAX_DELAY = Duration.ofHours(4);
@@ -24,28 +24,45 @@ public final class NightlyAlerts {
    * @param latest from {@link io.intarsia.library.backup.BackupRecords#latestRuns}
    */
   static List<Alert> of(List<NightlyRun> latest, List<BackupStatus> vms, Instant now) {
-    Map<String, Alert> byHost = new LinkedHashMap<>();
+    Map<String, Alert> byJob = new LinkedHashMap<>();
     for (NightlyRun run : latest) {
       List<BackupStatus> own =
-          vms.stream().filter(vm -> run.equals(NightlyRun.of(latest, vm))).toList();
+          run.isCurrent(latest) ? vms.stream().filter(run::isOnHostOf).toList() : List.of();
       boolean isRecent = run.updated().isAfter(now.minus(BackupStatus.USUAL_MAX_AGE));
       // Without a timer, the run may have been a single one on a host that uses 'backup'.
       boolean isExpected =
           own.stream().anyMatch(vm -> run.next() != null || !vm.tried().isAfter(run.updated()));
+      boolean hasActiveHost =
+          !own.isEmpty()
+              && latest.stream().anyMatch(it -> it.host().equals(run.host()) && !isOverdue(it, now));
       String started = Times.withZone(run.started());
-      if (isExpected && isOverdue(run, now)) {
+      if (isExpected && isOverdue(run, latest, now)) {
         String text = "has not run the nightly job since " + started + ". Check its timer.";
-        byHost.putIfAbsent(run.host(), alert(run, "overdue", text));
-      } else if (run.state().isFailure() && (isRecent || isExpected)) {
+        byJob.putIfAbsent(run.qualifiedJob(), alert(run, "overdue", text));
+      } else if (run.state().isFailure() && (isRecent || isExpected || hasActiveHost)) {
         String text = "started the nightly job on " + started + ", which " + run.summary() + ".";
-        byHost.putIfAbsent(run.host(), alert(run, "failed", text));
+        byJob.putIfAbsent(run.qualifiedJob(), alert(run, "failed", text));
       }
     }
-    return List.copyOf(byHost.values());
+    return List.copyOf(byJob.values());
   }
 
-  /** Whether the run that should follow a host's latest one is late. */
-  public static boolean isOverdue(NightlyRun latest, Instant now) {
+  /**
+   * Whether a job's next run is late. A further job on a host has an unknown schedule, such as once
+   * a week, unless the packaged timer starts it.
+   *
+   * @param latest the latest runs of all jobs, including this one
+   */
+  public static boolean isOverdue(NightlyRun run, List<NightlyRun> latest, Instant now) {
+    boolean isFurtherJob =
+        !run.isDefaultJob()
+            && run.next() == null
+            && latest.stream()
+                .anyMatch(it -> it.host().equals(run.host()) && it.started().isAfter(run.started()));
+    return !isFurtherJob && isOverdue(run, now);
+  }
+
+  private static boolean isOverdue(NightlyRun latest, Instant now) {
     if (latest.state() == NightlyRun.State.RUNNING) {
       return false;
     }
@@ -60,8 +77,8 @@ public final class NightlyAlerts {
   private static Alert alert(NightlyRun run, String cause, String text) {
     return new Alert(
         Alert.Kind.NIGHTLY,
-        run.host() + " " + cause,
-        run.host(),
+        run.where() + " " + cause,
+        run.where(),
         text,
         // Notifications do not encode the page's path, and a client chooses the ID.
         run.id().matches("\\w+") ? List.of("nightly", run.id()) : List.of("jobs"),

@@ -5,6 +5,7 @@ import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.intarsia.library.backup.NightlyRun;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
@@ -17,10 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prometheus metrics for the backups and checks of each VM. */
+/** Prometheus metrics for the backups and checks of each VM, and for the nightly jobs. */
 final class BackupMetrics implements MultiCollector {
   private final Library library;
   private List<BackupStatus> lastKnown = List.of();
+  private List<NightlyRun> lastKnownRuns = List.of();
 
   /**
    * @param library opened with an administrator's permissions
@@ -55,7 +57,19 @@ final class BackupMetrics implements MultiCollector {
         errors.merge(labels, age(error.time()), Math::min);
       }
     }
+    Map<Labels, Double> jobsFailed = new HashMap<>();
+    Map<Labels, Double> jobAges = new HashMap<>();
+    List<NightlyRun> runs = runs();
+    for (NightlyRun run : runs) {
+      if (run.isCurrent(runs)) {
+        Labels labels = Labels.of("host", run.host(), "config", run.job()); // 'job' is reserved
+        jobsFailed.put(labels, run.state().isFailure() ? 1.0 : 0.0);
+        jobAges.put(labels, age(run.started()));
+      }
+    }
     return MetricSnapshots.of(
+        gauge("intarsia_nightly_failed", "1 if the latest run of a nightly job failed", jobsFailed),
+        gauge("intarsia_nightly_age_seconds", "Time since a nightly job last started", jobAges),
         gauge(
             "intarsia_backup_age_seconds",
             "Age of a VM's last good backup; +Inf if none or unknown",
@@ -74,6 +88,15 @@ final class BackupMetrics implements MultiCollector {
       return lastKnown;
     } catch (IOException e) {
       return lastKnown;
+    }
+  }
+
+  private synchronized List<NightlyRun> runs() {
+    try {
+      lastKnownRuns = library.backups().latestRuns();
+      return lastKnownRuns;
+    } catch (IOException e) {
+      return lastKnownRuns;
     }
   }
 

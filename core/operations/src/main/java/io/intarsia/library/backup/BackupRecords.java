@@ -38,7 +38,8 @@ public interface BackupRecords {
   /**
    * Removes a VM from the list and keeps its versions. Requires {@code admin} on its image.
    *
-   * @param vm its UUID, or a name that no other VM has
+   * @param vm its UUID, or a name that no other VM has; or a {@link NightlyRun#qualifiedJob job} to
+   *     remove from the {@link #latestRuns}
    */
   void forget(String vm) throws IOException;
 
@@ -49,7 +50,7 @@ public interface BackupRecords {
   default void recordRun(NightlyRun run) throws IOException {}
 
   /**
-   * The latest run of each host, sorted by host, with empty logs. Administrators see all runs, and
+   * The latest run of each job, sorted by host and then newest first, with empty logs. Administrators see all runs, and
    * other users their own.
    */
   default List<NightlyRun> latestRuns() throws IOException {

@@ -14,12 +14,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * The runs of the nightly job. Each host's latest run has its own file, because it is rewritten
- * every minute. Specified in docs/internals/formats/nightly.md.
+ * The runs of the nightly job. The latest runs of a host's jobs have their own file, because it is
+ * rewritten every minute. Specified in docs/internals/formats/nightly.md.
  */
 record NightlyFiles(Workspace workspace) {
   private static final String LATEST = "nightly-latest/";
@@ -28,6 +29,8 @@ record NightlyFiles(Workspace workspace) {
       new EntryList<>("nightly runs", StoredRun::write, StoredRun::read);
   private static final int MAX_EARLIER_RUNS = 34;
   private static final int MAX_FILE_BYTES = 2 << 20;
+  private static final int MAX_JOBS = 32;
+  private static final int MAX_LATEST_BYTES = 8 << 20;
   private static final int MAX_HOSTS_PER_USER = 1000;
 
   void record(NightlyRun run) throws IOException {
@@ -37,7 +40,8 @@ record NightlyFiles(Workspace workspace) {
       throw new LibraryException("the record of the run is larger than 2 MiB");
     }
     String key = ownPrefix() + hash(run.host());
-    NightlyRun before = first(LATEST + key);
+    List<NightlyRun> latest = read(LATEST + key);
+    NightlyRun before = latest.isEmpty() ? null : latest.getFirst();
     if (before == null && names(LATEST + ownPrefix()).size() >= MAX_HOSTS_PER_USER) {
       throw new LibraryException(
           "you have recorded runs on " + MAX_HOSTS_PER_USER + " hosts, which is the limit");
@@ -46,9 +50,41 @@ record NightlyFiles(Workspace workspace) {
       archive(EARLIER + key, before.killed());
     }
     Instant now = workspace.now().truncatedTo(ChronoUnit.SECONDS);
-    Instant started = before != null && run.isSameRun(before) ? before.started() : now;
-    ServiceFiles.changeOrBeginAnew(
-        workspace, LATEST + key, _ -> LIST.encode(List.of(run.at(started, now))));
+    Instant started =
+        latest.stream().filter(run::isSameRun).map(NightlyRun::started).findFirst().orElse(now);
+    List<NightlyRun> kept = new ArrayList<>(List.of(run.at(started, now)));
+    long bytes = StoredRun.bytes(run);
+    for (NightlyRun other : latest) {
+      if (!run.supersedes(other)) {
+        bytes += StoredRun.bytes(other);
+        if (kept.size() < MAX_JOBS && bytes <= MAX_LATEST_BYTES) {
+          kept.add(other.killed());
+        }
+      }
+    }
+    ServiceFiles.changeOrBeginAnew(workspace, LATEST + key, _ -> LIST.encode(kept));
+  }
+
+  /**
+   * Removes a job from the latest runs.
+   *
+   * @param job as {@code HOST:FILE}
+   * @return whether there was such a job
+   */
+  boolean forget(String job) throws IOException {
+    boolean isFound = false;
+    for (String name : visible()) {
+      List<NightlyRun> runs = new ArrayList<>(read(name));
+      if (runs.removeIf(run -> run.qualifiedJob().equals(job))) {
+        workspace.rights().requireSending();
+        if (!name.startsWith(LATEST + ownPrefix())) {
+          workspace.rights().requireAdministrator();
+        }
+        ServiceFiles.changeOrBeginAnew(workspace, name, _ -> LIST.encode(runs));
+        isFound = true;
+      }
+    }
+    return isFound;
   }
 
   private void archive(String name, NightlyRun run) throws IOException {
@@ -63,7 +99,7 @@ record NightlyFiles(Workspace workspace) {
     ServiceFiles.changeOrBeginAnew(workspace, name, _ -> LIST.encode(kept));
   }
 
-  /** The latest run of each host that the user may see, without logs. */
+  /** The latest run of each job that the user may see, without logs. */
   List<NightlyRun> latest() throws IOException {
     List<NightlyRun> runs = new ArrayList<>();
     Instant now = workspace.now();
@@ -80,12 +116,14 @@ record NightlyFiles(Workspace workspace) {
   List<NightlyRun> history(String host) throws IOException {
     List<NightlyRun> runs = new ArrayList<>();
     for (String name : visible()) {
-      NightlyRun latest = name.endsWith(hash(host)) ? first(name) : null;
-      if (latest != null) {
-        runs.add(latest.checkedAt(workspace.now()));
-        read(EARLIER + name.substring(LATEST.length())).stream()
-            .filter(run -> !run.isSameRun(latest))
-            .forEach(runs::add);
+      List<NightlyRun> latest = name.endsWith(hash(host)) ? read(name) : List.of();
+      if (!latest.isEmpty()) {
+        List<NightlyRun> all = new ArrayList<>();
+        all.add(latest.getFirst().checkedAt(workspace.now()));
+        all.addAll(read(EARLIER + name.substring(LATEST.length())));
+        all.addAll(latest); // a job that runs rarely may have dropped out of the earlier runs
+        Set<String> ids = new HashSet<>();
+        all.stream().filter(run -> ids.add(run.id())).forEach(runs::add);
       }
     }
     return runs;
@@ -104,11 +142,6 @@ record NightlyFiles(Workspace workspace) {
     return ServiceFiles.list(workspace, LATEST).stream()
         .filter(name -> name.startsWith(prefix))
         .toList();
-  }
-
-  private @Nullable NightlyRun first(String name) throws IOException {
-    List<NightlyRun> runs = read(name);
-    return runs.isEmpty() ? null : runs.getFirst();
   }
 
   private List<NightlyRun> read(String name) throws IOException {

@@ -4,6 +4,7 @@ import io.intarsia.bytes.Passwords;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,12 @@ public record NightlyRun(
 
   /** How often a running job records itself. */
   public static final Duration HEARTBEAT = Duration.ofMinutes(1);
+
+  /** The setting that names a run's {@link #job}. */
+  public static final String JOB_SETTING = "config";
+
+  /** The job that the packaged timer runs. */
+  public static final String DEFAULT_JOB = "/etc/intarsia/nightly.toml";
 
   /** A run that has not been recorded for this long counts as killed. */
   static final Duration MAX_SILENCE = Duration.ofMinutes(10);
@@ -91,6 +98,44 @@ public record NightlyRun(
     steps = steps.stream().limit(MAX_ITEMS).map(step -> step.withLogOfAtMost(share)).toList();
   }
 
+  /** The settings file that tells this job from others on its host; empty if it was not recorded. */
+  public String job() {
+    return settings.stream()
+        .filter(setting -> setting.name().equals(JOB_SETTING))
+        .map(Setting::value)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The job as {@code HOST:FILE}, which {@link BackupRecords#forget} accepts. */
+  public String qualifiedJob() {
+    return host + ":" + (job().isEmpty() ? DEFAULT_JOB : job());
+  }
+
+  /** Whether this is the default job, or may be. */
+  public boolean isDefaultJob() {
+    return job().isEmpty() || job().equals(DEFAULT_JOB);
+  }
+
+  /** The host's name, followed by the job's unless that is the default. */
+  public String where() {
+    return isDefaultJob() ? host : host + " (" + job() + ")";
+  }
+
+  /** Whether this run takes the place of an earlier one. A run without a job may be of any. */
+  boolean supersedes(NightlyRun earlier) {
+    return host.equals(earlier.host) && (earlier.job().isEmpty() || earlier.job().equals(job()));
+  }
+
+  /**
+   * Whether no later run of this job has been recorded, which another user may have done.
+   *
+   * @param latest from {@link BackupRecords#latestRuns}
+   */
+  public boolean isCurrent(List<NightlyRun> latest) {
+    return latest.stream().takeWhile(run -> !equals(run)).noneMatch(run -> run.supersedes(this));
+  }
+
   /** The steps that failed. */
   public List<NightlyStep> failures() {
     return steps.stream().filter(step -> step.outcome() == NightlyStep.Outcome.FAILED).toList();
@@ -112,38 +157,53 @@ public record NightlyRun(
   }
 
   /**
-   * A VM's retention policy in words, such as {@code 7 daily, 4 weekly} or {@code all}; null if its
-   * host's latest run did not include it.
+   * A VM's retention policy in words, such as {@code 7 daily, 4 weekly} or {@code all}; null if no
+   * job on its host included it in its latest run.
    *
    * @param latest from {@link BackupRecords#latestRuns}
    */
   public static @Nullable String retention(List<NightlyRun> latest, BackupStatus vm) {
-    NightlyRun run = of(latest, vm);
-    NightlyStep step = run == null ? null : run.stepOf(vm);
-    return step == null ? null : step.retention();
+    for (NightlyRun run : latest) {
+      NightlyStep step = run.isOnHostOf(vm) && run.isCurrent(latest) ? run.stepOf(vm.uuid()) : null;
+      if (step != null) {
+        return step.retention();
+      }
+    }
+    return null;
   }
 
-  /** The latest run on the host that backs up a VM, if any. */
+  /**
+   * The latest run on the host that backs up a VM, if any. Among several jobs, those that back up
+   * the VM come first, and among these, one that failed.
+   */
   public static @Nullable NightlyRun of(List<NightlyRun> latest, BackupStatus vm) {
-    return latest.stream().filter(run -> run.isOnHostOf(vm)).findFirst().orElse(null);
+    return latest.stream()
+        .filter(run -> run.isOnHostOf(vm) && run.isCurrent(latest))
+        .min(
+            Comparator.comparing((NightlyRun run) -> run.leavesOut(vm))
+                .thenComparing(run -> !run.state.isFailure()))
+        .orElse(null);
   }
 
-  /** libvirt may add the domain to the host's name. */
-  private boolean isOnHostOf(BackupStatus vm) {
+  /** A run that failed before it had listed the VMs may concern any of them. */
+  private boolean leavesOut(BackupStatus vm) {
+    return stepOf(vm.uuid()) == null && steps.stream().anyMatch(step -> step.vm() != null);
+  }
+
+  /** Whether a VM's latest attempt came from this run's host. libvirt may add the domain. */
+  public boolean isOnHostOf(BackupStatus vm) {
     return vm.host().equalsIgnoreCase(host)
         || (!host.contains(".") && vm.host().split("\\.", 2)[0].equalsIgnoreCase(host));
   }
 
-  private @Nullable NightlyStep stepOf(BackupStatus vm) {
-    return steps.stream()
-        .filter(step -> vm.uuid().equalsIgnoreCase(step.vm()))
-        .findFirst()
-        .orElse(null);
+  /** The step that backs up a VM, if the run has one. */
+  public @Nullable NightlyStep stepOf(String uuid) {
+    return steps.stream().filter(step -> uuid.equalsIgnoreCase(step.vm())).findFirst().orElse(null);
   }
 
   /** Marks a VM as failed if this run ended before it could record the VM's backup. */
   public BackupStatus applyTo(BackupStatus vm) {
-    NightlyStep step = isOnHostOf(vm) ? stepOf(vm) : null;
+    NightlyStep step = isOnHostOf(vm) ? stepOf(vm.uuid()) : null;
     if ((state != State.KILLED && state != State.STOPPED)
         || step == null
         || step.outcome() != NightlyStep.Outcome.FAILED

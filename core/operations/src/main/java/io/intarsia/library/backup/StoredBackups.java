@@ -174,6 +174,13 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
 
   private static void forget(Workspace workspace, String vm) throws IOException {
     workspace.requireWritable();
+    if (vm.contains("/")) { // libvirt allows no slash in a VM's name
+      if (!new NightlyFiles(workspace).forget(vm)) {
+        throw new NoSuchVersionException(
+            "there is no nightly job '" + vm + "'; specify a job of 'intarsia backups' as HOST:FILE");
+      }
+      return;
+    }
     BackupFiles files = new BackupFiles(workspace);
     List<BackupEntry> all = files.all();
     BackupView view = new BackupView(workspace.rights(), workspace.catalog());
