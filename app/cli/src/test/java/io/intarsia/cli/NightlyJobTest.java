@@ -55,7 +55,8 @@ class NightlyJobTest {
     return new NightlySettings(
         Files.writeString(home.resolve("nightly.toml"), toml),
         null,
-        Map.of("INTARSIA_STORE", store().toString(), "D", home.toString()));
+        Map.of(
+            "INTARSIA_STORE", store().toString(), "D", home.toString(), "HOME", home.toString()));
   }
 
   private Result night(String toml) throws IOException {

@@ -29,7 +29,9 @@ final class BackupsCommand extends LibraryCommand {
           "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
       option(
-          "--forget", "VM", "Retire this VM (name or UUID): remove it from the list and keep its backups. To retire a nightly job, specify its host and settings file as HOST:FILE.");
+          "--forget",
+          "VM",
+          "Retire this VM (name or UUID): remove it from the list and keep its backups. To retire a nightly job, specify its host and settings file as HOST:FILE.");
   private final Argument<Double> next =
       option(
           "--next-to-boot",

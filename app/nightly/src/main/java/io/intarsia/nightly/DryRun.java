@@ -15,7 +15,6 @@ import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
-import io.intarsia.store.error.NoSuchStoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public final class DryRun {
     try (StoreConnection store = NightlyJob.link(settings, host, NightlyJob.STORE_TIMEOUT)) {
       planSteps(new StoreSteps(settings, new StepCommands(settings, host), store));
       boolean hasStore = canOpen(store);
-      List<Vm> vms = vms(store);
+      List<Vm> vms = vms(store, hasStore);
       for (Vm vm : vms) {
         Plan plain = new Plan(vm, settings.retentionText(vm), null, List.of());
         if (settings.isOn(Key.SKIP, vm)) {
@@ -73,13 +72,17 @@ public final class DryRun {
 
   private boolean canOpen(StoreConnection store) {
     try {
-      return store.call(_ -> true);
+      ExpectedStore expected = new ExpectedStore(settings, host, store);
+      if (expected.isYetToBeCreated()) {
+        warnings.add("the store " + settings.get(Key.STORE) + " does not exist yet");
+        return false;
+      }
+      expected.check();
+      return true;
     } catch (IOException e) {
       String why = Failure.of(e).message();
       if (settings.isOn(Key.BEFORE_JOB)) {
         warnings.add("removals are not shown, because before-job has not run: " + why);
-      } else if (e instanceof NoSuchStoreException && settings.isDefault(Key.STORE)) {
-        warnings.add("the store " + settings.get(Key.STORE) + " does not exist yet");
       } else {
         errors.add(why);
       }
@@ -87,15 +90,24 @@ public final class DryRun {
     }
   }
 
-  private List<Vm> vms(StoreConnection store) {
+  private List<Vm> vms(StoreConnection store, boolean hasStore) {
     try {
       List<Vm> vms = host.vms();
-      NightlyJob.checkSettings(settings, host, vms, store);
+      SettingsCheck check = new SettingsCheck(settings, host, store);
+      check.run(vms);
+      if (hasStore) {
+        check.respectOtherJobs(vms, false);
+        new RecentBackups(settings, host, store, vms).find(List.of()).forEach(this::report);
+      }
       return vms;
     } catch (IOException e) {
       errors.add(Failure.of(e).message());
       return List.of();
     }
+  }
+
+  private void report(RecentBackups.Finding finding) {
+    (finding.isOverdue() ? errors : warnings).add(finding.vm() + ": " + finding.text());
   }
 
   private Plan withHistory(Plan plan, Library library) throws IOException {

@@ -58,6 +58,16 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
+  public List<String> transientVms() throws IOException {
+    return virsh().lines("list", "--transient", "--uuid").stream().map(String::strip).toList();
+  }
+
+  @Override
+  public String libvirtHostname() throws IOException {
+    return virsh().run("hostname").strip();
+  }
+
+  @Override
   public boolean isRunning(Vm vm) throws IOException {
     return !virsh().lists(vm.uuid(), "--state-shutoff");
   }

@@ -16,6 +16,16 @@ public interface NightlyHost {
   /** The VMs that libvirt knows. */
   List<Vm> vms() throws IOException;
 
+  /** The UUIDs of those {@link #vms} that libvirt forgets when they stop. */
+  default List<String> transientVms() throws IOException {
+    return List.of();
+  }
+
+  /** The name under which backups are recorded. It is another host's if libvirt is remote. */
+  default String libvirtHostname() throws IOException {
+    return name();
+  }
+
   boolean isRunning(Vm vm) throws IOException;
 
   /** The target names of a VM's disks, such as {@code vda}. */

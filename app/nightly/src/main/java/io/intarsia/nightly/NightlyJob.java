@@ -154,24 +154,26 @@ public final class NightlyJob {
     StoreSteps storeSteps = new StoreSteps(settings, new StepCommands(settings, host), store);
     Step check = recorder.add("settings");
     boolean isPrepared = !settings.isOn(Key.BEFORE_JOB) || beforeJob();
-    isStoreOpen =
-        start(
-            recorder.add("store"),
-            step -> {
-              if (isPrepared) {
-                storeSteps.createIfDefault(step);
-              }
-              store.call(_ -> true);
-            });
+    ExpectedStore expected = new ExpectedStore(settings, host, store);
+    isStoreOpen = start(recorder.add("store"), step -> expected.open(step, isPrepared));
     List<Vm> vms = new ArrayList<>();
     if (isStoreOpen) {
       recorder.update(store);
-      start(recorder.add("list VMs"), step -> listVms(step, store, vms));
     }
+    boolean isListed =
+        isStoreOpen && start(recorder.add("list VMs"), step -> listVms(step, store, vms));
     check.run(this::reportSettings);
     if (isStoreOpen) {
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
-      planned.add(new VmSteps(vms, settings, host, store, recorder)::run);
+      VmSteps backups = new VmSteps(vms, settings, host, store, recorder);
+      Duration limit = settings.duration(Key.TIMEOUT, null);
+      EarlyCopies early = new EarlyCopies(storeSteps.copies(isPrepared), limit, recorder);
+      planned.add(() -> early.during(backups::run));
+      planned.add(() -> {
+        if (isListed && !Thread.currentThread().isInterrupted()) {
+          new RecentBackups(settings, host, store, vms).check(recorder);
+        }
+      });
       planned.addAll(plan(storeSteps.afterBackups(isPrepared), store));
       recorder.update(store);
       planned.forEach(Runnable::run);
@@ -240,7 +242,10 @@ public final class NightlyJob {
         step.note(vm.name() + ": skipped, because the settings exclude it");
       }
     }
-    checkSettings(settings, host, vms, store);
+    new RecentBackups(settings, host, store, vms).rememberTransientVms(step);
+    SettingsCheck check = new SettingsCheck(settings, host, store);
+    check.run(vms);
+    check.respectOtherJobs(vms, recorder.wasRecorded() || !settings.hasRemoteStore());
     Map<String, Long> millis = durationsInStoppedRun(store);
     vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
   }
@@ -251,6 +256,7 @@ public final class NightlyJob {
     try {
       store.call(library -> library.backups().runsOn(host.name())).stream()
           .filter(run -> run.state() != State.RUNNING)
+          .filter(run -> run.job().isEmpty() || run.job().equals(settings.job()))
           .limit(1)
           .filter(run -> run.state() == State.STOPPED || run.state() == State.KILLED)
           .flatMap(run -> run.steps().stream())
@@ -259,30 +265,6 @@ public final class NightlyJob {
       // The usual order will do.
     }
     return millis;
-  }
-
-  /** Compares the settings with the host's VMs. */
-  static void checkSettings(
-      NightlySettings settings, NightlyHost host, List<Vm> vms, StoreConnection store) {
-    settings.checkSkipped(vms);
-    settings.checkVms(withVmsOfOtherHosts(vms, store));
-    for (Vm vm : vms) {
-      if (!settings.isOn(Key.SKIP, vm) && !settings.list(Key.EXCLUDE_DISKS, vm).isEmpty()) {
-        try {
-          settings.checkExcludedDisks(vm, host.diskTargets(vm));
-        } catch (IOException e) {
-          // The VM's backup reports that libvirt cannot describe it.
-        }
-      }
-    }
-  }
-
-  private static List<Vm> withVmsOfOtherHosts(List<Vm> own, StoreConnection store) {
-    try {
-      return Vm.known(own, store.call(it -> it.backups().list()));
-    } catch (IOException e) {
-      return own; // the others' settings then count as wrong, which only suspends retention
-    }
   }
 
   private void reportSettings(Step step) {

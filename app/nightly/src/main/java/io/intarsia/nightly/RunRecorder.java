@@ -35,7 +35,8 @@ final class RunRecorder {
   RunRecorder(NightlySettings settings, NightlyHost host, JobOutput output) {
     this.settings = settings;
     this.host = host.name();
-    this.next = host.nextRun();
+    boolean hasTimer = settings.job().equals(NightlyRun.DEFAULT_JOB) || SystemdTimer.isItsService();
+    this.next = hasTimer ? host.nextRun() : null;
     this.output = output;
   }
 
@@ -74,13 +75,12 @@ final class RunRecorder {
         id, host, process, started, now(), result, next, settings.inForce(false), all);
   }
 
-  /** That of the last step that failed: 3 for damage, otherwise 1. */
+  /** 3 if any step has found damage, and 1 after any other failure. */
   int exitStatus() {
-    int last = ExitStatus.FAILED;
-    for (Step step : steps) {
-      last = step.status() == ExitStatus.DONE ? last : step.status();
+    if (steps.stream().anyMatch(step -> step.status() == ExitStatus.DAMAGE_FOUND)) {
+      return ExitStatus.DAMAGE_FOUND;
     }
-    return snapshot().state().isFailure() ? last : ExitStatus.DONE;
+    return snapshot().state().isFailure() ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 
   void record(StoreConnection store) throws IOException {

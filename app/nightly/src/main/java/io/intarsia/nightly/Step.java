@@ -99,7 +99,7 @@ final class Step {
   synchronized void failQuietly(String why, int exitStatus) {
     message = outcome == Outcome.FAILED ? message + "; " + why : why;
     outcome = Outcome.FAILED;
-    status = exitStatus;
+    status = Math.max(status, exitStatus); // no later failure hides damage
   }
 
   synchronized void skip(String why) {

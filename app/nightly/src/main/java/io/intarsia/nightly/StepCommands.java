@@ -32,17 +32,17 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     return words;
   }
 
-  List<String> push() {
-    List<String> words = new ArrayList<>(List.of("push", "--backups", settings.get(Key.PUSH)));
+  List<String> push(String destination) {
+    List<String> words = new ArrayList<>(List.of("push", "--backups", destination));
     option(words, "--limit-rate", Key.PUSH_LIMIT_RATE, null);
     option(words, "--from-key-file", Key.PUSH_KEY_FILE, null);
     option(words, "--verify", Key.PUSH_VERIFY, null);
-    keep(words, settings.pushRetention());
+    keep(words, settings.pushRetention(destination));
     return words;
   }
 
-  List<String> mirror() {
-    List<String> words = new ArrayList<>(List.of("mirror", settings.get(Key.MIRROR)));
+  List<String> mirror(String destination) {
+    List<String> words = new ArrayList<>(List.of("mirror", destination));
     option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE, null);
     return words;
   }

@@ -1,37 +1,24 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.mirror.KnownMirrors;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The steps that concern the whole store. */
 record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnection store) {
-
-  /** Creates only the packaged store. Any other that is missing may be on an unmounted disk. */
-  void createIfDefault(Step step) throws IOException {
-    Path directory = Path.of(settings.get(Key.STORE));
-    if (!settings.isDefault(Key.STORE) || store.bounded(() -> Store.exists(directory))) {
-      return;
-    }
-    if (settings.isOn(Key.KEY_FILE)
-        || !settings.environment().getOrDefault("INTARSIA_KEY_COMMAND", "").isEmpty()) {
-      throw new LibraryException(
-          "a key is configured, but there is no store in "
-              + directory
-              + "; create one with 'intarsia init --encrypt'");
-    }
-    commands.require(step, List.of("init"));
-  }
 
   /** Verification comes first, so that tonight's backups store lost data again. */
   Map<String, Step.Work> beforeBackups() {
@@ -46,18 +33,48 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
    * @param isPrepared false if before-job has failed
    */
   Map<String, Step.Work> afterBackups(boolean isPrepared) {
-    Map<String, Step.Work> steps = new LinkedHashMap<>();
-    if (settings.isOn(Key.PUSH)) {
-      steps.put("push", step -> commands.require(step, commands.push()));
-    }
+    Map<String, Step.Work> steps = pushes();
     if (settings.isOn(Key.TEST_BOOT)) {
       steps.put("test-boot", this::testBoot);
     }
     if (settings.isOn(Key.GC)) {
       steps.put("gc", this::gc);
     }
-    if (settings.isOn(Key.MIRROR)) {
-      steps.put("mirror", step -> mirror(step, isPrepared));
+    steps.putAll(mirrors(isPrepared));
+    return steps;
+  }
+
+  /** Those of the steps after the backups that copy them elsewhere. */
+  Map<String, Step.Work> copies(boolean isPrepared) {
+    Map<String, Step.Work> steps = pushes();
+    steps.putAll(mirrors(isPrepared));
+    return steps;
+  }
+
+  /**
+   * The destinations share one rotation of the VMs to verify. In a fixed order, each of them could
+   * get the same VMs every time.
+   */
+  private Map<String, Step.Work> pushes() {
+    List<String> destinations = new ArrayList<>(settings.destinations(Key.PUSH));
+    Collections.shuffle(destinations);
+    return steps(Key.PUSH, destinations, to -> step -> commands.require(step, commands.push(to)));
+  }
+
+  private Map<String, Step.Work> mirrors(boolean isPrepared) {
+    return steps(
+        Key.MIRROR, settings.destinations(Key.MIRROR), to -> step -> mirror(step, to, isPrepared));
+  }
+
+  private Map<String, Step.Work> steps(
+      Key key, List<String> destinations, Function<String, Step.Work> work) {
+    Map<String, Step.Work> steps = new LinkedHashMap<>();
+    for (String destination : destinations) {
+      String shown = Passwords.hidden(settings.withoutSecrets(destination));
+      String name = destinations.size() == 1 ? key.text() : key.text() + " " + shown;
+      // Two destinations may differ only in their credentials.
+      String unique = steps.containsKey(name) ? name + " (" + (steps.size() + 1) + ")" : name;
+      steps.put(unique, work.apply(destination));
     }
     return steps;
   }
@@ -99,10 +116,10 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   }
 
   /** A new mirror would fill the mount point of a disk that before-job has failed to mount. */
-  private void mirror(Step step, boolean isPrepared) throws IOException {
+  private void mirror(Step step, String destination, boolean isPrepared) throws IOException {
     KnownMirrors known = new KnownMirrors(Path.of(settings.get(Key.STORE)));
-    if (isPrepared || store.bounded(() -> known.contains(settings.get(Key.MIRROR)))) {
-      commands.require(step, commands.mirror());
+    if (isPrepared || store.bounded(() -> known.contains(destination))) {
+      commands.require(step, commands.mirror(destination));
     } else {
       step.skip("a new mirror is not started after before-job has failed");
     }

@@ -52,6 +52,15 @@ final class SystemdTimer {
     }
   }
 
+  /** Whether this process belongs to the service that the timer starts. */
+  static boolean isItsService() {
+    try {
+      return Files.readString(Path.of("/proc/self/cgroup")).contains("/intarsia-backup.service");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private static String output(String... words) throws IOException, TimeoutException {
     return HostProgram.await(new ProcessBuilder(words).start(), "", Duration.ofSeconds(30))
         .output();

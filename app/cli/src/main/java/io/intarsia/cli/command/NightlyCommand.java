@@ -11,7 +11,9 @@ import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Streams;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.nightly.DryRun;
+import io.intarsia.nightly.HostMemory;
 import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.LocalHost;
@@ -29,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 final class NightlyCommand extends Subcommand {
-  private static final Path SETTINGS = Path.of("/etc/intarsia/nightly.toml");
-  private static final Path VARIABLES = Path.of("/etc/default/intarsia-backup");
+  private static final Path SETTINGS = Path.of(NightlyRun.DEFAULT_JOB);
+  private static final Path VARIABLES = NightlySettings.VARIABLES;
 
   private final Argument<Path> config =
       fileOption("--config", "Read the settings from FILE. Default: " + SETTINGS + ".");
@@ -55,6 +57,11 @@ final class NightlyCommand extends Subcommand {
           "--cleanup",
           "If the last run was killed, end its backup jobs in libvirt, run its remaining post-commands and its"
               + " after-job command, and send the notifications. The systemd service does this after every run.");
+  private final Argument<Boolean> newStore =
+      flag(
+          "--new-store",
+          "Accept a new store in place of the one that this host has backed up to. Without this option, the job"
+              + " fails, because the store's disk may not be mounted.");
 
   NightlyCommand(Intarsia program) {
     super(
@@ -66,7 +73,9 @@ final class NightlyCommand extends Subcommand {
             + " notifications. A step that fails or stops making progress does not prevent the others. 'intarsia"
             + " backups' shows the result.",
         "If a setting is wrong, the VMs are still backed up, but nothing is removed. The exit status is 1 if a"
-            + " setting is wrong or a step failed, and 3 if damage was found.",
+            + " setting is wrong, a step failed, or a VM that has vanished or is skipped has no recent backup. It is"
+            + " 3 if any step found damage.",
+        "Each settings file is a job of its own. A job does not remove backups that another job would keep.",
         "The store is the first of --store, $INTARSIA_STORE, the setting 'store', the store in"
             + " /etc/intarsia/config.toml, and /var/lib/intarsia.");
     examples(
@@ -78,6 +87,9 @@ final class NightlyCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     refuseIf(dryRun.get() && cleanup.get(), "--dry-run cannot be used with --cleanup");
+    refuseIf(
+        newStore.get() && (dryRun.get() || cleanup.get()),
+        "--new-store cannot be used with --dry-run or --cleanup");
     for (Path file : Stream.of(config, envFile).map(Argument::orNull).toList()) {
       refuseIf(file != null && Files.notExists(file), file + ": no such file");
     }
@@ -114,6 +126,9 @@ final class NightlyCommand extends Subcommand {
         program.note(
             "the previous run was killed, and any pending post-command and after-job did not run; to finish a killed"
                 + " run, call 'intarsia nightly --cleanup' before the next one");
+      }
+      if (newStore.get()) {
+        new HostMemory(settings).forgetStore();
       }
       lock.markRunning(List.of());
       NightlyJob.Result result = job.run();

@@ -35,6 +35,7 @@ import io.intarsia.library.transfer.Transfer;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.client.Retries;
 import io.intarsia.remote.client.ServerAddress;
+import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.ssh.SshAddress;
 import io.intarsia.remote.user.MirroredAccounts;
 import io.intarsia.server.glance.MirroredImages;
@@ -179,7 +180,16 @@ final class TransferCommand extends LibraryCommand {
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
       if (backups.get()) {
-        OffsiteCopy copy = new OffsiteCopy(library, other, RETRY, store, rate, progress, done);
+        OffsiteCopy copy =
+            new OffsiteCopy(
+                library,
+                other,
+                RETRY,
+                e -> Failure.of(e).kind() == Failure.Kind.DAMAGED,
+                store,
+                rate,
+                progress,
+                done);
         status =
             switch (copy.run(retention.get(), verifyPercent.get())) {
               case DONE -> ExitStatus.DONE;

@@ -283,7 +283,7 @@ class NightsSimulationTest {
     return new NightlySettings(
         Files.writeString(home.resolve("nightly.toml"), toml + (pushes ? push : "")),
         null,
-        Map.of("INTARSIA_STORE", home.resolve("store").toString()));
+        Map.of("INTARSIA_STORE", home.resolve("store").toString(), "HOME", home.toString()));
   }
 
   /** By the true dates, a removed backup has a newer one of its night, or enough newer nights. */

@@ -64,6 +64,9 @@ public final class SimulatedHost implements VmHost {
 
   public final Map<Vm, Guest> guests = new ConcurrentHashMap<>();
 
+  /** The UUIDs of the guests that libvirt forgets when they stop. */
+  public final List<String> transients = new CopyOnWriteArrayList<>();
+
   /** The output of the latest job. */
   public final List<String> log = new CopyOnWriteArrayList<>();
 
@@ -100,6 +103,11 @@ public final class SimulatedHost implements VmHost {
       @Override
       public List<Vm> vms() {
         return SimulatedHost.this.vms();
+      }
+
+      @Override
+      public List<String> transientVms() {
+        return List.copyOf(transients);
       }
 
       @Override

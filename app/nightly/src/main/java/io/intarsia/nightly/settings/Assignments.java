@@ -62,25 +62,33 @@ final class Assignments {
    * @param name what the user called the setting
    */
   void add(@Nullable String vm, Key key, String name, List<String> values, String source) {
-    if (!key.isList() && values.size() != 1) {
+    if (!key.isList() && !key.hasDestinations() && values.size() != 1) {
       problem(source, name + ": expected one value, not a list");
       return;
     }
     List<String> normalized = new ArrayList<>();
-    try {
-      for (String value : key.isList() ? items(values) : values) {
-        if (!key.isCommand() && value.indexOf('\uFFFD') >= 0) {
-          throw new IllegalArgumentException("the value is not valid UTF-8");
-        }
-        normalized.add(key.check.normalized(value.strip()));
-        if (requiresAbsolutePaths && key.isPath() && !normalized.getLast().isEmpty()) {
-          Values.requireAbsolute(value.strip(), key.acceptsAddress());
+    for (String value : key.isList() ? items(values) : values) {
+      try {
+        normalized.add(normalized(key, value.strip()));
+      } catch (IOException | IllegalArgumentException | TypeConversionException e) {
+        problem(source, name + ": " + e.getMessage());
+        if (!key.hasDestinations() || values.size() == 1) {
+          return; // only a wrong destination leaves the others in force
         }
       }
-      valid.add(new Assignment(vm, key, normalized, source));
-    } catch (IOException | IllegalArgumentException | TypeConversionException e) {
-      problem(source, name + ": " + e.getMessage());
     }
+    valid.add(new Assignment(vm, key, normalized, source));
+  }
+
+  private String normalized(Key key, String value) throws IOException {
+    if (!key.isCommand() && value.indexOf('\uFFFD') >= 0) {
+      throw new IllegalArgumentException("the value is not valid UTF-8");
+    }
+    String normalized = key.check.normalized(value);
+    if (requiresAbsolutePaths && key.isPath() && !normalized.isEmpty()) {
+      Values.requireAbsolute(value, key.acceptsAddress());
+    }
+    return normalized;
   }
 
   private static List<String> items(List<String> values) {

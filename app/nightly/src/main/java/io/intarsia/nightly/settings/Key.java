@@ -1,6 +1,7 @@
 package io.intarsia.nightly.settings;
 
 import io.intarsia.command.terminal.Durations;
+import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.nightly.process.BackupHooks;
 import java.io.IOException;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ public enum Key {
   KEEP_DAILY(Scope.BOTH, "", Values::count),
   KEEP_WEEKLY(Scope.BOTH, "", Values::count),
   KEEP_MONTHLY(Scope.BOTH, "", Values::count),
+  MAX_AGE(Scope.BOTH, Durations.brief(BackupStatus.USUAL_MAX_AGE), Values::timeout),
   SKIP(Scope.BOTH, Values.NO, Values::yesOrNo),
   EXCLUDE_DISKS(Scope.VM, "", Values::required),
   FREEZE(Scope.BOTH, Values.YES, Values::yesOrNo),
@@ -113,6 +115,11 @@ public enum Key {
     return this == EXCLUDE_DISKS || this == MAIL;
   }
 
+  /** Whether it has any number of values, which may contain commas. */
+  boolean hasDestinations() {
+    return this == PUSH || this == MIRROR;
+  }
+
   /** Whether the value is a local path, unless it is an {@link #acceptsAddress address}. */
   boolean isPath() {
     return switch (this) {
@@ -122,7 +129,7 @@ public enum Key {
   }
 
   boolean acceptsAddress() {
-    return this == STORE || this == PUSH || this == MIRROR;
+    return this == STORE || hasDestinations();
   }
 
   boolean isCommand() {

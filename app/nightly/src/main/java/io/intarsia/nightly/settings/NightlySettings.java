@@ -1,7 +1,9 @@
 package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.reference.NearestName;
@@ -23,12 +25,17 @@ import org.jspecify.annotations.Nullable;
  * setting is left out and becomes a {@link #problems problem}.
  */
 public final class NightlySettings {
+  /** The usual file of environment variables. */
+  public static final Path VARIABLES = Path.of("/etc/default/intarsia-backup");
+
   private final List<Assignment> all = new ArrayList<>();
   private final List<Assignment> ofFile;
   private final List<String> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
   private final Map<String, String> environment;
+  private final String job;
+  private volatile List<OtherJob> otherJobs = List.of();
 
   /**
    * Reads the settings. A missing file is empty.
@@ -38,6 +45,7 @@ public final class NightlySettings {
   public NightlySettings(Path toml, @Nullable Path variables, Map<String, String> environment) {
     Variables read = new Variables(variables, environment);
     this.environment = read.environment;
+    this.job = job(toml, variables);
     add(TomlFile.read(toml));
     this.ofFile = List.copyOf(all);
     add(read.found);
@@ -48,6 +56,27 @@ public final class NightlySettings {
           .filter(later -> !later.values().equals(earlier.values()) && !later.key().isList())
           .ifPresent(later -> resolve(earlier, later));
     }
+  }
+
+  /** Some settings of another job. */
+  NightlySettings(String job, Assignments recorded) {
+    this.job = job;
+    this.environment = Map.of();
+    this.ofFile = List.of();
+    add(recorded);
+  }
+
+  private static String job(Path toml, @Nullable Path variables) {
+    String job = toml.toAbsolutePath().normalize().toString();
+    Path file = variables == null ? VARIABLES : variables.toAbsolutePath().normalize();
+    return file.equals(VARIABLES) ? job : job + "+" + file;
+  }
+
+  /**
+   * The name that tells this job from others: its settings file, and any unusual variables file.
+   */
+  public String job() {
+    return job;
   }
 
   private static boolean isSameSetting(Assignment one, Assignment other) {
@@ -141,6 +170,29 @@ public final class NightlySettings {
     }
   }
 
+  /**
+   * From now on, the policies also keep what other jobs keep.
+   *
+   * @param latest the latest run of each job
+   * @param vms those of this host
+   */
+  public void respect(List<NightlyRun> latest, String host, List<Vm> vms) {
+    otherJobs = OtherJob.of(latest, host, new Setting("", job, "").value());
+    for (OtherJob other : otherJobs) {
+      if (vms.stream().anyMatch(vm -> other.backsUp(vm) && keepsMore(other, vm))) {
+        warnings.add(
+            ("retention also keeps what the job %s keeps; if that job is no longer used, run"
+                    + " 'intarsia backups --forget %s' on this store")
+                .formatted(other.name(), ShellQuoting.of(other.name())));
+      }
+    }
+  }
+
+  private boolean keepsMore(OtherJob other, Vm vm) {
+    Retention own = ownRetention(vm);
+    return !isOn(Key.SKIP, vm) && !union(own, other.retention(vm)).equals(own);
+  }
+
   /** What is wrong, each with its file and line or its variable. */
   public List<String> problems() {
     return List.copyOf(problems);
@@ -202,6 +254,12 @@ public final class NightlySettings {
     return find(key, vm).stream().flatMap(each -> each.values().stream()).distinct().toList();
   }
 
+  /** The stores of {@link Key#PUSH}, or the remotes of {@link Key#MIRROR}. */
+  public List<String> destinations(Key key) {
+    List<String> values = isSet(key) ? find(key, null).getLast().values() : List.of();
+    return values.stream().filter(value -> !value.isEmpty()).distinct().toList();
+  }
+
   /** Whether a setting is neither empty nor {@code no}. */
   public boolean isOn(Key key, @Nullable Vm vm) {
     return !get(key, vm).isEmpty() && !get(key, vm).equals(Values.NO);
@@ -215,8 +273,29 @@ public final class NightlySettings {
     return Durations.parse(get(key, vm));
   }
 
-  /** A VM's own rules replace the general policy as a whole. A wrong setting suspends both. */
+  /** The policy to apply to a VM; {@link Retention#NOTHING} keeps every backup. */
   public Retention retention(Vm vm) {
+    return otherJobs.stream()
+        .filter(other -> other.backsUp(vm))
+        .map(other -> other.retention(vm))
+        .reduce(ownRetention(vm), NightlySettings::union);
+  }
+
+  private static Retention union(Retention one, Retention other) {
+    return one.equals(Retention.NOTHING) || other.equals(Retention.NOTHING)
+        ? Retention.NOTHING
+        : new Retention(
+            Math.max(one.last(), other.last()),
+            Math.max(one.daily(), other.daily()),
+            Math.max(one.weekly(), other.weekly()),
+            Math.max(one.monthly(), other.monthly()),
+            one.timeZone(),
+            false,
+            List.of());
+  }
+
+  /** A VM's own rules replace the general policy as a whole. A wrong setting suspends both. */
+  private Retention ownRetention(Vm vm) {
     boolean hasOwn = Key.KEEP.stream().anyMatch(key -> !own(key, vm).isEmpty());
     return retention(
         Key.KEEP.stream().map(key -> hasOwn && own(key, vm).isEmpty() ? "" : get(key, vm)));
@@ -237,9 +316,12 @@ public final class NightlySettings {
         .collect(Collectors.joining(", "));
   }
 
-  /** The policy for the store that {@link Key#PUSH} names. */
-  public Retention pushRetention() {
-    return retention(Key.PUSH_KEEP.stream().map(this::get));
+  /** The policy for one of the stores that {@link Key#PUSH} names. */
+  public Retention pushRetention(String destination) {
+    return otherJobs.stream()
+        .filter(other -> other.pushesTo(destination))
+        .map(other -> other.pushRetention(destination))
+        .reduce(retention(Key.PUSH_KEEP.stream().map(this::get)), NightlySettings::union);
   }
 
   private Retention retention(Stream<String> values) {
@@ -257,8 +339,15 @@ public final class NightlySettings {
   /** The settings in force. Commands and the URLs of monitoring services may hold credentials. */
   public List<Setting> inForce(boolean withCommands) {
     Map<String, Setting> shown = new LinkedHashMap<>();
+    String source = job.equals(NightlyRun.DEFAULT_JOB) ? "default" : "command line";
+    shown.put(NightlyRun.JOB_SETTING, new Setting(NightlyRun.JOB_SETTING, job, source));
     for (Key key : Key.values()) {
-      if (isSet(key) || (!key.defaultValue.isEmpty() && isRelevant(key))) {
+      if (key.hasDestinations() && !destinations(key).isEmpty()) {
+        for (String to : destinations(key)) {
+          shown.put(
+              key.text() + " " + to, new Setting(key.text(), withoutSecrets(to), source(key)));
+        }
+      } else if (isSet(key) || (!key.defaultValue.isEmpty() && isRelevant(key))) {
         String value = key.isList() ? String.join(", ", list(key, null)) : get(key);
         shown.put(
             key.text(), new Setting(key.text(), shown(key, value, withCommands), source(key)));
@@ -297,9 +386,10 @@ public final class NightlySettings {
   /** Hides the secrets that the job knows of, in text that others may read. */
   public String withoutSecrets(String text) {
     // An rclone remote may have credentials as parameters, as in :s3,secret_access_key=abc:bucket.
-    String remote = get(Key.MIRROR);
-    String safe =
-        remote.isEmpty() ? text : text.replace(remote, remote.replaceFirst(",.*=.*:", ",...:"));
+    String safe = text;
+    for (String remote : destinations(Key.MIRROR)) {
+      safe = safe.replace(remote, remote.replaceFirst(",.*=.*:", ",...:"));
+    }
     String token = environment.getOrDefault("INTARSIA_TOKEN", "");
     for (String secret : List.of(token, get(Key.WEBHOOK), get(Key.PING_FAILURE), get(Key.PING))) {
       safe = secret.isEmpty() ? safe : safe.replace(secret, "...");

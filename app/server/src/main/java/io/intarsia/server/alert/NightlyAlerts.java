@@ -34,7 +34,8 @@ public final class NightlyAlerts {
           own.stream().anyMatch(vm -> run.next() != null || !vm.tried().isAfter(run.updated()));
       boolean hasActiveHost =
           !own.isEmpty()
-              && latest.stream().anyMatch(it -> it.host().equals(run.host()) && !isOverdue(it, now));
+              && latest.stream()
+                  .anyMatch(it -> it.host().equals(run.host()) && !isOverdue(it, now));
       String started = Times.withZone(run.started());
       if (isExpected && isOverdue(run, latest, now)) {
         String text = "has not run the nightly job since " + started + ". Check its timer.";
@@ -58,7 +59,8 @@ public final class NightlyAlerts {
         !run.isDefaultJob()
             && run.next() == null
             && latest.stream()
-                .anyMatch(it -> it.host().equals(run.host()) && it.started().isAfter(run.started()));
+                .anyMatch(
+                    it -> it.host().equals(run.host()) && it.started().isAfter(run.started()));
     return !isFurtherJob && isOverdue(run, now);
   }
 

@@ -17,7 +17,8 @@ import java.util.List;
 public record RunSummary(NightlyRun run, List<String> warnings) {
   String title() {
     String result = run.state().isFailure() ? "failed" : "succeeded";
-    return MessageLine.of("Intarsia: The nightly backup on " + run.where() + " " + result);
+    String job = run.isDefaultJob() ? "" : " (" + run.job() + ")";
+    return MessageLine.of("Intarsia: The nightly backup on " + run.host() + " " + result + job);
   }
 
   /** Failures come first, because chat services cut long messages off. */

@@ -50,8 +50,8 @@ public interface BackupRecords {
   default void recordRun(NightlyRun run) throws IOException {}
 
   /**
-   * The latest run of each job, sorted by host and then newest first, with empty logs. Administrators see all runs, and
-   * other users their own.
+   * The latest run of each job, sorted by host and then newest first, with empty logs.
+   * Administrators see all runs, and other users their own.
    */
   default List<NightlyRun> latestRuns() throws IOException {
     return List.of();

@@ -177,7 +177,9 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     if (vm.contains("/")) { // libvirt allows no slash in a VM's name
       if (!new NightlyFiles(workspace).forget(vm)) {
         throw new NoSuchVersionException(
-            "there is no nightly job '" + vm + "'; specify a job of 'intarsia backups' as HOST:FILE");
+            "there is no nightly job '"
+                + vm
+                + "'; specify a job of 'intarsia backups' as HOST:FILE");
       }
       return;
     }

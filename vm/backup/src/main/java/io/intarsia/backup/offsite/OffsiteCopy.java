@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ public final class OffsiteCopy {
     }
   }
 
-  /** How the run ended. A failure takes precedence over damage. */
+  /** How the run ended. Damage takes precedence over a failure. */
   public enum Result {
     DONE,
     FAILED,
@@ -49,16 +50,19 @@ public final class OffsiteCopy {
   private final Library from;
   private final Library to;
   private final Retry retry;
+  private final Predicate<IOException> isDamage;
   private final String address;
   private final RateLimit limit;
   private final Progress progress;
   private final Report report;
+  private final List<String> damagedOriginals = new ArrayList<>();
   private boolean hasFoundDamage;
 
   public OffsiteCopy(
       Library from,
       Library to,
       Retry retry,
+      Predicate<IOException> isDamage,
       String address,
       RateLimit limit,
       Progress progress,
@@ -66,6 +70,7 @@ public final class OffsiteCopy {
     this.from = from;
     this.to = to;
     this.retry = retry;
+    this.isDamage = isDamage;
     this.address = address;
     this.limit = limit;
     this.progress = progress;
@@ -101,10 +106,18 @@ public final class OffsiteCopy {
         throw e;
       } catch (IOException e) {
         progress.note(vm.vm() + ": " + e.getMessage());
+        hasFoundDamage |= isDamage.test(e);
         complete = false;
       }
     }
-    return !complete ? Result.FAILED : hasFoundDamage ? Result.DAMAGE_FOUND : Result.DONE;
+    if (!damagedOriginals.isEmpty()) {
+      progress.note(
+          "did not push damaged backups: "
+              + String.join(", ", damagedOriginals)
+              + "; run 'intarsia repair', and the next push sends them, or remove them");
+      return Result.DAMAGE_FOUND;
+    }
+    return hasFoundDamage ? Result.DAMAGE_FOUND : complete ? Result.DONE : Result.FAILED;
   }
 
   /** Retention at the destination would otherwise remove the originals. */
@@ -123,14 +136,39 @@ public final class OffsiteCopy {
   private void copy(BackupStatus vm, GoodBackup good, boolean isSampled) throws IOException {
     OffsiteImage before = read(good.image());
     before.requireSameImage();
-    for (int number : before.unsent(good.version())) {
-      report.pushed().add(send(good.image(), number));
-    }
+    sendUnsent(before, good.version());
     new BackupCheck(Kind.OFFSITE, good.version(), good.time(), Outcome.PASSED, address, null)
         .recordIn(from.backups(), good.image(), progress);
     OffsiteImage image = read(good.image());
     if (isSampled || !image.damagedCopies().isEmpty()) {
       check(vm, image);
+    }
+  }
+
+  /** Damage in an older backup does not hold up the newer ones. */
+  private void sendUnsent(OffsiteImage image, int lastGood) throws IOException {
+    List<Integer> unsent = image.unsent(lastGood);
+    for (VersionSummary each : image.missing()) {
+      String name = names(List.of(each));
+      if (each.lost() > 0) {
+        damagedOriginals.add(name);
+      } else if (each.version() < lastGood && !unsent.contains(each.version())) {
+        progress.note(
+            ("did not push %s, because its number is taken at the destination; copy it with"
+                    + " 'intarsia push %1$s STORE --as NAME'")
+                .formatted(name));
+      }
+    }
+    for (int number : unsent) {
+      try {
+        report.pushed().add(send(image.name(), number));
+      } catch (IOException e) {
+        if (number == lastGood || !isDamage.test(e)) {
+          throw e;
+        }
+        progress.note(image.name() + ": " + e.getMessage());
+        damagedOriginals.add(image.name() + "@" + number);
+      }
     }
   }
 

@@ -50,25 +50,35 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
   }
 
   /**
-   * The versions to send, oldest first: those that follow the last one that the destination has
-   * received, up to the last good backup, and protected ones that it never had.
+   * The versions to send, oldest first: the intact ones up to the last good backup that the
+   * destination has never had. The last good backup is sent again unless a later one has arrived.
    */
   List<Integer> unsent(int lastGood) {
+    int lastReceived = lastReceived();
     Set<String> received = times(remote);
-    int lastReceived =
-        local.stream()
-            .filter(each -> received.contains(each.created()))
-            .mapToInt(VersionSummary::version)
-            .max()
-            .orElse(0);
     return present(local).stream()
         .filter(each -> each.lost() == 0 && each.version() <= lastGood)
         .filter(each ->
             each.version() > lastReceived
                 || (each.version() == lastReceived && lastReceived == lastGood)
-                || (each.isProtected() && !received.contains(each.created()) && isFree(each)))
+                || (!received.contains(each.created()) && isFree(each)))
         .map(VersionSummary::version)
         .toList();
+  }
+
+  /** The versions that the destination has never had. */
+  List<VersionSummary> missing() {
+    Set<String> received = times(remote);
+    return present(local).stream().filter(each -> !received.contains(each.created())).toList();
+  }
+
+  private int lastReceived() {
+    Set<String> received = times(remote);
+    return local.stream()
+        .filter(each -> received.contains(each.created()))
+        .mapToInt(VersionSummary::version)
+        .max()
+        .orElse(0);
   }
 
   /** An old version that has to take a new number would become the newest. */

@@ -71,7 +71,7 @@ public final class OtherHost {
   }
 
   /** libvirt reports a host's name with its domain only while the resolver knows that. */
-  private static boolean isSame(String a, String b) {
+  public static boolean isSame(String a, String b) {
     String first = a.toLowerCase(Locale.ROOT);
     String second = b.toLowerCase(Locale.ROOT);
     return first.equals(second) || first.startsWith(second + ".") || second.startsWith(first + ".");

@@ -1,0 +1,84 @@
+package io.intarsia.nightly;
+
+import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.store.Store;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Keeps the job from using a new store where a disk with the real one should be mounted. */
+record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection store) {
+
+  /**
+   * Opens the store, and remembers it.
+   *
+   * @param mayCreate false if before-job has failed
+   */
+  void open(Step step, boolean mayCreate) throws IOException {
+    if (mayCreate && isYetToBeCreated()) {
+      create(step);
+    }
+    String id = check();
+    try {
+      new HostMemory(settings).setStoreId(id);
+    } catch (IOException e) {
+      step.note(
+          "cannot remember the store, so a replacement would go unnoticed: "
+              + Failure.of(e).message());
+    }
+  }
+
+  /**
+   * Only the packaged store is created, and only once. Any other that is missing may be on an
+   * unmounted disk.
+   */
+  boolean isYetToBeCreated() throws IOException {
+    if (!settings.isDefault(Key.STORE)
+        || store.bounded(() -> Store.exists(Path.of(settings.get(Key.STORE))))) {
+      return false;
+    }
+    if (!new HostMemory(settings).storeId().isEmpty()) {
+      throw unexpected("is missing");
+    }
+    return true;
+  }
+
+  private void create(Step step) throws IOException {
+    if (settings.isOn(Key.KEY_FILE)
+        || !settings.environment().getOrDefault("INTARSIA_KEY_COMMAND", "").isEmpty()) {
+      throw new LibraryException(
+          "a key is configured, but there is no store in "
+              + settings.get(Key.STORE)
+              + "; create one with 'intarsia init --encrypt'");
+    }
+    new StepCommands(settings, host).require(step, List.of("init"));
+  }
+
+  /** Returns the store's ID, or fails if the store is new to this host and another was here. */
+  String check() throws IOException {
+    String id = store.call(library -> library.backups().storeId());
+    String expected = new HostMemory(settings).storeId();
+    if (!expected.isEmpty() && !expected.equals(id) && !wasUsedBefore()) {
+      throw unexpected("has been replaced by a new one");
+    }
+    return id;
+  }
+
+  /** Several disks, each with a store, may take turns at one mount point. */
+  private boolean wasUsedBefore() throws IOException {
+    return store.call(library -> library.backups().runsOn(host.name())).stream()
+        .flatMap(run -> run.steps().stream())
+        .anyMatch(step -> step.vm() != null && step.outcome() == NightlyStep.Outcome.OK);
+  }
+
+  private LibraryException unexpected(String what) {
+    return new LibraryException(
+        ("the store that this host backs up to, %s, %s; check that its disk is mounted. To start"
+                + " over with a new store, run the job once with --new-store")
+            .formatted(settings.get(Key.STORE), what));
+  }
+}

@@ -1,0 +1,50 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.util.List;
+
+/** Checks the settings against libvirt and the store. */
+record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection store) {
+
+  /** Compares the settings with the host's VMs. */
+  void run(List<Vm> vms) {
+    settings.checkSkipped(vms);
+    settings.checkVms(withVmsOfOtherHosts(vms));
+    for (Vm vm : vms) {
+      if (!settings.isOn(Key.SKIP, vm) && !settings.list(Key.EXCLUDE_DISKS, vm).isEmpty()) {
+        try {
+          settings.checkExcludedDisks(vm, host.diskTargets(vm));
+        } catch (IOException e) {
+          // The VM's backup reports that libvirt cannot describe it.
+        }
+      }
+    }
+  }
+
+  /**
+   * Makes retention keep what other jobs keep.
+   *
+   * @param mustRead false if the store may be behind a server that is too old to record runs
+   */
+  void respectOtherJobs(List<Vm> vms, boolean mustRead) {
+    try {
+      settings.respect(store.call(library -> library.backups().latestRuns()), host.name(), vms);
+    } catch (IOException e) {
+      if (mustRead) {
+        settings.addProblem("cannot read what other jobs keep: " + Failure.of(e).message());
+      }
+    }
+  }
+
+  private List<Vm> withVmsOfOtherHosts(List<Vm> own) {
+    try {
+      return Vm.known(own, store.call(it -> it.backups().list()));
+    } catch (IOException e) {
+      return own; // the others' settings then count as wrong, which only suspends retention
+    }
+  }
+}
