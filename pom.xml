@@ -38,6 +38,7 @@
     <module>core/cluster</module>
     <module>app/cli</module>
     <module>interop</module>
+    <module>build/runner</module>
     <module>benchmarks</module>
     <module>examples/embedding</module>
   </modules>

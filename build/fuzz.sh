@@ -1,26 +1,27 @@
 #!/bin/sh
-# fuzz.sh [--seconds N] [--passed FILE] [--keep] [PATTERN]: runs every @FuzzTest, or those whose 'MODULE CLASS#METHOD' matches the grep pattern.
+# fuzz.sh [--list | --seconds N] [--keep] [PATTERN]: runs every @FuzzTest, or those whose 'MODULE CLASS#METHOD' matches the grep pattern.
 #
+#   --list         prints those tests, and runs nothing
 #   --seconds N    CPU time for each test; 600 by default. One test runs per processor.
-#   --passed FILE  leaves out the tests that the file lists, and adds each test that passes
 #   --keep         replaces the committed corpus of each test with the 16 inputs that added the most coverage
 #
 # A test starts from its seeds (@MethodSource) and its committed corpus, the resource directory CLASSInputs/METHOD. Logs, failing inputs
 # and the full corpus, from which a later run resumes, are in target/fuzz/CLASS.METHOD/. A later run replays the failing inputs too.
 set -eu
-seconds=600 passed=/dev/null keep=false
+seconds=600 list=false keep=false
 while :; do
   case ${1-} in
     --seconds) seconds=$2 && shift 2 ;;
-    --passed) passed=$(realpath -- "$2") && shift 2 ;;
+    --list) list=true && shift ;;
     --keep) keep=true && shift ;;
     *) break ;;
   esac
 done
-export seconds passed keep
+export seconds keep
 cd -- "$(dirname -- "$0")/.."
 . build/toolchain.sh
-find_jdk
+. build/environment.sh
+. build/unchecked.sh
 
 # Prints MODULE CLASS#METHOD of each fuzz test.
 all_targets() {
@@ -36,13 +37,13 @@ targets=$(all_targets | grep -e "${1-.}") || {
   echo "fuzz.sh: no fuzz test matches '${1-.}'" >&2
   exit 2
 }
-: >>"$passed"
-targets=$(echo "$targets" | grep -vxFf "$passed") || exit 0
+! $list || exec echo "$targets"
 
-modules=$(echo "$targets" | cut -d ' ' -f 1 | uniq | paste -s -d ,)
-mvn -B -ntp -q -pl "$modules" -am test-compile dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/fuzz-classpath
+find_jdk
+set_test_environment
+compile_all_modules
 mkdir -p target/fuzz
-"$JAVA_HOME/bin/javac" -cp "$(cat "${modules%%,*}/target/fuzz-classpath")" -d target/fuzz build/Fuzz.java
+"$JAVA_HOME/bin/javac" -cp "$(cat "${targets%% *}/target/quick/class-path")" -d target/fuzz build/Fuzz.java
 
 # one.sh MODULE CLASS#METHOD
 cat >target/fuzz/one.sh <<'END'
@@ -62,7 +63,7 @@ unused=$(printf 'com.code_intelligence.jazzer.sanitizers.%s:' ClojureLangHooks D
 JAZZER_FUZZ=1 "$JAVA_HOME/bin/java" -Xmx512m -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED \
   --sun-misc-unsafe-memory-access=allow '-Djazzer.instrument=io.intarsia.**' '-Djazzer.custom_hook_includes=io.intarsia.**' \
   "-Djazzer.disabled_hooks=${unused%:}" -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
-  -cp "$tool:$module/target/test-classes:$module/target/classes:$(cat "$module/target/fuzz-classpath")" \
+  -cp "$tool:$module/target/quick/test-classes:$module/target/quick/classes:$(cat "$module/target/quick/class-path")" \
   Fuzz "$seconds" "$2" corpus -features_dir=features -artifact_prefix=./ -len_control=10 >log 2>&1 || true
 if ! grep -a "$2: nothing found in" log; then
   echo "$2 failed: see $work/log" >&2
@@ -72,7 +73,6 @@ if ! grep -aq INITED log; then
   echo "$2 failed: the time ran out before all existing inputs were replayed" >&2
   exit 1
 fi
-echo "$1 $2" >>"$passed"
 "$keep" || exit 0
 
 # libFuzzer names an input by its SHA-1, and lists the coverage that it added in a file of the same name. Committed inputs with other names

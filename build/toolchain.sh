@@ -1,4 +1,4 @@
-# Finds the JDK and other tools, and compiles the program; sourced by build.sh, check, mvn and package.
+# Finds the JDK and other tools, and compiles the program; sourced by the scripts that build, check and measure it.
 
 # Prints the major version of the JDK in $1, or nothing if it is not a JDK.
 jdk_major() {
@@ -29,6 +29,7 @@ END
 find_missing() {
   missing=
   for pair in "$@"; do
+    case "$missing " in *" ${pair%%:*} "*) continue ;; esac
     PATH=$PATH:/usr/sbin:/sbin command -v "${pair#*:}" >/dev/null 2>&1 || [ -e "/${pair#*:/}" ] || missing="$missing ${pair%%:*}"
   done
 }

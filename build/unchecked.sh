@@ -1,27 +1,34 @@
-# Compiles without Error Prone into MODULE/target/quick, which ./check NAME and ./check --quick share; sourced by both.
+# Compiles without Error Prone into MODULE/target/quick, for ./check NAME, --quick and --explore; sourced after environment.sh.
+mkdir -p target/quick
 
 # mvn_unchecked OPTION...
 mvn_unchecked() {
   mvn -B -ntp -q -P program -Dintarsia.output=quick "$@" </dev/null
 }
 
-# changed_since STAMP: prints the Java sources that are newer than the file.
-changed_since() {
-  # shellcheck disable=SC2046,SC2086
-  find $(printf '%s/src ' $modules) -name '*.java' -newer "$1"
-}
-
 # Maven recompiles either a whole module with all its dependents, or only the changed files, which misses the users of a changed
 # signature or constant. This deletes the class of each file that names a changed type, so that the second way compiles those too.
 expire_users_of_changed_types() {
   stamp=target/quick/files.stamp
-  mkdir -p target/quick
   touch $stamp.new
   if [ -e $stamp ]; then
-    changed_since $stamp | sed 's|.*/||; s|\.java$||' >target/quick/changed-types
-    # shellcheck disable=SC2046,SC2086
-    [ ! -s target/quick/changed-types ] || LC_ALL=C grep -rlwFf target/quick/changed-types --include='*.java' $(printf '%s/src ' $modules) |
+    java_sources -newer $stamp | sed 's|.*/||; s|\.java$||' >target/quick/changed-types
+    [ ! -s target/quick/changed-types ] || java_sources -print0 | LC_ALL=C xargs -0 grep -lwFf target/quick/changed-types |
       sed 's|/src/main/java/|/target/quick/classes/|; s|/src/test/java/|/target/quick/test-classes/|; s|\.java$|.class|' | xargs rm -f
   fi
+  mv $stamp.new $stamp
+}
+
+# Compiles every changed module and its dependents completely, and writes each module's libraries to MODULE/target/quick/class-path.
+compile_all_modules() {
+  stamp=target/quick/modules.stamp
+  touch $stamp.new
+  # Maven would take a module for current if ./check NAME has compiled its changed files. A deletion changes the directory's time.
+  for module in $modules; do
+    [ -e $stamp ] && [ -z "$(find "$module/src" "$module/pom.xml" pom.xml -newer $stamp -print -quit)" ] || rm -rf "$module/target/quick"
+  done
+  # Maven 3.8 gives concurrent downloads of one artifact the same temporary file, unless they cannot be resumed.
+  mvn_unchecked -T 2 -Daether.connector.resumeDownloads=false test-compile dependency:build-classpath -Dmdep.outputFile=target/quick/class-path
+  touch -r $stamp.new target/quick/files.stamp
   mv $stamp.new $stamp
 }

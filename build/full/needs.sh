@@ -35,7 +35,7 @@ provide() {
     virtiofsd) [ -x /usr/libexec/virtiofsd ] || [ -x /usr/lib/virtiofsd ] || [ -x /usr/lib/qemu/virtiofsd ] || skip 'needs virtiofsd' ;;
     commit:*) git cat-file -e "${need#*:}^{commit}" || skip "needs the commit ${need#*:} in the Git history" ;;
     installed:*) command -v "${need#*:}" || skip "needs ${need#*:}, which is not installed automatically" ;;
-    tools) install_packages $quick_packages $complete_packages ;;
+    tools) install_packages $all_packages ;;
     *:*) packages+=" $need" ;;
     *) echo "check: unknown need '$need'" && exit 1 ;;
     esac

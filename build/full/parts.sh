@@ -18,7 +18,7 @@
 #   PATH                     a file or directory
 #
 # COMMAND runs with set -e in the root of the source tree. It may call skip, and use these variables:
-#   seed                     a new number, which stays the same until the part passes
+#   seed                     a number that follows from the part's sources, and stays the same until the part passes
 #   progress                 a file for the steps that have passed, which is kept until the part passes or its sources change
 #   scratch                  a directory that the parts of one run share
 
@@ -115,7 +115,7 @@ interop_part() {
 
 # Parts
 
-part default 'mount tools' "$(echo check intarsia pom.xml .mvn ./*.md docs $modules)" default_check
+part default 'mount tools' "$(echo check build intarsia pom.xml .mvn ./*.md docs $modules)" default_check
 
 for module in $modules; do
   case $module in
@@ -191,10 +191,3 @@ part hosts/selinux "$bootstrap" "$hosts" 'on_debian_13 confined.sh selinux ./bac
 part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package' './package --test deb rpm tar oci'
 
 part simulations maven:mvn tests:core/store 'simulate 30000 1000'
-part soak tools 'program tests:interop benchmarks/soak.sh' 'program benchmarks/soak.sh 60'
-
-for module in $modules; do
-  ! grep -rqs --include='*Test.java' '^ *@FuzzTest' "$module/src/test" ||
-    part "fuzz/${module##*/}" tools "tests:$module build/fuzz.sh build/Fuzz.java" \
-      "build/fuzz.sh --passed \"\$progress\" '^$module '"
-done

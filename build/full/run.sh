@@ -2,7 +2,7 @@
 # usage: ./check --full [--list | --again] [PART...]
 #
 # Runs the parts of the long suites that have not passed on the current sources, and continues after a failure. A PART is a name, a group
-# such as 'fuzz', or a quoted pattern such as 'boot/d*'. The default is all parts.
+# such as 'boot', or a quoted pattern such as 'boot/d*'. The default is all parts.
 #
 #   --list   prints each part's state and needs, and runs nothing
 #   --again  also runs the parts that have passed
@@ -79,8 +79,8 @@ run_part() {
   case $outcome in
   new | outdated | passed) rm -f "$progress" "$work/log" ;;
   esac
-  # The seed stays until the part passes, so that a retry cannot hide a failure.
-  [ -s "$work/seed" ] || echo $(($(date +%s) * 100000)) >"$work/seed"
+  # The seed follows from the part's sources. It stays until the part passes, so that an unrelated edit cannot hide a failure.
+  [ -s "$work/seed" ] || echo $((16#${sum::11})) >"$work/seed"
   seed=$(<"$work/seed")
   rm -f "$work/skipped"
   record "$1" "$sum" unfinished

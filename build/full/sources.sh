@@ -1,6 +1,6 @@
 # Finds the files that a part tests; sourced by run.sh.
 
-modules=$(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
+. build/environment.sh
 
 # files_in PATH...: leaves out build output.
 files_in() {
@@ -26,7 +26,7 @@ main_files() {
       [[ $found == *" $module "* ]] || found+="$module " pending+=("$module")
     done
   done
-  local paths=(pom.xml .mvn app/cli/src/launch/compiler.options)
+  local paths=(pom.xml .mvn app/cli/src/launch/compiler.options build/test-jvm.options)
   for module in $found; do
     paths+=("$module/pom.xml")
     [ ! -d "$module/src/main" ] || paths+=("$module/src/main")

@@ -43,7 +43,7 @@ class RandomFileSystemsTest {
   @Test
   void listsWhatTheKernelSees() throws IOException {
     Kernel.required();
-    long first = SEED != null ? SEED : LONG ? System.nanoTime() & 0xFFFF_FFFF_FFFFL : FIRST;
+    long first = SEED != null ? SEED : LONG ? Long.getLong("intarsia.sourceSeed", 1) : FIRST;
     System.out.println("file systems from -Dintarsia.seed=" + first);
     List<Long> seeds = LongStream.range(first, first + RUNS).boxed().toList();
     for (long each : seeds) {

@@ -21,10 +21,7 @@ class SimulationTest {
 
   @Test
   void whatIsCommittedOutlivesAllThatMayHappen() throws Exception {
-    // Long runs explore new seeds even while the sources do not change.
-    long chosen =
-        LONG ? System.nanoTime() & 0xFFFF_FFFF_FFFFL : Long.getLong("intarsia.sourceSeed", 1);
-    long first = Long.getLong("intarsia.seed", chosen);
+    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
     System.out.println(RUNS + " runs from -Dintarsia.seed=" + first);
     assertThat(failures(first)).isEmpty();
   }

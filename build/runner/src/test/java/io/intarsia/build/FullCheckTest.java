@@ -1,4 +1,4 @@
-package io.intarsia.cli;
+package io.intarsia.build;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,10 +29,17 @@ class FullCheckTest {
     Files.createDirectories(tree.resolve(BUILD + "full"));
     Files.copy(SOURCES.resolve("check"), tree.resolve("check"), COPY_ATTRIBUTES);
     for (String name :
-        List.of("toolchain", "prerequisites", "full/run", "full/sources", "full/needs")) {
+        List.of(
+            "toolchain",
+            "prerequisites",
+            "environment",
+            "full/run",
+            "full/sources",
+            "full/needs")) {
       String script = BUILD + name + ".sh";
       Files.copy(SOURCES.resolve(script), tree.resolve(script), COPY_ATTRIBUTES);
     }
+    write(BUILD + "packages.txt", "");
     write("pom.xml", "<module>core/low</module>\n<module>core/high</module>\n");
     write("source", "1");
   }
@@ -76,6 +83,7 @@ class FullCheckTest {
   @Test
   void repeatsOnlyThePartsWhoseCodeHasChanged() throws Exception {
     write(".mvn/jvm.config", "");
+    write(BUILD + "test-jvm.options", "");
     write("app/cli/src/launch/compiler.options", "");
     write("core/low/pom.xml", "<artifactId>intarsia-low</artifactId>");
     write("core/high/pom.xml", "<dependency><artifactId>intarsia-low</artifactId></dependency>");
@@ -119,6 +127,16 @@ class FullCheckTest {
     write("target/full/steps/seed", "7");
     assertThat(check().ran()).containsExactly(first.ran().getFirst(), "7");
     assertThat(ranAfterChanging("source")).containsExactly("7");
+  }
+
+  @Test
+  void derivesTheSeedFromTheSources() throws Exception {
+    parts("part seeded '' source 'echo $seed >>ran'");
+    List<String> first = check().ran();
+    assertThat(first).hasSize(1);
+    assertThat(ranAfterChanging("source")).hasSize(1).isNotEqualTo(first);
+    write("source", "1");
+    assertThat(check().ran()).isEqualTo(first);
   }
 
   @Test

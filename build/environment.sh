@@ -1,0 +1,55 @@
+# The environment in which the JUnit tests run; sourced by the scripts behind ./check, in the root of the source tree.
+
+modules=$(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
+
+# java_sources FIND_OPTION...
+java_sources() {
+  # shellcheck disable=SC2046,SC2086
+  find $(printf '%s/src ' $modules) -name '*.java' "$@"
+}
+
+# The same sources always get the same random cases, and other sources get others. Build output and documents do not count.
+source_seed() {
+  java_sources -print0 | sort -z | xargs -0 cat | cksum | cut -d ' ' -f 1
+}
+
+set_test_environment() {
+  # Tests compare the modes of the files that they create.
+  umask 022
+  # Debian's default PATH has the file system tools only for root.
+  export PATH="$PATH:/usr/sbin:/sbin"
+  # The JVM treats file names as UTF-8 only in a UTF-8 locale.
+  export LC_ALL=C.UTF-8
+  # Each module loads Error Prone anew, so the optimizing JIT compiler would cost more CPU time than it saves.
+  export MAVEN_OPTS="${MAVEN_OPTS:--XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote}"
+}
+
+# Whether /dev/shm has 4 GiB free and may hold native libraries. In a container, it is often small or mounted noexec.
+has_tmpfs() {
+  [ -w /dev/shm ] && [ "$(df -Pk /dev/shm | awk 'NR == 2 { print $4 }')" -ge $((4 << 20)) ] && ! grep -q ' /dev/shm .*noexec' /proc/mounts
+}
+
+# Restricts PATH to the programs of packages.txt, and moves temporary files into memory if possible. Sets these variables:
+#
+#   tmpfs_option      the JVM option for those temporary files, or nothing
+#   MISSING_PROGRAMS  a file that lists the calls of programs that are not installed
+isolate_tests() {
+  # Some tests run programs as other users.
+  programs=$(mktemp -d) tmpfs= tmpfs_option=
+  trap 'rm -rf "$programs" "$tmpfs"' EXIT
+  trap 'exit 130' INT TERM HUP
+  chmod 755 "$programs"
+  PATH=$JAVA_HOME/bin:$(build/test-path.sh "$programs")
+  export MISSING_PROGRAMS="$programs/.missing"
+  install -m 666 /dev/null "$MISSING_PROGRAMS"
+  # Tests that create and sync many small files are cheaper in memory.
+  has_tmpfs || return 0
+  tmpfs=$(mktemp -d /dev/shm/intarsia.XXXXXX)
+  chmod 1777 "$tmpfs"
+  tmpfs_option=-Djava.io.tmpdir=$tmpfs
+}
+
+# Explains failures that the test's own output may not.
+print_missing_programs() {
+  sort -u "$MISSING_PROGRAMS" | sed 's/^/check: a test needed /' >&2
+}

@@ -1,0 +1,5 @@
+/** The JUnit launcher of {@code ./check --quick}, and the tests of the check scripts. */
+@NullMarked
+package io.intarsia.build;
+
+import org.jspecify.annotations.NullMarked;
