@@ -58,11 +58,43 @@ refuse_missing() {
   }
 }
 
-# Compiles the program into app/cli/target/program/intarsia-cli-*.jar, with its libraries in app/cli/target/program/app.
+source_commit() {
+  git describe --always --dirty --abbrev=12 2>/dev/null || echo unknown
+}
+
+# report_progress PREFIX: copies Maven's output, and prints the module that it has reached on standard error. It fails unless
+# the line "succeeded" follows, because a pipeline hides Maven's status.
+report_progress() {
+  progress() { if [ -t 2 ]; then printf '\r\033[K%s' "$1"; else echo "$1"; fi >&2; }
+  step='' downloads=0 maven_status=1
+  while IFS= read -r line; do
+    case $line in
+    succeeded) maven_status=0 ;;
+    '[INFO] Building Intarsia: '*)
+      name=${line#*: } number=${line##*[}
+      number=${number%]}
+      step="compiling ${name%% *} ($((${number%/*} - 1)) of $((${number#*/} - 1)))"
+      progress "$1: $step"
+      ;;
+    '[INFO] Downloaded from '*)
+      downloads=$((downloads + 1))
+      [ $((downloads % 25)) != 1 ] || progress "$1: ${step:+$step, }downloading libraries ($downloads so far)"
+      ;;
+    esac
+    printf '%s\n' "$line"
+  done
+  [ ! -t 2 ] || progress ''
+  return "$maven_status"
+}
+
+# build_jars PREFIX: compiles the program into app/cli/target/program/intarsia-cli-*.jar, with its libraries in app/cli/target/program/app.
+# The log goes to standard output, and the progress to standard error.
 build_jars() {
   # An older build may have left jars of other versions there.
   rm -rf app/cli/target/program/app app/cli/target/program/*.jar
-  commit=$(git describe --always --dirty --abbrev=12 2>/dev/null || echo unknown)
-  MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseSerialGC -XX:TieredStopAtLevel=1} \
-    mvn -B -q -P program -Dmaven.test.skip=true -Dintarsia.commit="$commit" -pl app/cli -am package
+  {
+    MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseSerialGC -XX:TieredStopAtLevel=1} \
+      mvn -B -P program -Dmaven.test.skip=true -Dintarsia.commit="$(source_commit)" -pl app/cli -am package 2>&1 </dev/null &&
+      printf '\nsucceeded\n'
+  } | report_progress "$1"
 }

@@ -8,6 +8,7 @@ mkdir -p "$app"
 exec 9>"$app/lock"
 flock 9
 [ ! -x "$app/intarsia" ] || exit 0
+rm -f "$app/intarsia.jar" # of an interrupted attempt
 
 AOT_TRAINING=short sh "$cli/src/build/app.sh" "$app" "$JAVA_HOME/bin/java" "$cli"/target/intarsia-cli-*[0-9].jar "$cli"/target/app/*.jar 9>&-
 # Test commands are too short to gain from compiling the methods that were hot in training.

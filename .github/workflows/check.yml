@@ -1,4 +1,4 @@
-# Runs ./check for each change, and ./check --full once a week. CONTRIBUTING.md says what the runners need.
+# Runs ./check for each change, ./check --explore each night, and ./check --full once a week. CONTRIBUTING.md says what the runners need.
 name: check
 
 on:
@@ -6,12 +6,14 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: '17 2 * * 6'
+    - cron: '17 2 * * 6' # --full
+    - cron: '47 1 * * *' # --explore
   workflow_dispatch:
     inputs:
-      full:
-        description: Run ./check --full
-        type: boolean
+      tier:
+        description: The tier of ./check
+        type: choice
+        options: [default, full, explore]
 
 permissions:
   contents: read
@@ -21,23 +23,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Lists the arguments of ./check for each job: none, or --full with one group of parts.
+  # Lists the arguments of ./check for each job: none, --explore, or --full with one group of parts.
   plan:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     outputs:
-      arguments: ${{ steps.groups.outputs.arguments || '[""]' }}
+      arguments: ${{ steps.groups.outputs.arguments || steps.explore.outputs.arguments || '[""]' }}
     steps:
-      - if: ${{ github.event_name == 'schedule' || inputs.full }}
+      - if: ${{ github.event.schedule == '17 2 * * 6' || inputs.tier == 'full' }}
         uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - if: ${{ github.event_name == 'schedule' || inputs.full }}
+      - if: ${{ github.event.schedule == '17 2 * * 6' || inputs.tier == 'full' }}
         id: groups
         shell: bash
         run: |
           arguments=$(./check --full --list | grep -o '^[a-z][^/ ]*' | uniq | jq -R '"--full " + .' | jq -cs .)
           echo "arguments=$arguments" >>"$GITHUB_OUTPUT"
+      - if: ${{ github.event.schedule == '47 1 * * *' || inputs.tier == 'explore' }}
+        id: explore
+        run: echo 'arguments=["--explore 4h"]' >>"$GITHUB_OUTPUT"
 
   check:
     name: ./check ${{ matrix.arguments }}
@@ -82,4 +87,5 @@ jobs:
             target/check
             target/full
             target/test-times.tsv
+            target/explore
             target/fuzz

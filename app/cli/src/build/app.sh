@@ -7,6 +7,8 @@
 #   intarsia.aot                    the AOT cache (linked classes and method profiles) from a training run with JAVA
 #   cluster.aot                     the same, plus the S3 and PostgreSQL clients
 #
+# If APP already has intarsia.jar, the jars and native/ stay as they are.
+#
 # JAVA_HOME must point to a JDK. APP can be moved afterwards, but the caches are valid only for JAVA and for jars with the same timestamp and size.
 set -eu
 app=$1 java=$2
@@ -30,8 +32,6 @@ for jar in "$@"; do
 done
 # These runs are too short to gain from the optimizing compiler.
 merge() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms300m "$home/app/cli/src/build/MergeJars.java" "$@"; }
-merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcutil"
-merge "$app/intarsia.jar" "$@"
 
 # library JAR ENTRY FILE
 library() {
@@ -41,8 +41,13 @@ library() {
     exit 1
   }
 }
-library "$sqlite" "org/sqlite/native/Linux/$(uname -m)" libsqlitejdbc.so
-library "$zstd" "linux/$(uname -m | sed 's/x86_64/amd64/')" libzstd-jni.so
+
+if [ ! -e "$app/intarsia.jar" ]; then
+  library "$sqlite" "org/sqlite/native/Linux/$(uname -m)" libsqlitejdbc.so
+  library "$zstd" "linux/$(uname -m | sed 's/x86_64/amd64/')" libzstd-jni.so
+  merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcutil"
+  merge "$app/intarsia.jar" "$@"
+fi
 
 cp "$home/app/cli/src/launch/start.sh" "$home/app/cli/src/launch/demo.sh" "$app/"
 grep -hv '^#' "$home/app/cli/src/launch/jvm.options" "$home/app/cli/src/launch/compiler.options" >"$app/jvm.options"

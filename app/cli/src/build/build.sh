@@ -31,9 +31,9 @@ fail() {
 }
 
 echo "intarsia: building; this takes a minute or two" >&2
-build_jars >"$log" 2>&1 9>&- || fail
+build_jars intarsia >"$log" 9>&- || fail
 
-echo "intarsia: optimizing start-up time" >&2
+echo "intarsia: optimizing start-up time with a training run; this takes about half a minute" >&2
 sh app/cli/src/build/app.sh "$app" "$JAVA_HOME/bin/java" "$home"/app/cli/target/program/intarsia-cli-*.jar "$home"/app/cli/target/program/app/*.jar >>"$log" 2>&1 9>&- || fail
 
 printf '%s\n%s\n%s\n' "$app" "$JAVA_HOME/bin/java" "$home" >.build/current.new
