@@ -7,10 +7,18 @@ public final class Passwords {
   /** Stands for the secret part of a published link. */
   public static final String HIDDEN_LINK = "link-...";
 
-  /** The user info, in which a password may contain unescaped characters; but no usage hint. */
-  private static final Pattern USER =
-      Pattern.compile(
-          "(?<=:/{1,3})(?!\\[USER@])(?:[^\\s/:@'\"\\[]+:(?!\\d+(?:[/\\s]|$))[^\\s'\"]*|[^\\s/'\"]*)@");
+  /** User info with a password, which may contain unescaped characters; but no usage hint. */
+  private static final String WITH_PASSWORD =
+      "(?<=:/{1,3})(?!\\[USER@])(?:[^\\s/:@'\"\\[]+:(?!\\d+(?:[/\\s]|$))[^\\s'\"]*|[^\\s/:'\"]*:[^\\s/'\"]*)@";
+
+  /**
+   * A user name alone may be a token, except with SSH. Suggested commands need that name, and paths
+   * such as {@code web:/getty@.service}.
+   */
+  private static final String TOKEN =
+      "(?<=://|https?:/{1,3})(?<!ssh2?://|sftp://)(?!\\[USER@])[^\\s/'\"]*@";
+
+  private static final Pattern USER = Pattern.compile("(?i)" + WITH_PASSWORD + "|" + TOKEN);
 
   private static final Pattern PARAMETER =
       Pattern.compile("(?i)([?&;][\\w.-]*(?:password|secret|token|signature|sig)=)[^&;\\s'\"]+");
@@ -22,7 +30,7 @@ public final class Passwords {
     return text.replaceAll("link-[0-9a-f]{16,}", HIDDEN_LINK);
   }
 
-  /** Replaces user names, passwords, tokens and secret links in URLs with dots. */
+  /** Replaces passwords, tokens and secret links in URLs with dots. */
   public static String hidden(String text) {
     return PARAMETER
         .matcher(withoutLinks(USER.matcher(text).replaceAll("...@")))

@@ -17,8 +17,12 @@ class PasswordsTest {
         "jdbc:postgresql://db/images?user=anna&password=hunter2&ssl=true",
         "GET https://host/o?X-Amz-Security-Token=hunter2",
         "postgres://:hunter2@/db",
+        "HTTPS:/hunter2@host: there is no such file",
+        "invalid SSH URL 'ssh://anna:hunter2@host/srv'",
+        "invalid SSH URL 'ssh://anna@example.org:hunter2@host/srv'",
+        "qemu+ssh://root:hunter2@host/system",
       })
-  void leaveMessages(String message) {
+  void redactsCredentials(String message) {
     assertThat(Passwords.hidden(message)).doesNotContain("hunter2").contains("...");
   }
 
@@ -33,6 +37,20 @@ class PasswordsTest {
       })
   void otherWordsStay(String message) {
     assertThat(Passwords.hidden(message)).isEqualTo(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "intarsia restore web-before-restore@1 --replace --store ssh://vault@host:2222/srv/a@b",
+        "intarsia --store 'ssh://anna@example.org@[::1]:22/~/store' undelete web@2",
+        "virsh -c qemu+ssh://root@kvm1/system start web",
+        "virsh -c qemu+libssh2://root@kvm1/system start web",
+        "intarsia --store unix:/run@1/socket cat web@1:/getty@.service",
+        "intarsia mirror usb:/backup@home",
+      })
+  void keepsSuggestedCommandsIntact(String command) {
+    assertThat(Passwords.hidden(command)).isEqualTo(command);
   }
 
   @Test
