@@ -1,11 +1,11 @@
 package io.intarsia.mirror;
 
-import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.StoreFile;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The files of a mirror, by their paths relative to its root. A store uses the same paths. */
+/** The files of a mirror, by their paths relative to its root. {@link StoreFile} defines them. */
 final class Layout {
   static final List<String> HEADERS = List.of("store", "store.copy");
   static final List<String> KEYS = List.of("keys", "keys.copy");
@@ -18,16 +18,14 @@ final class Layout {
   /** Where uploads go first on a remote that would expose partial files. */
   static final String INCOMING = "tmp/mirror";
 
-  private static final String NAME = "[\\w-][\\w.-]*";
-
   private Layout() {}
 
   static boolean isPack(String file) {
-    return file.matches("packs/[0-9a-f]{2}/[0-9a-f.]+\\.pack");
+    return StoreFile.PACK.matches(file);
   }
 
   static boolean isParity(String file) {
-    return file.matches("heal/[0-9a-f]{2}/[0-9a-f.]+\\.heal");
+    return StoreFile.PARITY.matches(file);
   }
 
   static String parityOf(String pack) {
@@ -35,42 +33,44 @@ final class Layout {
   }
 
   static boolean isSegment(String file) {
-    return file.matches("index/" + NAME + "\\.idx");
+    return StoreFile.SEGMENT.matches(file);
   }
 
   static boolean isRecord(String file) {
-    return file.matches("records/\\d{16}\\.rec") && RecordFile.number(file) > 0;
+    return StoreFile.RECORD.matches(file);
+  }
+
+  static boolean isRecordCopy(String file) {
+    return StoreFile.RECORD_COPY.matches(file);
+  }
+
+  /** The settings or their copy. */
+  static boolean isSettings(String file) {
+    return StoreFile.SETTINGS.matches(file);
   }
 
   static boolean isService(String file) {
-    return file.matches("service/([a-zA-Z0-9-]+/)?[a-zA-Z0-9-]+\\.json");
+    return StoreFile.SERVICE.matches(file) || isManifestCopy(file);
   }
 
   static boolean isManifestCopy(String file) {
-    return isService(file) && file.startsWith("service/manifests/");
+    return StoreFile.MANIFEST_COPY.matches(file);
   }
 
   /** Whether a file's content can change under the same name, other than by re-encryption. */
   static boolean isMutable(String file) {
-    return KEYS.contains(file)
-        || file.equals(SETTINGS)
-        || file.equals(CONDEMNED)
-        || (isService(file) && !isManifestCopy(file));
+    StoreFile kind = StoreFile.of(file);
+    return kind != null && kind.isMutable();
   }
 
   static boolean isMirrored(String file) {
-    return isPack(file)
-        || isParity(file)
-        || isSegment(file)
-        || isRecord(file)
-        || isManifestCopy(file)
-        || HEADERS.contains(file)
-        || isMutable(file);
+    StoreFile kind = StoreFile.of(file);
+    return kind != null && kind.isMirrored();
   }
 
   /** Caches and temporary files that a plain copy of a store has, and that would go stale. */
   static boolean isDerived(String file) {
-    return file.matches("damage|verified|(search|suspects)(/" + NAME + ")+");
+    return StoreFile.FINDINGS.matches(file) || StoreFile.SEARCH.matches(file);
   }
 
   /** The matching files, sorted. */
