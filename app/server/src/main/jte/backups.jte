@@ -5,6 +5,7 @@
 @param Paginated<BackupStatus> vms
 @param Nights nights
 @param java.util.List<NightlyRun> nightly
+@param java.util.List<io.intarsia.library.mirror.MirrorStatus> mirrors
 @template.layout(frame = frame, content = @`
 @if(vms.total() == 0)
 !{String server = io.intarsia.bytes.ShellQuoting.of(frame.server());}
@@ -44,5 +45,6 @@
 <p class="muted">A verification is <em>unknown</em> if <code>intarsia verify</code> found damage in the store but did not trace it to this backup; a boot test, if the guest gave no signal. After <code>intarsia repair</code>, run <code>intarsia verify</code> again to replace <em>failed</em> and <em>unknown</em> results.</p>
 <p class="muted">The rightmost night is the current one; it starts at noon in the server's time zone, ${java.time.ZoneId.systemDefault().getId()}. Dates and times are in UTC. A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
 @endif
+@template.mirrors(mirrors = mirrors)
 @template.nightly-jobs(frame = frame, runs = nightly)
 `)

@@ -62,11 +62,15 @@ class OffsiteTest {
   private void spoilOffsiteData() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of(far, "packs"))) {
       for (Path pack : files.filter(each -> each.toFile().length() > DISK_BYTES).toList()) {
-        try (RandomAccessFile file = new RandomAccessFile(pack.toFile(), "rw")) {
-          file.seek(4096);
-          file.write(new byte[DISK_BYTES * 3 / 4]);
-        }
+        spoil(pack);
       }
+    }
+  }
+
+  private static void spoil(Path pack) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(pack.toFile(), "rw")) {
+      file.seek(4096);
+      file.write(new byte[DISK_BYTES * 3 / 4]);
     }
   }
 
@@ -117,6 +121,31 @@ class OffsiteTest {
     Run.good(home, "--store", far, "remove", "web@1");
     assertThat(push("").status()).isZero();
     assertThat(verification().outcome()).isEqualTo(Outcome.PASSED);
+  }
+
+  @Test
+  void reportsADamagedBackupAndSendsItAfterTheRepair() throws IOException {
+    backUp("web");
+    Path pack;
+    try (Stream<Path> files = Files.walk(home.resolve(".intarsia/packs"))) {
+      pack = files.filter(each -> each.toFile().length() > DISK_BYTES).findFirst().orElseThrow();
+    }
+    backUp("web");
+    byte[] intact = Files.readAllBytes(pack);
+    spoil(pack);
+    Run finding = push("");
+    Run.at(home, "verify");
+    for (Run each : List.of(finding, push(""))) {
+      assertThat(each.status()).as(each.err()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+      assertThat(each.err()).contains("did not push damaged backups: web@1;");
+    }
+    assertThat(Run.json(home, "--store", far, "versions", "web")).hasSize(1);
+
+    Files.write(pack, intact);
+    Run.good(home, "verify");
+    assertThat(push("").status()).isZero();
+    assertThat(Run.json(home, "--store", far, "versions", "web")).hasSize(2);
+    assertThat(Run.json(home, "--store", far, "show", "web").get("version").asInt()).isEqualTo(2);
   }
 
   @Test

@@ -436,6 +436,7 @@ class OperationRightsTest {
         "BackupRecords.recordRun(NightlyRun)",
         user -> user.library.backups().recordRun(run));
     of(STRANGER, "BackupRecords.latestRuns()", user -> user.library.backups().latestRuns());
+    of(STRANGER, "BackupRecords.mirrors()", user -> user.library.backups().mirrors());
     of(STRANGER, "BackupRecords.runsOn(String)", user -> user.library.backups().runsOn("host"));
     of(
         OWNER,

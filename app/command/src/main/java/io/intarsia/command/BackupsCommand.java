@@ -13,6 +13,7 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,8 +53,8 @@ final class BackupsCommand extends LibraryCommand {
         program,
         "backups",
         "List the backup status of each VM.",
-        "Shows each VM's last good backup, retention policy, last error and warnings, and the last and next run of the"
-            + " nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"
+        "Shows each VM's last good backup, retention policy, last error and warnings, the state of the store's mirrors,"
+            + " and the last and next run of each nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"
             + " if a VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the latest run of a nightly"
             + " job failed or was killed, or if there are no backups at all.");
     examples(
@@ -126,7 +127,7 @@ final class BackupsCommand extends LibraryCommand {
     List<BackupStatus> vms = new ArrayList<>(backups.list());
     List<NightlyRun> latest = latestRuns(backups);
     latest.forEach(each -> vms.replaceAll(each::applyTo));
-    BackupsReport report = new BackupsReport(vms, latest, limit);
+    BackupsReport report = new BackupsReport(vms, latest, mirrors(backups), limit);
     printResult(report::json, report::text);
     long unhealthy = vms.stream().filter(vm -> vm.state(limit) != BackupStatus.State.GOOD).count();
     if (vms.isEmpty()) {
@@ -154,6 +155,15 @@ final class BackupsCommand extends LibraryCommand {
       return backups.latestRuns().stream().map(NightlyRun::checkedOnThisHost).toList();
     } catch (IOException e) { // the server may be of an older release
       program.hint("cannot read the runs of the nightly job: " + e.getMessage());
+      return List.of();
+    }
+  }
+
+  private List<MirrorStatus> mirrors(BackupRecords backups) {
+    try {
+      return backups.mirrors();
+    } catch (IOException e) { // the server may be of an older release
+      program.hint("cannot read the state of the mirrors: " + e.getMessage());
       return List.of();
     }
   }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the settings into commands of Intarsia, and runs them for a step. */
@@ -67,15 +68,9 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
   }
 
   private void keep(List<String> words, Retention kept) {
-    List<String> periods = List.of("last", "daily", "weekly", "monthly");
-    List<Integer> counts = List.of(kept.last(), kept.daily(), kept.weekly(), kept.monthly());
-    for (int i = 0; i < periods.size(); i++) {
-      if (counts.get(i) > 0) {
-        words.add("--keep-" + periods.get(i) + "=" + counts.get(i));
-      }
-    }
+    kept.counts().forEach((rule, count) -> words.add("--keep-" + rule + "=" + count));
     if (!kept.equals(Retention.NOTHING)) {
-      option(words, "--time-zone", Key.TIME_ZONE, null);
+      words.add("--time-zone=" + Objects.requireNonNullElse(kept.timeZone(), "UTC"));
     }
   }
 

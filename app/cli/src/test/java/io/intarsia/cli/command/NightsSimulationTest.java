@@ -3,12 +3,14 @@ package io.intarsia.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.command.SimulatedHost.Guest;
+import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -252,6 +254,9 @@ class NightsSimulationTest {
     if (pushes && !isCutOff && !host.stores.hasDied()) {
       checkPush(result.run());
     }
+    if (verifies && result.run().failures().stream().anyMatch(it -> it.name().equals("verify"))) {
+      assertThat(status).as("the status after damage").isEqualTo(ExitStatus.DAMAGE_FOUND);
+    }
     count(host.stores.hasDied() ? "killed" : "job with status " + status);
     try (Library library = open("store")) {
       for (SimulatedVm vm : vms) {
@@ -259,6 +264,9 @@ class NightsSimulationTest {
           checkDue(vm, number);
           removals.add(new Removal(vm, number, vm.present.getLast()));
         }
+      }
+      if (status == 0 && !host.stores.hasDied() && host.wrongByDays == 0) {
+        checkRecent(library, index, time(hour));
       }
       if (pushes && status == 0) {
         checkOffsite(library);
@@ -301,8 +309,9 @@ class NightsSimulationTest {
   }
 
   /**
-   * The push of a job that was neither cut off nor killed fails only to report off-site damage.
-   * Pushes verify a sample, so they may find a lost pack many nights later.
+   * The push of a job that was neither cut off nor killed fails only to report damage, off-site or
+   * in a backup that is yet to be sent. Pushes verify a sample, so they may find a lost pack many
+   * nights later.
    */
   private void checkPush(NightlyRun run) {
     assertThat(run.steps())
@@ -311,11 +320,24 @@ class NightsSimulationTest {
         .matches(
             push ->
                 push.outcome() == NightlyStep.Outcome.OK
+                    || (lastDamage >= 0 && push.log().contains("did not push damaged backups"))
                     || (events.containsKey("off-site damage") && push.log().contains("damaged")),
             "succeeded, or reported the injected damage");
   }
 
-  /** After a job that succeeded, the off-site store has received the recent backups. */
+  /** After a job that succeeded, each VM of its host has a recent backup, even a skipped one. */
+  private void checkRecent(Library library, int host, Instant now) throws IOException {
+    for (BackupStatus status : library.backups().list()) {
+      GoodBackup good = status.lastGood();
+      if (vm(status).generations[host] > 0) {
+        assertThat(good == null ? status.tried() : good.time())
+            .as("the last backup of %s", status.vm())
+            .isAfterOrEqualTo(now.minus(BackupStatus.USUAL_MAX_AGE));
+      }
+    }
+  }
+
+  /** After a job that succeeded, the off-site store has received every backup that is kept. */
   private void checkOffsite(Library library) throws IOException {
     try (Library far = open("far")) {
       for (BackupStatus status : library.backups().list()) {
@@ -325,6 +347,11 @@ class NightsSimulationTest {
           assertThat(vm(status).versions(far))
               .as("the off-site copies of %s", status.vm())
               .anyMatch(each -> each.version() >= good.version());
+          assertThat(
+                  Stream.concat(
+                      far.versions(good.image()).stream(), far.removed(good.image()).stream()))
+              .map(VersionSummary::version)
+              .containsAll(vm(status).present.stream().filter(it -> it <= good.version()).toList());
         }
       }
     }

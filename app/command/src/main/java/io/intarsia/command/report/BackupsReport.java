@@ -11,6 +11,7 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param runs the latest run of each nightly job
  * @param maxAge the age at which a backup becomes too old
  */
-public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Duration maxAge) {
+public record BackupsReport(
+    List<BackupStatus> vms, List<NightlyRun> runs, List<MirrorStatus> mirrors, Duration maxAge) {
 
   /**
    * A failure lasts until its job succeeds, whatever other jobs do. That of a host that has been
@@ -41,8 +43,11 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
   }
 
   private boolean isRecent(NightlyRun run) {
-    Instant now = vms.isEmpty() ? Instant.now() : now(vms.getFirst());
-    return Duration.between(run.updated(), now).abs().compareTo(maxAge) <= 0;
+    return Duration.between(run.updated(), now()).abs().compareTo(maxAge) <= 0;
+  }
+
+  private Instant now() {
+    return vms.isEmpty() ? Instant.now() : now(vms.getFirst());
   }
 
   private static Instant now(BackupStatus vm) {
@@ -52,6 +57,9 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
   public void text(TextOutput text) throws IOException {
     if (!vms.isEmpty()) {
       table(text);
+    }
+    for (MirrorStatus mirror : mirrors) {
+      text.line(MirrorsReport.line(mirror, now()));
     }
     for (NightlyRun run : runs) {
       if (isActive(run) || (run.isCurrent(runs) && vms.stream().anyMatch(run::isOnHostOf))) {
@@ -106,8 +114,7 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
     if (check == null) {
       return "-";
     }
-    long hours = Duration.between(check.time(), now(vm)).toHours();
-    String age = hours < 48 ? hours + "h" : hours / 24 + "d";
+    String age = MirrorsReport.age(check.time(), now(vm));
     return kind == Kind.OFFSITE
         ? age + " old"
         : BackupCheck.text(check.outcome()) + " " + age + " ago";
@@ -146,6 +153,7 @@ public record BackupsReport(List<BackupStatus> vms, List<NightlyRun> runs, Durat
         "runs",
         runs.stream().filter(each -> each.isOnHostOf(vm) && each.isCurrent(runs)).toList(),
         (out, each) -> NightlyRunReport.summary(out.object(), each).endObject());
+    json.array("mirrors", mirrors, MirrorsReport::json);
     json.endObject();
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.nightly.settings.OptionWords.Word;
 import java.util.ArrayDeque;
@@ -20,6 +21,7 @@ import java.util.function.IntFunction;
 record CommandOptions(Map<String, String> options) {
   private static final String SET = "--set";
   private static final String EXCLUDE = "--exclude";
+  private static final String KEEP = "keep-" + String.join(" keep-", Retention.RULES);
 
   /** The job has its own output, and supplies the others itself. */
   private static final Set<String> WITHOUT_EFFECT =
@@ -28,7 +30,8 @@ record CommandOptions(Map<String, String> options) {
   static final CommandOptions BACKUP =
       of(
           "",
-          "store key-file connect jobs time-zone keep-last keep-daily keep-weekly keep-monthly"
+          "store key-file connect jobs time-zone "
+              + KEEP
               + " scratch limit-rate pre-command post-command hook-timeout set exclude",
           Map.of(
               "-c",
@@ -42,7 +45,7 @@ record CommandOptions(Map<String, String> options) {
   static final CommandOptions PUSH =
       of(
           "push-",
-          "keep-last keep-daily keep-weekly keep-monthly limit-rate verify",
+          KEEP + " limit-rate verify",
           Map.of(
               "--to-key-file",
               "push-key-file",

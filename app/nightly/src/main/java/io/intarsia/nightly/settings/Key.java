@@ -2,11 +2,13 @@ package io.intarsia.nightly.settings;
 
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.history.Retention;
 import io.intarsia.nightly.process.BackupHooks;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of the nightly job, with their defaults. An empty value means none. */
@@ -25,9 +27,11 @@ public enum Key {
   TIME_ZONE(Scope.JOB, "UTC", Values::zone),
 
   KEEP_LAST(Scope.BOTH, "", Values::count),
+  KEEP_HOURLY(Scope.BOTH, "", Values::count),
   KEEP_DAILY(Scope.BOTH, "", Values::count),
   KEEP_WEEKLY(Scope.BOTH, "", Values::count),
   KEEP_MONTHLY(Scope.BOTH, "", Values::count),
+  KEEP_YEARLY(Scope.BOTH, "", Values::count),
   MAX_AGE(Scope.BOTH, Durations.brief(BackupStatus.USUAL_MAX_AGE), Values::timeout),
   SKIP(Scope.BOTH, Values.NO, Values::yesOrNo),
   EXCLUDE_DISKS(Scope.VM, "", Values::required),
@@ -40,13 +44,16 @@ public enum Key {
 
   PUSH(Scope.JOB, "", Values::optionalStore),
   PUSH_KEEP_LAST(Scope.JOB, "", Values::count),
+  PUSH_KEEP_HOURLY(Scope.JOB, "", Values::count),
   PUSH_KEEP_DAILY(Scope.JOB, "", Values::count),
   PUSH_KEEP_WEEKLY(Scope.JOB, "", Values::count),
   PUSH_KEEP_MONTHLY(Scope.JOB, "", Values::count),
+  PUSH_KEEP_YEARLY(Scope.JOB, "", Values::count),
   PUSH_LIMIT_RATE(Scope.JOB, "", Values::rate),
   PUSH_KEY_FILE(Scope.JOB, "", text -> text),
   PUSH_VERIFY(Scope.JOB, "5%", Values::sample),
   MIRROR(Scope.JOB, "", Values::optional),
+  MIRROR_VERIFY(Scope.JOB, "5%", Values::sample),
   MIRROR_LIMIT_RATE(Scope.JOB, "", Values::rate),
 
   TEST_BOOT(Scope.JOB, Values.NO, Values::share),
@@ -66,11 +73,16 @@ public enum Key {
   PING(Scope.JOB, "", Values::url),
   PING_FAILURE(Scope.JOB, "", Values::url);
 
-  /** A retention policy, in the order of last, daily, weekly and monthly. */
-  static final List<Key> KEEP = List.of(KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY);
+  /** A retention policy, in the order of {@link Retention#RULES}. */
+  static final List<Key> KEEP = rules("keep-");
 
-  static final List<Key> PUSH_KEEP =
-      List.of(PUSH_KEEP_LAST, PUSH_KEEP_DAILY, PUSH_KEEP_WEEKLY, PUSH_KEEP_MONTHLY);
+  static final List<Key> PUSH_KEEP = rules("push-keep-");
+
+  private static List<Key> rules(String prefix) {
+    return Retention.RULES.stream()
+        .map(rule -> Objects.requireNonNull(named(prefix + rule)))
+        .toList();
+  }
 
   /** Where a setting may appear: at the top of the file, in a VM's table, or in both. */
   enum Scope {

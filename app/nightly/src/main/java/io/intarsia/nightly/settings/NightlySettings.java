@@ -1,7 +1,6 @@
 package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyRun.Setting;
@@ -35,7 +34,7 @@ public final class NightlySettings {
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
   private final Map<String, String> environment;
   private final String job;
-  private volatile List<OtherJob> otherJobs = List.of();
+  private volatile OtherJobs otherJobs = new OtherJobs(List.of());
 
   /**
    * Reads the settings. A missing file is empty.
@@ -177,20 +176,10 @@ public final class NightlySettings {
    * @param vms those of this host
    */
   public void respect(List<NightlyRun> latest, String host, List<Vm> vms) {
-    otherJobs = OtherJob.of(latest, host, new Setting("", job, "").value());
-    for (OtherJob other : otherJobs) {
-      if (vms.stream().anyMatch(vm -> other.backsUp(vm) && keepsMore(other, vm))) {
-        warnings.add(
-            ("retention also keeps what the job %s keeps; if that job is no longer used, run"
-                    + " 'intarsia backups --forget %s' on this store")
-                .formatted(other.name(), ShellQuoting.of(other.name())));
-      }
-    }
-  }
-
-  private boolean keepsMore(OtherJob other, Vm vm) {
-    Retention own = ownRetention(vm);
-    return !isOn(Key.SKIP, vm) && !union(own, other.retention(vm)).equals(own);
+    otherJobs = new OtherJobs(latest, host, job);
+    Map<Vm, Retention> own = new HashMap<>();
+    vms.stream().filter(vm -> !isOn(Key.SKIP, vm)).forEach(vm -> own.put(vm, ownRetention(vm)));
+    warnings.addAll(otherJobs.warnings(own, destinations(Key.PUSH), ownPushRetention()));
   }
 
   /** What is wrong, each with its file and line or its variable. */
@@ -275,23 +264,7 @@ public final class NightlySettings {
 
   /** The policy to apply to a VM; {@link Retention#NOTHING} keeps every backup. */
   public Retention retention(Vm vm) {
-    return otherJobs.stream()
-        .filter(other -> other.backsUp(vm))
-        .map(other -> other.retention(vm))
-        .reduce(ownRetention(vm), NightlySettings::union);
-  }
-
-  private static Retention union(Retention one, Retention other) {
-    return one.equals(Retention.NOTHING) || other.equals(Retention.NOTHING)
-        ? Retention.NOTHING
-        : new Retention(
-            Math.max(one.last(), other.last()),
-            Math.max(one.daily(), other.daily()),
-            Math.max(one.weekly(), other.weekly()),
-            Math.max(one.monthly(), other.monthly()),
-            one.timeZone(),
-            false,
-            List.of());
+    return otherJobs.widen(ownRetention(vm), vm);
   }
 
   /** A VM's own rules replace the general policy as a whole. A wrong setting suspends both. */
@@ -307,27 +280,24 @@ public final class NightlySettings {
     if (kept.equals(Retention.NOTHING)) {
       return problems.isEmpty() ? "all" : "all (wrong setting)";
     }
-    return Stream.of(
-            kept.last() + " last",
-            kept.daily() + " daily",
-            kept.weekly() + " weekly",
-            kept.monthly() + " monthly")
-        .filter(rule -> !rule.startsWith("0"))
+    return kept.counts().entrySet().stream()
+        .map(rule -> rule.getValue() + " " + rule.getKey())
         .collect(Collectors.joining(", "));
   }
 
   /** The policy for one of the stores that {@link Key#PUSH} names. */
   public Retention pushRetention(String destination) {
-    return otherJobs.stream()
-        .filter(other -> other.pushesTo(destination))
-        .map(other -> other.pushRetention(destination))
-        .reduce(retention(Key.PUSH_KEEP.stream().map(this::get)), NightlySettings::union);
+    return otherJobs.widen(ownPushRetention(), destination);
+  }
+
+  private Retention ownPushRetention() {
+    return retention(Key.PUSH_KEEP.stream().map(this::get));
   }
 
   private Retention retention(Stream<String> values) {
     int[] counts = values.mapToInt(NightlySettings::number).toArray();
     return problems.isEmpty()
-        ? new Retention(counts[0], counts[1], counts[2], counts[3])
+        ? Retention.of(rule -> counts[Retention.RULES.indexOf(rule)])
             .in(Retention.zone(get(Key.TIME_ZONE)))
         : Retention.NOTHING;
   }
@@ -367,6 +337,7 @@ public final class NightlySettings {
   private boolean isRelevant(Key key) {
     return switch (key) {
       case PUSH_VERIFY -> isOn(Key.PUSH);
+      case MIRROR_VERIFY -> isOn(Key.MIRROR);
       case TEST_BOOT_TIMEOUT, TEST_BOOT_KVM -> isOn(Key.TEST_BOOT);
       case SMTP -> isOn(Key.MAIL);
       case NOTIFY -> isOn(Key.MAIL) || isOn(Key.WEBHOOK);

@@ -13,18 +13,10 @@ final class OtherJob {
   private final boolean isOnThisHost;
   private final NightlySettings settings;
 
-  private OtherJob(NightlyRun run, boolean isOnThisHost) {
+  OtherJob(NightlyRun run, boolean isOnThisHost) {
     this.run = run;
     this.isOnThisHost = isOnThisHost;
     this.settings = new NightlySettings(run.job(), retentionSettings(run));
-  }
-
-  /** A job with the same settings file on another host is this job: VMs migrate between them. */
-  static List<OtherJob> of(List<NightlyRun> latest, String host, String ownJob) {
-    return latest.stream()
-        .filter(run -> !run.job().isEmpty() && !run.job().equals(ownJob) && run.isCurrent(latest))
-        .map(run -> new OtherJob(run, run.host().equals(host)))
-        .toList();
   }
 
   /** With a problem, the job counts as keeping everything. */

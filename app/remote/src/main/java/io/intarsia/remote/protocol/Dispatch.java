@@ -153,6 +153,7 @@ public final class Dispatch {
       case NIGHTLY_RECORD -> backups().recordRun(arg());
       case NIGHTLY_LATEST -> result = backups().latestRuns();
       case NIGHTLY_RUNS -> result = backups().runsOn(arg());
+      case BACKUP_MIRRORS -> result = backups().mirrors();
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());

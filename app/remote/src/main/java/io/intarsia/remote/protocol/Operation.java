@@ -121,6 +121,7 @@ public enum Operation {
   NIGHTLY_RECORD(BackupRecords.class),
   NIGHTLY_LATEST(BackupRecords.class),
   NIGHTLY_RUNS(BackupRecords.class),
+  BACKUP_MIRRORS(BackupRecords.class),
 
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),

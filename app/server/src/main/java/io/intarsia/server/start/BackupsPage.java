@@ -23,7 +23,10 @@ final class BackupsPage {
     Paginated<BackupStatus> shown = Paginated.of(visit, vms, PAGE_SIZE);
     Nights nights = Nights.of(visit.library(), shown.items(), Instant.now());
     var nightly = visit.library().backups().latestRuns();
+    var mirrors = visit.library().backups().mirrors();
     visit.show(
-        "Backups", "backups.jte", Map.of("vms", shown, "nights", nights, "nightly", nightly));
+        "Backups",
+        "backups.jte",
+        Map.of("vms", shown, "nights", nights, "nightly", nightly, "mirrors", mirrors));
   }
 }

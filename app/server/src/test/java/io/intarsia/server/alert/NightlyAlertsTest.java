@@ -18,6 +18,24 @@ class NightlyAlertsTest {
     return START.plus(Duration.ofHours(hour));
   }
 
+  private static NightlyRun run(String job, int hour, NightlyRun.State state) {
+    var settings = List.of(new NightlyRun.Setting(NightlyRun.JOB_SETTING, job, ""));
+    return new NightlyRun("0a", "kvm1", "", at(hour), at(hour), state, null, settings, List.of());
+  }
+
+  /** The job of the default settings file has just succeeded. */
+  @ParameterizedTest
+  @CsvSource({"FAILED, kvm1 (/weekly.toml) failed", "SUCCEEDED, ''"})
+  void judgesAWeeklyJobByItsOwnResult(NightlyRun.State weekly, String cause) {
+    List<NightlyRun> latest =
+        List.of(
+            run(NightlyRun.DEFAULT_JOB, 100, NightlyRun.State.SUCCEEDED),
+            run("/weekly.toml", 0, weekly));
+    var vms = List.of(new BackupStatus("web", "u", "kvm1", "web", at(100), false, null, null));
+    List<Alert> alerts = NightlyAlerts.of(latest, vms, at(101));
+    assertThat(String.join(", ", alerts.stream().map(Alert::cause).toList())).isEqualTo(cause);
+  }
+
   /** The run lasts one hour. Times are hours since its start; the host may have no VM. */
   @ParameterizedTest
   @CsvSource({

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.util.List;
 
@@ -54,6 +55,11 @@ public interface BackupRecords {
    * Administrators see all runs, and other users their own.
    */
   default List<NightlyRun> latestRuns() throws IOException {
+    return List.of();
+  }
+
+  /** The state of the store's mirrors, sorted by destination. Only administrators see any. */
+  default List<MirrorStatus> mirrors() throws IOException {
     return List.of();
   }
 

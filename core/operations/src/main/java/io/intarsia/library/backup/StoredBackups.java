@@ -7,6 +7,8 @@ import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.ImagesById;
+import io.intarsia.library.mirror.MirrorStatus;
+import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.Workspace;
@@ -127,6 +129,12 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   @Override
   public List<NightlyRun> runsOn(String host) throws IOException {
     return workspaces.call(workspace -> new NightlyFiles(workspace).history(host));
+  }
+
+  @Override
+  public List<MirrorStatus> mirrors() throws IOException {
+    return workspaces.call(workspace ->
+        workspace.rights().seesAll() ? new MirrorStatuses(workspace).list() : List.of());
   }
 
   /** The attempts to back up some VMs of {@link #list}, in no particular order. */

@@ -1,0 +1,237 @@
+package io.intarsia.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.cli.command.SimulatedHost.Guest;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.nightly.HostMemory;
+import io.intarsia.nightly.NightlyJob.Result;
+import io.intarsia.nightly.settings.NightlySettings;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The job succeeds only if the VMs have recent, intact backups. */
+@Tag("slow")
+class NightlyOutcomeTest {
+  private static final Vm DB = SimulatedHost.vm("db");
+  private static final Vm WEB = SimulatedHost.vm("web");
+  private static final Guest RUNNING = new Guest(new byte[4096], true);
+
+  @TempDir Path home;
+  private final UnreliableStores stores = new UnreliableStores();
+  private final SimulatedHost host = new SimulatedHost("kvm1", stores);
+  private final List<String> printed = new ArrayList<>();
+  private Instant now = Instant.parse("2031-01-27T01:00:00Z");
+
+  @BeforeEach
+  void createStoreAndVm() throws IOException {
+    create("store");
+    host.guests.put(WEB, RUNNING);
+  }
+
+  private Path create(String store) throws IOException {
+    Libraries.create(home.resolve(store), 1 << 16).close();
+    return home.resolve(store);
+  }
+
+  private NightlySettings settings(String job, String toml) throws IOException {
+    return new NightlySettings(
+        Files.writeString(home.resolve(job), "verify = false\n" + toml),
+        null,
+        Map.of("INTARSIA_STORE", home.resolve("store").toString(), "HOME", home.toString()));
+  }
+
+  /** Runs a job one day after the previous one. */
+  private Result night(SimulatedHost on, String job, String toml) throws IOException {
+    now = now.plus(Duration.ofDays(1));
+    stores.start(now, Long.MAX_VALUE);
+    return on.job(settings(job, toml)).run();
+  }
+
+  private Result night(String toml) throws IOException {
+    return night(host, "nightly.toml", toml);
+  }
+
+  private static List<String> failures(Result result) {
+    return result.run().failures().stream().map(NightlyStep::name).toList();
+  }
+
+  private int run(String... words) {
+    printed.clear();
+    Map<String, String> environment = Map.of("INTARSIA_STORE", home.resolve("store").toString());
+    return host.run(List.of(words), environment, printed::add, printed::add);
+  }
+
+  private List<Integer> versions(String store) throws IOException {
+    try (Library library = Libraries.open(home.resolve(store))) {
+      return library.versions("web").stream().map(VersionSummary::version).toList();
+    }
+  }
+
+  @Test
+  void failsOnTheSecondNightWithoutAVmUntilItIsRetired() throws IOException {
+    host.guests.put(DB, RUNNING);
+    host.transients.add(DB.uuid());
+    night("");
+    host.guests.clear();
+    host.transients.clear();
+
+    assertThat(night("").status()).isZero();
+    assertThat(host.log).anyMatch(line -> line.contains("web: libvirt no longer has this VM"));
+    assertThat(failures(night(""))).containsExactly("check web");
+    assertThat(night("[vm.web]\nmax-age = '8d'").status()).isZero();
+    assertThat(run("backups", "--forget", "web")).isZero();
+    assertThat(night("").status()).isZero();
+  }
+
+  @Test
+  void failsForASkippedVmOnceNoOtherHostBacksItUp() throws IOException {
+    night("");
+    SimulatedHost renamed = new SimulatedHost("kvm2", stores);
+    renamed.guests.put(WEB, new Guest(new byte[4096], false));
+
+    assertThat(night(renamed, "nightly.toml", "").status()).isZero();
+    assertThat(failures(night(renamed, "nightly.toml", ""))).containsExactly("check web");
+    renamed.guests.clear();
+    assertThat(night(renamed, "nightly.toml", "").status()).as("another host's VM").isZero();
+  }
+
+  @Test
+  void refusesANewStoreUntilToldToStartOver() throws IOException {
+    night("");
+    Path first = Files.move(home.resolve("store"), home.resolve("first"));
+    create("store");
+    for (int i = 0; i < 2; i++) {
+      Result refused = night("");
+      assertThat(failures(refused)).containsExactly("store");
+      assertThat(refused.run().stepOf(WEB.uuid())).isNull();
+    }
+
+    new HostMemory(settings("nightly.toml", "")).forgetStore();
+    assertThat(night("").status()).isZero();
+    Files.move(home.resolve("store"), home.resolve("second"));
+    Files.move(first, home.resolve("store"));
+    assertThat(night("").status()).as("a disk that is rotated back in").isZero();
+  }
+
+  @Test
+  void reportsDamageEvenIfALaterStepFails() throws IOException {
+    night("");
+    try (Stream<Path> files = Files.walk(home.resolve("store/packs"))) {
+      for (Path pack : files.filter(Files::isRegularFile).toList()) {
+        Files.delete(pack);
+      }
+    }
+    Path file = Files.writeString(home.resolve("n.toml"), "verify = '100%'\nafter-job = 'false'");
+    Map<String, String> environment = settings("nightly.toml", "").environment();
+    Result result = host.job(new NightlySettings(file, null, environment)).run();
+
+    assertThat(failures(result)).startsWith("verify").endsWith("after-job");
+    assertThat(result.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+  }
+
+  @Test
+  void keepsWhatAnotherJobKeepsUntilThatIsRetired() throws IOException {
+    String push = "push = '%s'\n".formatted(create("far"));
+    night(host, "yearly.toml", push + "keep-yearly = 2\npush-keep-yearly = 2");
+    now = now.plus(Duration.ofDays(365));
+    String toml = push + "keep-last = 1\npush-keep-last = 1\ntime-zone = 'Asia/Tokyo'";
+    for (int i = 0; i < 3; i++) {
+      now = now.plus(Duration.ofDays(40)); // retention distrusts the dates just after a long pause
+      night(toml);
+    }
+    assertThat(versions("store")).contains(1);
+    assertThat(versions("far")).contains(1);
+    run("backups");
+    assertThat(printed).anyMatch(line -> line.contains("1 last, 2 yearly"));
+
+    assertThat(run("backups", "--forget", "kvm1:" + home.resolve("yearly.toml"))).isZero();
+    night(toml);
+    assertThat(versions("store")).containsExactly(5);
+    assertThat(versions("far")).containsExactly(5);
+  }
+
+  @Test
+  void removesNothingWhileAnotherJobKeepsAllOfThatVm() throws IOException {
+    host.guests.put(DB, RUNNING);
+    night(host, "web.toml", "skip = true\n[vm.web]\nskip = false");
+    Result result = night("keep-hourly = 1");
+
+    assertThat(versions("store")).containsExactly(1, 2);
+    assertThat(result.run().steps())
+        .filteredOn(step -> step.vm() != null)
+        .map(NightlyStep::retention)
+        .containsExactly("1 hourly", "all");
+  }
+
+  @Test
+  void showsAJobsFailureUntilThatJobSucceeds() throws IOException {
+    night(host, "weekly.toml", "pre-command = 'false'");
+    night("");
+    night("");
+    assertThat(run("backups")).isOne();
+    assertThat(printed).anyMatch(line -> line.matches(".*weekly.toml.* failed: backup web"));
+
+    night(host, "weekly.toml", "");
+    assertThat(run("backups")).isZero();
+  }
+
+  @Test
+  void pushesTheFinishedBackupsWhileASlowOneUsesUpTheTime() throws IOException {
+    Vm slow = SimulatedHost.vm("zoo");
+    host.guests.put(slow, RUNNING);
+    Thread job = Thread.currentThread();
+    host.interceptor =
+        words -> {
+          if (words.contains(slow.uuid())) {
+            while (!Thread.currentThread().isInterrupted()) {
+              LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+              if (host.log.stream().anyMatch(line -> line.contains("pushed web@1"))) {
+                job.interrupt(); // instead of waiting for the time limit
+                awaitInterrupt();
+              }
+            }
+            throw new InterruptedIOException("interrupted");
+          }
+        };
+    Result result = night("timeout = '40s'\npush = '%s'".formatted(create("far")));
+
+    assertThat(failures(result)).contains("backup zoo", "push");
+    assertThat(versions("far")).containsExactly(1);
+  }
+
+  private static void awaitInterrupt() {
+    while (!Thread.currentThread().isInterrupted()) {
+      LockSupport.park();
+    }
+  }
+
+  @Test
+  void pushesToTheOtherDestinationsIfOneFails() throws IOException {
+    Path gone = home.resolve("gone");
+    Result result =
+        night("push = ['%s', 'relative', '%s', '%s']".formatted(gone, create("a,b"), create("c")));
+
+    assertThat(failures(result)).containsExactly("settings", "push " + gone);
+    assertThat(versions("a,b")).containsExactly(1);
+    assertThat(versions("c")).containsExactly(1);
+  }
+}
