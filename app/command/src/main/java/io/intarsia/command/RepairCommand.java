@@ -97,13 +97,14 @@ final class RepairCommand extends LibraryCommand {
               + result.restored()
               + " restored");
     }
+    // The list may be long, and the notes say what to do about it.
+    DamageText.text(text, result.damaged(), result.damagedLeftOut());
     for (String note : result.notes()) {
       text.line(note);
     }
     if (!result.reindexed().isEmpty()) {
       text.line("rebuilt the file trees of " + String.join(", ", result.reindexed()));
     }
-    DamageText.text(text, result.damaged(), result.damagedLeftOut());
     text.line(
         result.damaged().isEmpty()
             ? "all damage was repaired"

@@ -62,6 +62,26 @@ public final class HostFileSystem {
     }
   }
 
+  /** Makes all writes to the file system that holds a directory durable. */
+  public static void sync(Path directory) throws IOException {
+    int descriptor = Linux.open(directory, Linux.O_NONBLOCK);
+    if (descriptor < 0) {
+      throw Linux.failure(directory, descriptor);
+    }
+    try {
+      int result = Linux.syncfs(descriptor);
+      if (result == 0) {
+        // syncfs does not reach FUSE drivers, nor the disk's own cache on FAT.
+        result = Linux.fdatasync(descriptor);
+      }
+      if (result < 0 && result != -Linux.EINVAL) { // some file systems cannot sync a directory
+        throw Linux.failure(directory, result);
+      }
+    } finally {
+      Linux.close(descriptor);
+    }
+  }
+
   /** Avoids the first native call, which costs tens of milliseconds. False if in doubt. */
   static boolean isCommonLocal(Path path) {
     try {

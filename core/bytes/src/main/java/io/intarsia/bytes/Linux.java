@@ -68,6 +68,7 @@ final class Linux {
   private static final MemorySegment PREAD = symbol("pread");
   private static final MemorySegment PWRITE = symbol("pwrite");
   private static final MemorySegment FDATASYNC = symbol("fdatasync");
+  private static final MemorySegment SYNCFS = symbol("syncfs");
   private static final MemorySegment FALLOCATE = symbol("fallocate");
   private static final MemorySegment STRERROR = symbol("strerror");
 
@@ -116,6 +117,10 @@ final class Linux {
 
   static int fdatasync(int descriptor) {
     return (int) call(FDATASYNC, descriptor, 0, 0, 0, true);
+  }
+
+  static int syncfs(int descriptor) {
+    return (int) call(SYNCFS, descriptor, 0, 0, 0, true);
   }
 
   /** Makes a hole in a file, whose length stays. */

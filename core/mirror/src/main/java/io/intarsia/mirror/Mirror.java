@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /**
  * Brings a mirror up to date, while other commands use the store.
@@ -23,52 +25,56 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
   private static final int MAX_ATTEMPTS = 3;
 
   public MirrorResult update() throws IOException {
+    return updateAndVerify(0);
+  }
+
+  /**
+   * @param percent the share of the mirror to download and compare afterwards; 0 for none
+   */
+  public MirrorResult updateAndVerify(double percent) throws IOException {
     workspace.requireWritable();
-    Path scratch = workspace.directory().resolve("tmp/mirroring");
     Path lock = workspace.directory().resolve("locks/mirror");
     try (FileChannel held =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (held.tryLock() == null) {
         throw new LibraryException("another 'intarsia mirror' is running on this store");
       }
+      StatusKeeper status =
+          new StatusKeeper(new MirrorStatuses(workspace), Remote.statusName(remote.path()));
       try {
-        return update(scratch);
+        return run(percent, status);
+      } catch (IOException e) {
+        status.failed(e instanceof DamagedException ? needsRepair(e) : e);
+        throw e;
       } finally {
-        FileTrees.delete(scratch);
+        // A mistyped destination is not worth remembering.
+        if (known().contains(remote.path())) {
+          status.save(progress);
+        }
+        FileTrees.delete(scratch());
       }
     } catch (DamagedException e) {
-      throw MirrorUpdate.needsRepair(String.valueOf(e.getMessage()));
+      throw needsRepair(e);
     }
   }
 
-  private MirrorResult update(Path scratch) throws IOException {
+  private static LibraryException needsRepair(IOException damage) {
+    return MirrorUpdate.needsRepair(String.valueOf(damage.getMessage()));
+  }
+
+  private MirrorResult run(double percent, StatusKeeper status) throws IOException {
     if (Files.exists(workspace.directory().resolve("directory"))) {
       progress.note("the live directory is not mirrored; see docs/guides/mirror.md");
     }
     for (int attempt = 1; ; attempt++) {
-      FileTrees.delete(scratch);
-      DirectoryOwner.createDirectories(scratch.resolve("theirs"));
+      FileTrees.delete(scratch());
       Store store = workspace.store();
       store.requireIntact();
-      Snapshot snapshot = Snapshot.take(store, scratch.resolve("own"));
-      MirrorState before = MirrorState.read(remote, scratch.resolve("theirs"));
-      before.requireAncestorOf(store, snapshot);
-      KnownMirrors known = new KnownMirrors(workspace.directory());
-      if (before.hasHeader()) {
-        known.add(remote.path());
-      } else if (known.contains(remote.path()) && !mayStartAgain) {
-        throw new LibraryException(
-            "the mirror in %s is gone; check that its disk is mounted. To start a new mirror there, run 'intarsia --store %s mirror --new %1$s'"
-                .formatted(remote, workspace.directory()));
-      } else if (remote.sharesFileSystemWith(workspace.directory())) {
-        progress.note(
-            "the new mirror %s is on the store's own file system, so one disk failure loses both; is its disk mounted, or did you mean an rclone remote, as in NAME:PATH?"
-                .formatted(remote));
-      }
+      Snapshot snapshot = Snapshot.take(store, scratch().resolve("own"));
       try {
-        MirrorResult result = new MirrorUpdate(workspace, snapshot, before, progress).run();
-        known.add(remote.path());
-        return result;
+        MirrorResult result = update(snapshot, List.of());
+        status.updated(result);
+        return percent == 0 ? result : verify(snapshot, result, percent, status);
       } catch (MirrorUpdate.PackReplacedException e) {
         if (attempt == MAX_ATTEMPTS) {
           throw e;
@@ -78,5 +84,72 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
         workspace.reopenStore();
       }
     }
+  }
+
+  /**
+   * @param suspects files that were found to differ from the store's
+   */
+  private MirrorResult update(Snapshot snapshot, List<String> suspects) throws IOException {
+    Path samples = scratch().resolve("theirs");
+    FileTrees.delete(samples);
+    DirectoryOwner.createDirectories(samples);
+    MirrorState before = new MirrorState(remote, snapshot, samples);
+    Ancestry ancestry = new Ancestry(workspace.store(), before);
+    ancestry.require();
+    checkDisk(before.isMirror());
+    MirrorResult result = new MirrorUpdate(workspace, before, progress).run(ancestry, suspects);
+    known().add(remote.path());
+    return result;
+  }
+
+  /** An empty mount point looks like any other empty directory. */
+  private void checkDisk(boolean isMirror) throws IOException {
+    Path unmounted = remote.disks().unusedMountPoint(Path.of("/etc/fstab"));
+    if (isMirror) {
+      known().add(remote.path());
+      if (unmounted != null) {
+        progress.note(
+            "%s is in /etc/fstab but is not mounted, so the mirror %s is not on that disk"
+                .formatted(unmounted, remote));
+      }
+    } else if (known().contains(remote.path()) && !mayStartAgain) {
+      throw new LibraryException(
+          "the mirror in %s is gone; check that its disk is mounted. To start a new mirror there, run 'intarsia --store %s mirror --new %1$s'"
+              .formatted(remote, workspace.directory()));
+    } else if (unmounted != null) {
+      throw new LibraryException(
+          "%s is in /etc/fstab but is not mounted; mount it before you start a mirror in %s"
+              .formatted(unmounted, remote));
+    } else if (remote.disks().contain(workspace.directory())) {
+      progress.note(
+          "the new mirror %s is on the store's own file system, so one disk failure loses both; is its disk mounted, or did you mean an rclone remote, as in NAME:PATH?"
+              .formatted(remote));
+    } else if (remote.disks().contain(Path.of("/"))) {
+      progress.note(
+          "the new mirror %s is on the root file system; is its disk mounted?".formatted(remote));
+    }
+  }
+
+  /** A difference may be the store's fault. A second update finds out before it replaces a file. */
+  private MirrorResult verify(
+      Snapshot snapshot, MirrorResult updated, double percent, StatusKeeper status)
+      throws IOException {
+    MirrorSample sample = status.beginCheck(percent);
+    MirrorSample.Findings found = sample.compare(remote, snapshot, workspace.directory(), progress);
+    MirrorResult result =
+        updated.plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
+    if (!found.different().isEmpty()) {
+      result = result.plus(update(snapshot, found.different()));
+    }
+    status.checked(sample, result);
+    return result;
+  }
+
+  private KnownMirrors known() {
+    return new KnownMirrors(workspace.directory());
+  }
+
+  private Path scratch() {
+    return workspace.directory().resolve("tmp/mirroring");
   }
 }

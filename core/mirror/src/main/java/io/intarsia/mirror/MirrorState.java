@@ -1,161 +1,160 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.HousekeepingFiles;
-import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.progress.Progress;
-import io.intarsia.store.Store;
-import io.intarsia.store.StoreHeader;
-import io.intarsia.store.StoreLocation;
-import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.crypt.StoreKeys;
-import io.intarsia.store.error.KeyException;
-import io.intarsia.store.error.StoreException;
-import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.record.RecordFile;
-import java.io.EOFException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/**
- * What a remote holds before an update.
- *
- * @param files its listing
- * @param samples has copies of its header, its mutable files, and its first and last records
- */
-record MirrorState(Remote remote, Map<String, Long> files, Path samples) {
+/** What a remote holds before an update: its listing, and copies of some of its small files. */
+final class MirrorState {
   /** The depth of a pack. */
   static final int DEPTH = 3;
 
   /** More than one, because an interrupted plain copy leaves partial files. */
-  private static final int LAST_RECORDS = 8;
+  static final int LAST_RECORDS = 8;
 
   private static final long MAX_SAMPLE_BYTES = 512 << 20;
 
-  static MirrorState read(Remote remote, Path samples) throws IOException {
-    MirrorState state = new MirrorState(remote, remote.list(DEPTH), samples);
-    if (state.hasHeader()) {
-      List<String> wanted = new ArrayList<>(state.lastRecords());
-      wanted.addAll(
-          Layout.select(
-              state.files.keySet(),
-              file ->
-                  Layout.HEADERS.contains(file)
-                      || Layout.isMutable(file)
-                      || file.equals(Layout.LAST_RECORD)
-                      || file.equals(RecordFile.key(1))));
-      wanted.removeIf(file -> state.files.getOrDefault(file, 0L) > MAX_SAMPLE_BYTES);
-      remote.download(wanted, samples, 16, Progress.none());
+  private final Remote remote;
+  private final Snapshot snapshot;
+  private final Path samples;
+  private final Map<String, Long> files;
+  private final Set<String> sampled = new HashSet<>();
+
+  /**
+   * Samples the header, the mutable files, and the first and last records.
+   *
+   * @param samples an empty directory
+   */
+  MirrorState(Remote remote, Snapshot snapshot, Path samples) throws IOException {
+    this.remote = remote;
+    this.snapshot = snapshot;
+    this.samples = samples;
+    this.files = remote.list(DEPTH);
+    boolean mayLag = remote.disks().isEmpty();
+    if (mayLag) {
+      // The files that decide whether this is a mirror, and whether it is ahead.
+      List<String> decisive = new ArrayList<>(Layout.HEADERS);
+      decisive.addAll(Layout.KEYS);
+      decisive.addAll(List.of(Layout.LAST_RECORD, RecordFile.key(ownLastRecord() + 1)));
+      lookUp(decisive);
     }
-    return state;
+    if (isMirror()) {
+      sample(Layout.select(files.keySet(), this::isAlwaysSampled), endRecords());
+      if (mayLag) {
+        long last = Math.min(finishedRecord(), ownLastRecord());
+        lookUp(
+            Layout.select(snapshot.records(), file -> RecordFile.number(file) <= last).reversed());
+        sample(endRecords());
+      }
+    }
   }
 
-  boolean hasHeader() {
-    return Layout.HEADERS.stream().anyMatch(files::containsKey);
+  private boolean isAlwaysSampled(String file) {
+    return Layout.HEADERS.contains(file)
+        || Layout.isMutable(file)
+        || file.equals(Layout.LAST_RECORD);
   }
 
-  /** The newest first. */
-  List<String> lastRecords() {
-    List<String> records = Layout.select(files.keySet(), Layout::isRecord);
-    return records.reversed().stream().limit(LAST_RECORDS).toList();
+  private void lookUp(List<String> wanted) throws IOException {
+    files.putAll(
+        remote.lookUp(
+            wanted.stream().filter(file -> !has(file)).limit(Remote.MAX_LOOKUPS).toList()));
+  }
+
+  private void sample(List<String> some, List<String> others) throws IOException {
+    List<String> all = new ArrayList<>(some);
+    all.addAll(others);
+    sample(all);
+  }
+
+  /** Downloads the files that the mirror has, as far as they are readable and of a sane size. */
+  void sample(Collection<String> wanted) throws IOException {
+    List<String> added = new ArrayList<>();
+    for (String file : wanted) {
+      if (has(file) && sampled.add(file) && files.getOrDefault(file, 0L) <= MAX_SAMPLE_BYTES) {
+        added.add(file);
+      }
+    }
+    remote.downloadReadable(added, samples, List.copyOf(sampled));
+  }
+
+  Remote remote() {
+    return remote;
+  }
+
+  Snapshot snapshot() {
+    return snapshot;
+  }
+
+  /** The listing. */
+  Map<String, Long> files() {
+    return files;
+  }
+
+  /** The directory that has the samples under their usual names. */
+  Path samples() {
+    return samples;
+  }
+
+  boolean has(String file) {
+    return files.containsKey(file);
   }
 
   boolean hasSize(String file, long bytes) {
     return files.getOrDefault(file, Long.MIN_VALUE) == bytes;
   }
 
+  /** Whether it looks like the mirror of some store, even one that has lost its header. */
+  boolean isMirror() {
+    return Layout.HEADERS.stream().anyMatch(this::has)
+        || files.keySet().stream().anyMatch(Layout::isRecord);
+  }
+
+  /** The first record and the last ones. Re-encryption changes at least one of them. */
+  List<String> endRecords() {
+    List<String> records = Layout.select(files.keySet(), Layout::isRecord);
+    List<String> ends = new ArrayList<>(records);
+    if (ends.size() > LAST_RECORDS + 1) {
+      ends.subList(1, ends.size() - LAST_RECORDS).clear();
+    }
+    return ends;
+  }
+
+  long ownLastRecord() {
+    List<String> records = snapshot.records();
+    return records.isEmpty() ? 0 : RecordFile.number(records.getLast());
+  }
+
+  /** The last record of the last update that finished; -1 if none is known to have. */
+  long finishedRecord() throws IOException {
+    String text = new String(bytes(Layout.LAST_RECORD), StandardCharsets.ISO_8859_1).strip();
+    return text.matches("\\d{1,16}") ? Long.parseLong(text) : -1;
+  }
+
+  /** The content of a sample; empty if there is none, or it is too long for a small file. */
+  byte[] bytes(String file) throws IOException {
+    Path sample = samples.resolve(file);
+    return Files.isRegularFile(sample) && Files.size(sample) <= 2 << 20
+        ? Files.readAllBytes(sample)
+        : new byte[0];
+  }
+
+  boolean isSampled(String file) {
+    return sampled.contains(file);
+  }
+
   /** Whether a sample equals the snapshot's file. */
-  boolean hasSame(String file, Snapshot snapshot) throws IOException {
+  boolean hasSame(String file) throws IOException {
     Path sample = samples.resolve(file);
     Path own = snapshot.directory().resolve(file);
     return Files.exists(sample) && Files.exists(own) && Files.mismatch(sample, own) < 0;
-  }
-
-  /** Throws unless the remote is empty, or holds an earlier state of this store. */
-  void requireAncestorOf(Store store, Snapshot snapshot) throws IOException {
-    if (files.containsKey("sessions/%016x".formatted(store.parts().sessionId()))) {
-      throw new LibraryException(remote + " is the store itself; choose another destination");
-    }
-    if (!hasHeader()) {
-      requireUnused(snapshot);
-      return;
-    }
-    BlobStore theirs = StoreLocation.of(samples).blobs();
-    StoreHeader header = StoreHeader.stored(theirs);
-    if (header == null) {
-      throw new LibraryException(
-          "%s is not a mirror, or its header is damaged or from a later release; choose an empty destination"
-              .formatted(remote));
-    }
-    if (!header.id().equals(store.header().id())) {
-      throw refusal("is the mirror of another store");
-    }
-    BlobStore own = StoreLocation.of(snapshot.directory()).blobs();
-    boolean hasSameKeys = !header.isEncrypted() || hasSame(Layout.KEYS.getFirst(), snapshot);
-    if (header.isEncrypted() && !StoreKeys.supersede(own, theirs)) {
-      throw refusal("is ahead of this store: it has keys that this store lacks");
-    }
-    requireEarlierRecords(store.parts().keys(), own, theirs, hasSameKeys);
-  }
-
-  /** A plain copy that was interrupted before its header has only this store's packs and index. */
-  private void requireUnused(Snapshot snapshot) throws LibraryException {
-    for (String file : files.keySet()) {
-      boolean isOwn =
-          snapshot.packs().containsKey(file)
-              || (Layout.isSegment(file) && snapshot.metadata().containsKey(file))
-              || file.matches("(packs|index|tmp)/|packs/../")
-              || file.equals(Layout.LAST_RECORD)
-              || file.startsWith(Layout.INCOMING + "/")
-              || HousekeepingFiles.matches(file.split("/", 2)[0]);
-      if (!isOwn) {
-        throw new LibraryException(
-            "%s is not empty and is not a mirror (it contains '%s'); choose an empty destination"
-                .formatted(remote, file));
-      }
-    }
-  }
-
-  /** Each record has its time and author, so histories that have diverged never agree again. */
-  private void requireEarlierRecords(
-      StoreKeys keys, BlobStore own, BlobStore theirs, boolean hasSameKeys) throws IOException {
-    BlobRecordLog localLog = new BlobRecordLog(keys.blobs(own));
-    BlobRecordLog mirrorLog = new BlobRecordLog(keys.blobs(theirs));
-    List<String> last = lastRecords();
-    if (last.isEmpty()) {
-      return;
-    }
-    long newer = RecordFile.number(last.getFirst()) - localLog.last();
-    if (newer > 0) {
-      throw refusal(
-          "is ahead of this store by %d %s".formatted(newer, newer == 1 ? "change" : "changes"));
-    }
-    for (long number : last.stream().map(RecordFile::number).toList()) {
-      byte[] expected = localLog.read(number);
-      byte[] found;
-      try {
-        found = mirrorLog.read(number);
-      } catch (StoreException | KeyException | EOFException e) {
-        if (hasSameKeys) {
-          continue; // damaged, and not encrypted with a key that this store lacks
-        }
-        break;
-      }
-      if (Arrays.equals(expected, found)) {
-        return;
-      }
-      throw refusal("is ahead of this store: the two have diverged, and each has its own changes");
-    }
-    throw refusal("may be ahead of this store: its latest records cannot be read");
-  }
-
-  private LibraryException refusal(String what) {
-    return new LibraryException(
-        "%s %s; it was left unchanged. Recover its backups with 'intarsia --store NEW mirror --restore %1$s', or mirror to another destination"
-            .formatted(remote, what));
   }
 }

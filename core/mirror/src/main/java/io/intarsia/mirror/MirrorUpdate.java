@@ -8,13 +8,12 @@ import io.intarsia.library.maintenance.VerifyResult.Kind;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.mirror.Remote.Mode;
+import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.heal.PackParity;
 import io.intarsia.store.heal.StoreParity;
-import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,15 +37,22 @@ final class MirrorUpdate {
   private static final Set<Kind> DATA = EnumSet.of(Kind.CHUNK, Kind.OBJECT, Kind.PACK);
 
   /** No command deletes these, so a store that lacks one has lost it. */
-  private static final String PERMANENT = "settings|service/(accounts|tokens|backups/..)\\.json";
+  private static final String PERMANENT =
+      "settings(\\.copy)?|service/((copies/)?(accounts|tokens)|backups/..)\\.json";
 
   private final Workspace workspace;
   private final Snapshot snapshot;
   private final MirrorState before;
-  private final Remote remote;
+  private final RemoteWriter writer;
+  private final MirrorDamage damage;
   private final Progress progress;
   private final Set<String> needed = new HashSet<>();
   private final Map<String, Long> copied = new TreeMap<>();
+  private final Map<String, Long> unconfirmed = new TreeMap<>();
+
+  /** Immutable files that the mirror has with other content, although the size may be right. */
+  private final Set<String> different = new HashSet<>();
+
   private long deletedFiles;
 
   /** Re-encryption has given a pack of the snapshot a new name. */
@@ -58,17 +64,22 @@ final class MirrorUpdate {
     }
   }
 
-  MirrorUpdate(Workspace workspace, Snapshot snapshot, MirrorState before, Progress progress) {
+  MirrorUpdate(Workspace workspace, MirrorState before, Progress progress) throws IOException {
     this.workspace = workspace;
-    this.snapshot = snapshot;
+    this.snapshot = before.snapshot();
     this.before = before;
-    this.remote = before.remote();
+    this.writer = new RemoteWriter(before.remote(), before.has(Layout.INCOMING + "/"));
+    this.damage = new MirrorDamage(workspace.store(), before);
     this.progress = progress;
     needed.addAll(snapshot.metadata().keySet());
     snapshot.packs().keySet().forEach(pack -> needed.addAll(List.of(pack, Layout.parityOf(pack))));
   }
 
-  MirrorResult run() throws IOException {
+  /**
+   * @param suspects files that are already known to differ from the store's
+   */
+  MirrorResult run(Ancestry ancestry, List<String> suspects) throws IOException {
+    findDifferences(suspects);
     List<String> packs = missing(snapshot.packs(), _ -> true);
     VerifyLibrary.Findings found = verify(packs);
     List<String> intactPacks =
@@ -77,10 +88,11 @@ final class MirrorUpdate {
     if (isIntact && !snapshot.hasAllPacks()) {
       throw new PackReplacedException();
     }
+    ancestry.requireNoOtherChanges(Layout.select(different, before::isSampled));
 
-    if (isIntact && before.files().containsKey(Layout.INCOMING + "/")) {
+    if (isIntact) {
       // The remains of an upload that filled the destination may leave no room for this one.
-      remote.deleteIncoming(MirrorState.DEPTH, this::isFreed);
+      writer.deleteLeftovers(this::isFreed);
     }
     try {
       isIntact &= uploadAll(intactPacks);
@@ -90,25 +102,40 @@ final class MirrorUpdate {
     if (isIntact) {
       prune();
     }
-    remote.cleanUp();
+    writer.finish();
     long bytes = copied.values().stream().mapToLong(Long::longValue).sum();
-    return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact);
+    List<String> repaired = damage.among(copied.keySet());
+    return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact, repaired, 0, 0);
+  }
+
+  private void findDifferences(List<String> suspects) throws IOException {
+    different.addAll(suspects);
+    if (damage.isReencrypted()) {
+      different.addAll(
+          Layout.select(
+              snapshot.metadata().keySet(),
+              file -> Differences.isResealed(file) && before.has(file)));
+    } else {
+      different.addAll(Differences.in(before));
+      before.sample(Layout.select(different, Differences::isResealed));
+    }
   }
 
   /** Returns whether all service files are intact. */
   private boolean uploadAll(List<String> packs) throws IOException {
-    if (!before.hasHeader()) {
+    if (!before.isMirror()) {
       uploadLastRecord("unfinished");
     }
     uploadChanged(Layout.HEADERS::contains);
     uploadChanged(Layout.KEYS::contains);
     uploadPacks(packs);
-    upload(missing(snapshot.metadata(), Layout::isSegment), Mode.ADD);
+    List<String> segments = missing(snapshot.metadata(), Layout::isSegment);
+    upload(Layout.select(segments, before::has), Mode.REPLACE);
+    upload(Layout.select(segments, file -> !before.has(file)), Mode.ADD);
     boolean isIntact = uploadRecordsAndManifestCopies();
     isIntact &= uploadServiceFiles();
-    verifyUploaded();
-    List<String> records = snapshot.records();
-    uploadLastRecord(Long.toString(records.isEmpty() ? 0 : RecordFile.number(records.getLast())));
+    confirmUploads();
+    uploadLastRecord(Long.toString(before.ownLastRecord()));
     return isIntact;
   }
 
@@ -132,10 +159,14 @@ final class MirrorUpdate {
             failure);
   }
 
-  /** The files that the mirror lacks, or has with another size. */
+  /** The files that the mirror lacks, or has with another size or content. */
   private List<String> missing(Map<String, Long> sizes, Predicate<String> kind) {
     return Layout.select(
-        sizes.keySet(), kind.and(file -> !before.hasSize(file, sizes.getOrDefault(file, 0L))));
+        sizes.keySet(), kind.and(file -> !hasIntact(file, sizes.getOrDefault(file, 0L))));
+  }
+
+  private boolean hasIntact(String file, long bytes) {
+    return before.hasSize(file, bytes) && !different.contains(file);
   }
 
   /** Checks the metadata, that every version is complete, and all data that is to be uploaded. */
@@ -146,9 +177,9 @@ final class MirrorUpdate {
             .collect(Collectors.toSet());
     try (Workspace own = new Workspace(workspace)) {
       VerifyLibrary.Findings found = new VerifyLibrary(own, progress).quickWith(ids);
-      for (VerifyResult.Damage damage : found.result().damaged()) {
-        if (!DATA.contains(damage.kind())) {
-          throw needsRepair(damage.file() + ": " + damage.what());
+      for (VerifyResult.Damage each : found.result().damaged()) {
+        if (!DATA.contains(each.kind())) {
+          throw needsRepair(each.file() + ": " + each.what());
         }
       }
       return found;
@@ -168,14 +199,16 @@ final class MirrorUpdate {
     for (String pack : snapshot.packs().keySet()) {
       String parity = Layout.parityOf(pack);
       long bytes = store.resolve(parity).toFile().length();
-      if (bytes > 0 && !before.hasSize(parity, bytes) && PackParity.isProtected(raw, pack, true)) {
+      if (bytes > 0 && !hasIntact(parity, bytes) && PackParity.isProtected(raw, pack, true)) {
         files.put(parity, bytes);
       }
     }
     packs.forEach(pack -> files.put(pack, snapshot.packs().getOrDefault(pack, 0L)));
     progress.begin("uploading", files.values().stream().mapToLong(Long::longValue).sum());
     try {
-      remote.upload(store, List.copyOf(files.keySet()), Mode.ADD, progress);
+      writer.upload(store, Layout.select(files.keySet(), before::has), Mode.REPLACE, progress);
+      writer.upload(
+          store, Layout.select(files.keySet(), file -> !before.has(file)), Mode.ADD, progress);
     } catch (LibraryException e) {
       requirePresent(packs);
       throw e;
@@ -184,7 +217,8 @@ final class MirrorUpdate {
     }
     requirePresent(packs);
     copied.putAll(files);
-    verifyUploaded();
+    unconfirmed.putAll(files);
+    confirmUploads();
   }
 
   private void requirePresent(List<String> packs) throws PackReplacedException {
@@ -195,48 +229,33 @@ final class MirrorUpdate {
     }
   }
 
-  /** rclone reports success even if its configuration made it skip files. */
-  private void verifyUploaded() throws IOException {
-    Map<String, Long> listing = copied.isEmpty() ? Map.of() : remote.list(MirrorState.DEPTH);
-    for (Map.Entry<String, Long> file : copied.entrySet()) {
-      if (!file.getValue().equals(listing.get(file.getKey()))) {
-        throw new LibraryException(
-            "%s did not arrive in %s; check rclone's configuration"
-                .formatted(file.getKey(), remote));
-      }
-    }
+  private void confirmUploads() throws IOException {
+    writer.requireArrived(unconfirmed);
+    unconfirmed.clear();
   }
 
-  /** Both kinds of file change only by re-encryption. Returns whether all copies are intact. */
+  /** Returns whether all copies of manifests are intact. */
   private boolean uploadRecordsAndManifestCopies() throws IOException {
-    List<String> old = Layout.select(snapshot.records(), before.files()::containsKey);
-    List<String> added =
-        Layout.select(snapshot.records(), file -> !before.files().containsKey(file));
-    Set<String> sampled = new HashSet<>(before.lastRecords());
-    sampled.add(RecordFile.key(1));
-    List<String> changed = changed(Layout.select(old, sampled::contains));
-    // Re-encryption changes all records. The samples go last, so that an interruption is noticed.
-    boolean isReencrypted = !changed.isEmpty() && workspace.store().header().isEncrypted();
-    boolean isIntact =
-        uploadIntact(
-            isReencrypted
-                ? Layout.select(snapshot.metadata().keySet(), Layout::isManifestCopy)
-                : missing(snapshot.metadata(), Layout::isManifestCopy));
-    Set<String> truncated = Set.copyOf(missing(snapshot.metadata(), Layout::isRecord));
-    upload(
-        Layout.select(
-            old, file -> !sampled.contains(file) && (isReencrypted || truncated.contains(file))),
-        Mode.REPLACE);
-    upload(changed, Mode.REPLACE);
+    boolean isIntact = uploadIntact(missing(snapshot.metadata(), Layout::isManifestCopy));
+    List<String> records = missing(snapshot.metadata(), Layout::isRecord);
+    List<String> copies = missing(snapshot.metadata(), Layout::isRecordCopy);
+    // The records that reveal re-encryption go last, so that the next update notices it too.
+    List<String> ends = before.endRecords();
+    upload(Layout.select(copies, before::has), Mode.REPLACE);
+    upload(Layout.select(records, file -> before.has(file) && !ends.contains(file)), Mode.REPLACE);
+    upload(Layout.select(records, ends::contains), Mode.REPLACE);
     // A gap would hide the records before it from a plain copy of the mirror.
-    upload(added, old.isEmpty() ? Mode.REPLACE : Mode.IN_ORDER);
+    upload(
+        Layout.select(records, file -> !before.has(file)),
+        ends.isEmpty() ? Mode.REPLACE : Mode.IN_ORDER);
+    upload(Layout.select(copies, file -> !before.has(file)), Mode.REPLACE);
     return isIntact;
   }
 
   /** Lets a restore tell a complete mirror from one that is unfinished or has lost records. */
   private void uploadLastRecord(String text) throws IOException {
     Files.writeString(snapshot.directory().resolve(Layout.LAST_RECORD), text + "\n");
-    remote.upload(
+    writer.upload(
         snapshot.directory(), changed(List.of(Layout.LAST_RECORD)), Mode.IN_ORDER, Progress.none());
   }
 
@@ -248,7 +267,7 @@ final class MirrorUpdate {
                 snapshot.metadata().keySet(),
                 file ->
                     (Layout.isService(file) && Layout.isMutable(file))
-                        || file.equals(Layout.SETTINGS))));
+                        || Layout.isSettings(file))));
   }
 
   /** Skips damaged service files, and returns whether there were none. */
@@ -292,7 +311,7 @@ final class MirrorUpdate {
   private List<String> changed(List<String> sampled) throws IOException {
     List<String> changed = new ArrayList<>();
     for (String file : sampled) {
-      if (!before.hasSame(file, snapshot)) {
+      if (!before.hasSame(file)) {
         changed.add(file);
       }
     }
@@ -305,12 +324,16 @@ final class MirrorUpdate {
   }
 
   private void upload(List<String> metadata, Mode mode) throws IOException {
-    remote.upload(snapshot.directory(), metadata, mode, Progress.none());
-    metadata.forEach(file -> copied.put(file, snapshot.metadata().getOrDefault(file, 0L)));
+    writer.upload(snapshot.directory(), metadata, mode, Progress.none());
+    for (String file : metadata) {
+      long bytes = snapshot.metadata().getOrDefault(file, 0L);
+      copied.put(file, bytes);
+      unconfirmed.put(file, bytes);
+    }
   }
 
   private void delete(List<String> files) throws IOException {
-    remote.delete(files);
+    writer.delete(files);
     deletedFiles += files.size();
   }
 }

@@ -41,7 +41,8 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   /** The user's settings that would hide the statistics, or skip files. */
   private static final String IGNORED_VARIABLES =
       "RCLONE_(LOG_.*|SYSLOG|PROGRESS|QUIET|VERBOSE|INTERACTIVE|DRY_RUN|(MIN|MAX)_(AGE|SIZE)"
-          + "|(EXCLUDE|INCLUDE|FILTER|FILES_FROM|IGNORE_EXISTING|UPDATE|BACKUP_DIR).*)";
+          + "|(EXCLUDE|INCLUDE|FILTER|FILES_FROM|IGNORE_EXISTING|UPDATE|BACKUP_DIR).*"
+          + "|MAX_DEPTH|(COMPARE|COPY)_DEST|SUFFIX|IGNORE_SIZE)";
 
   /** A store is private to its owner, and so are its copies. */
   private static final List<String> PROGRAM =
@@ -50,10 +51,33 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   private static final List<String> OPTIONS =
       List.of("--use-json-log", "--stats=1s", "--stats-log-level=NOTICE", "--ask-password=false");
 
+  /** Settings that keep rclone from creating a bucket before its first upload. */
+  private static final List<String> EXISTING_BUCKET =
+      List.of(
+          "RCLONE_S3_NO_CHECK_BUCKET",
+          "RCLONE_GCS_NO_CHECK_BUCKET",
+          "RCLONE_OOS_NO_CHECK_BUCKET",
+          "RCLONE_AZUREBLOB_NO_CHECK_CONTAINER");
+
   /**
+   * @param lines what it printed, even if it failed later
    * @param error why it failed; null if it succeeded
    */
   record Outcome(int status, List<String> lines, @Nullable String error) {}
+
+  /** For a bucket that is known to exist. Credentials for one bucket may not try to create it. */
+  Rclone withExistingBucket() {
+    Map<String, String> changed = new HashMap<>(environment);
+    EXISTING_BUCKET.forEach(name -> changed.put(name, "true"));
+    return new Rclone(changed, stall);
+  }
+
+  /** The environment that rclone gets. */
+  Map<String, String> variables() {
+    Map<String, String> all = new HashMap<>(System.getenv());
+    all.putAll(environment);
+    return all;
+  }
 
   /**
    * Runs a command.
@@ -178,7 +202,8 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     synchronized Outcome failed(int status, String what) {
       String reason =
           (firstError.isEmpty() ? plainText : firstError).strip().replaceAll("\\s+", " ");
-      return new Outcome(status, List.of(), reason.isEmpty() ? what : what + ": " + reason);
+      return new Outcome(
+          status, List.copyOf(lines), reason.isEmpty() ? what : what + ": " + reason);
     }
   }
 }

@@ -8,47 +8,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A directory or bucket that rclone can reach. Files appear in it whole or not at all. */
+/** A directory or bucket that rclone can reach. {@link RemoteWriter} changes it safely. */
 public final class Remote {
+  /** For more files, rclone lists their directories: it reports no progress for single lookups. */
+  static final int MAX_LOOKUPS = 100;
+
   private static final Pattern ENTRY = Pattern.compile("(-?\\d{1,18});(.+)", Pattern.DOTALL);
+  private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{32,})  (.+)");
+
+  /** The storage classes of S3, Azure and Oracle whose objects must be thawed to be read. */
+  private static final Pattern ARCHIVED =
+      Pattern.compile("(?i)(GLACIER|DEEP_ARCHIVE|ARCHIVE);(.+)");
 
   /** The parameters of a connection string, which may be credentials. */
   private static final Pattern PARAMETERS =
       Pattern.compile("^(:?[\\w. -]+),(?:[^:'\"]|'[^']*'|\"[^\"]*\")*+:");
 
-  /** For more files, rclone lists their directories: it reports no progress for single lookups. */
-  private static final int MAX_LOOKUPS = 100;
-
-  private final Rclone rclone;
   private final String path;
   private final RateLimit limit;
-  private @Nullable Boolean canRename;
-  private boolean hasIncoming;
-
-  /** How a set of files is uploaded. */
-  enum Mode {
-    /** Immutable files, in parallel. Those that an interrupted run has sent are skipped. */
-    ADD(),
-    /** In parallel, whatever the remote has. */
-    REPLACE("--ignore-times", "--transfers=16"),
-    /** Each appears only after those that sort before it. */
-    IN_ORDER("--ignore-times", "--check-first", "--order-by=name", "--transfers=1");
-
-    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-    private final List<String> options;
-
-    Mode(String... options) {
-      this.options = List.of(options);
-    }
-  }
+  private Rclone rclone;
+  private @Nullable Backend backend;
+  private @Nullable LocalDisks disks;
 
   /**
    * @param path in rclone's syntax, such as {@code s3:bucket/images}
@@ -59,132 +49,218 @@ public final class Remote {
     this.limit = limit;
   }
 
+  Remote child(String folder) {
+    Remote child = new Remote(rclone, at(folder), limit);
+    child.backend = backend;
+    return child;
+  }
+
+  Backend backend() throws IOException {
+    if (backend == null) {
+      backend = Backend.of(json(command("backend", List.of(), "features", path)));
+    }
+    return backend;
+  }
+
+  /** The disks that held the remote when this was first called. */
+  LocalDisks disks() throws IOException {
+    if (disks == null) {
+      Json remotes =
+          isLocal(path) || backend().isBucket() ? Json.EMPTY : json(List.of("config", "dump"));
+      disks = new LocalDisks(new RcloneConfig(remotes, rclone.variables()).directories(path));
+    }
+    return disks;
+  }
+
+  private Json json(List<String> words) throws IOException {
+    return Json.parse(String.join("\n", checked(rclone.run(words, Progress.none()), "open")));
+  }
+
   /**
    * The files down to a depth, with their sizes. Directories end with a slash. A remote that does
    * not exist is empty.
    */
   Map<String, Long> list(int depth) throws IOException {
-    Map<String, Long> files = list(path, depth);
-    hasIncoming |= files.containsKey(Layout.INCOMING + "/");
-    return files;
+    Rclone.Outcome outcome = list("sp", depth);
+    if (outcome.error() == null) {
+      rclone = rclone.withExistingBucket();
+    }
+    return sizes(outcome);
   }
 
-  private Map<String, Long> list(String root, int depth) throws IOException {
+  private Rclone.Outcome list(String format, int depth) throws IOException {
     List<String> options =
-        List.of("--format=sp", "--max-depth=" + depth, "--exclude=/lost+found/**");
-    Rclone.Outcome outcome = rclone.run(command("lsf", options, root), Progress.none());
+        List.of("--format=" + format, "--max-depth=" + depth, "--exclude=/lost+found/**");
+    return rclone.run(command("lsf", options, path), Progress.none());
+  }
+
+  /**
+   * The sizes of those files that exist, even if listings lag. Takes up to {@link #MAX_LOOKUPS}.
+   */
+  Map<String, Long> lookUp(List<String> files) throws IOException {
+    List<String> options = List.of("--format=sp", "--recursive", "--files-only");
+    return sizes(run("lsf", options, files, Progress.none(), path));
+  }
+
+  private Map<String, Long> sizes(Rclone.Outcome outcome) throws IOException {
     Map<String, Long> files = new TreeMap<>();
-    if (outcome.status() == Rclone.DIRECTORY_NOT_FOUND) {
-      return files;
-    }
-    for (String line : checked(outcome, "list").lines()) {
-      Matcher entry = ENTRY.matcher(line);
-      if (entry.matches()) {
-        files.put(entry.group(2), Long.parseLong(entry.group(1)));
+    if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
+      for (String line : checked(outcome, "list")) {
+        Matcher entry = ENTRY.matcher(line);
+        if (entry.matches()) {
+          files.put(entry.group(2), Long.parseLong(entry.group(1)));
+        }
       }
     }
     return files;
+  }
+
+  /** The files, down to a depth, that are in an archive storage class. */
+  Set<String> archived(int depth) throws IOException {
+    return !backend().isBucket()
+        ? Set.of()
+        : checked(list("Tp", depth), "list").stream()
+            .map(ARCHIVED::matcher)
+            .filter(Matcher::matches)
+            .map(entry -> entry.group(2))
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * The checksums of those files that exist and have one. It is empty for a file that damage has
+   * made unreadable.
+   *
+   * @param downloads whether to compute them from the content, instead of asking the remote
+   */
+  Map<String, String> checksums(
+      List<String> files, String hash, boolean downloads, Progress progress) throws IOException {
+    List<String> options = new ArrayList<>(List.of(hash, "--download=" + downloads));
+    options.addAll(parallel(16));
+    Map<String, String> checksums = new HashMap<>();
+    List<String> rest = files;
+    // Unlike copy, hashsum does not try again by itself.
+    for (int attempt = 1; !rest.isEmpty(); attempt++) {
+      Rclone.Outcome outcome = run("hashsum", options, rest, progress, path);
+      for (String line : outcome.lines()) {
+        Matcher entry = CHECKSUM.matcher(line);
+        if (entry.matches()) {
+          checksums.put(entry.group(2), entry.group(1));
+        }
+      }
+      if (outcome.error() == null || outcome.status() == Rclone.DIRECTORY_NOT_FOUND) {
+        break;
+      }
+      rest = Layout.select(rest, file -> !checksums.containsKey(file));
+      if (attempt > 1 || outcome.status() < 0) {
+        requireDamage(outcome, downloads);
+        rest.forEach(file -> checksums.put(file, ""));
+        break;
+      }
+    }
+    return checksums;
   }
 
   /** Copies files into a local directory, except those that it already has. */
   void download(List<String> files, Path to, int transfers, Progress progress) throws IOException {
-    List<String> options = List.of("--transfers=" + transfers);
-    run("read", "copy", options, files, progress, path, to.toAbsolutePath().toString());
+    requireRead(copy(files, to, transfers, progress));
+  }
+
+  /**
+   * Like {@link #download}, but leaves out the files that damage has made unreadable.
+   *
+   * @param readable a file in {@code to} proves that the remote can be read at all
+   */
+  void downloadReadable(List<String> files, Path to, List<String> readable) throws IOException {
+    Rclone.Outcome outcome = copy(files, to, 16, Progress.none());
+    if (outcome.error() != null) {
+      requireDamage(outcome, readable.stream().map(to::resolve).anyMatch(Files::exists));
+    }
+  }
+
+  private Rclone.Outcome copy(List<String> files, Path to, int transfers, Progress progress)
+      throws IOException {
+    String root = to.toAbsolutePath().toString();
+    return run("copy", parallel(transfers), files, progress, path, root);
+  }
+
+  /** Throws unless damaged files explain a failed read, rather than the connection or the class. */
+  private void requireDamage(Rclone.Outcome failed, boolean isPossible) throws IOException {
+    if (!isPossible || failed.status() < 0 || !backend().failsOnDamage() || list(1).isEmpty()) {
+      requireRead(failed);
+    }
+  }
+
+  private void requireRead(Rclone.Outcome outcome) throws IOException {
+    try {
+      checked(outcome, "read");
+    } catch (LibraryException e) {
+      throw outcome.status() < 0 || !backend().isBucket()
+          ? e
+          : new LibraryException(
+              e.getMessage()
+                  + "; if the files are in an archive storage class such as Glacier, thaw them first. Only packs/ and"
+                  + " heal/ may be archived; see docs/guides/mirror.md",
+              e);
+    }
   }
 
   /** Downloads the copy of a file that an interrupted upload did not rename. */
   void downloadIncoming(String file, Path to) throws IOException {
-    String root = to.toAbsolutePath().toString();
-    run("read", "copy", List.of(), List.of(file), Progress.none(), incoming(), root);
-  }
-
-  /** Copies files from a local directory. rclone skips those that do not exist. */
-  void upload(Path from, List<String> files, Mode mode, Progress progress) throws IOException {
-    if (files.isEmpty()) {
-      return;
-    }
-    String source = from.toAbsolutePath().toString();
-    if (!canRename()) {
-      run("write to", "copy", mode.options, files, progress, source, path);
-      return;
-    }
-    hasIncoming = true;
-    Mode staging = mode == Mode.ADD ? mode : Mode.REPLACE;
-    Mode renaming = mode == Mode.ADD ? Mode.REPLACE : mode;
-    run("write to", "copy", staging.options, files, progress, source, incoming());
-    rename(files, renaming);
+    child(Layout.INCOMING).download(List.of(file), to, 1, Progress.none());
   }
 
   /**
-   * Works folder by folder, because rclone refuses to move files into an ancestor of their source.
+   * The option for more transfers at once than rclone's default. Servers other than object stores
+   * often limit connections, and the user's own limit always applies.
    */
-  private void rename(List<String> files, Mode mode) throws IOException {
-    Map<String, List<String>> folders = new TreeMap<>();
-    for (String file : files) {
-      String[] parts = file.split("/", 2);
-      if (parts.length == 1) {
-        List<String> words = command("moveto", mode.options, incoming() + "/" + file, at(file));
-        checked(rclone.run(words, Progress.none()), "write to");
-      } else {
-        folders.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
-      }
-    }
-    for (Map.Entry<String, List<String>> folder : folders.entrySet()) {
-      String from = incoming() + "/" + folder.getKey();
-      String to = at(folder.getKey());
-      run("write to", "move", mode.options, folder.getValue(), Progress.none(), from, to);
-    }
+  List<String> parallel(int transfers) throws IOException {
+    return backend().isBucket() && !rclone.variables().containsKey("RCLONE_TRANSFERS")
+        ? List.of("--transfers=" + transfers)
+        : List.of();
   }
 
-  void delete(List<String> files) throws IOException {
-    run("delete from", "delete", List.of(), files, Progress.none(), path);
-  }
-
-  /** Deletes some of the files, down to a depth, that interrupted uploads have left. */
-  void deleteIncoming(int depth, Predicate<String> test) throws IOException {
-    List<String> files = Layout.select(list(incoming(), depth).keySet(), test);
-    run("delete from", "delete", List.of(), files, Progress.none(), incoming());
-  }
-
-  /** Deletes what interrupted uploads have left. */
-  void cleanUp() throws IOException {
-    if (hasIncoming) {
-      Rclone.Outcome outcome = rclone.run(command("purge", List.of(), incoming()), Progress.none());
-      if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
-        checked(outcome, "delete from");
-      }
-    }
-  }
-
-  /** Object stores cannot rename, but their uploads are atomic. */
-  private boolean canRename() throws IOException {
-    if (canRename == null) {
-      Rclone.Outcome outcome =
-          rclone.run(command("backend", List.of(), "features", path), Progress.none());
-      Json features = Json.parse(String.join("\n", checked(outcome, "open").lines()));
-      canRename = features.text("Features/Move").equals("true");
-    }
-    return canRename;
-  }
-
-  private String incoming() {
-    return at(Layout.INCOMING);
-  }
-
-  private String at(String file) {
-    return path + (path.endsWith(":") || path.endsWith("/") ? "" : "/") + file;
-  }
-
-  private void run(
-      String action,
+  /** Copies or moves files from one directory to another. */
+  void transfer(
       String verb,
       List<String> options,
       List<String> files,
       Progress progress,
-      String... paths)
+      String from,
+      String to)
+      throws IOException {
+    checked(run(verb, options, files, progress, from, to), "write to");
+  }
+
+  void move(List<String> options, String from, String to) throws IOException {
+    checked(rclone.run(command("moveto", options, from, to), Progress.none()), "write to");
+  }
+
+  void delete(List<String> files) throws IOException {
+    checked(run("delete", List.of(), files, Progress.none(), path), "delete from");
+  }
+
+  /** Deletes the directory with all that is in it. */
+  void purge() throws IOException {
+    Rclone.Outcome outcome = rclone.run(command("purge", List.of(), path), Progress.none());
+    if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
+      checked(outcome, "delete from");
+    }
+  }
+
+  String at(String file) {
+    return join(path, file);
+  }
+
+  static String join(String path, String file) {
+    return path + (path.endsWith(":") || path.endsWith("/") ? "" : "/") + file;
+  }
+
+  /** Runs a command on some files of a directory. */
+  private Rclone.Outcome run(
+      String verb, List<String> options, List<String> files, Progress progress, String... paths)
       throws IOException {
     if (files.isEmpty()) {
-      return;
+      return new Rclone.Outcome(0, List.of(), null);
     }
     Path list = Files.createTempFile("intarsia-mirror-", ".txt");
     try {
@@ -192,7 +268,7 @@ public final class Remote {
       List<String> all = new ArrayList<>(options);
       all.add("--files-from-raw=" + list);
       all.add("--no-traverse=" + (files.size() <= MAX_LOOKUPS));
-      checked(rclone.run(command(verb, all, paths), progress), action);
+      return rclone.run(command(verb, all, paths), progress);
     } finally {
       Files.delete(list);
     }
@@ -209,13 +285,14 @@ public final class Remote {
     return words;
   }
 
-  private Rclone.Outcome checked(Rclone.Outcome outcome, String action) throws LibraryException {
+  /** Returns the output of a command that has succeeded. */
+  private List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
     String error = outcome.error();
     if (error != null) {
       String reason = error.replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
       throw new LibraryException("cannot %s %s: %s".formatted(action, this, reason));
     }
-    return outcome;
+    return outcome.lines();
   }
 
   /** Whether rclone takes a path for a local directory: it has no colon before its first slash. */
@@ -234,16 +311,9 @@ public final class Remote {
     }
   }
 
-  private static Path existingPart(Path path) {
+  static Path existingPart(Path path) {
     Path parent = path.getParent();
     return parent == null || Files.exists(path) ? path : existingPart(parent);
-  }
-
-  /** Whether this is a local directory on the same file system as another one. */
-  boolean sharesFileSystemWith(Path other) throws IOException {
-    return isLocal(path)
-        && Files.getAttribute(existingPart(realPath(path)), "unix:dev")
-            .equals(Files.getAttribute(other, "unix:dev"));
   }
 
   /**
@@ -254,6 +324,11 @@ public final class Remote {
     return isLocal(path)
         ? List.of(displayName(path), realPath(path).toString())
         : List.of(displayName(path).replaceFirst("/+$", ""));
+  }
+
+  /** The name under which a store keeps a destination's status. */
+  public static String statusName(String path) {
+    return canonicalNames(path).getFirst();
   }
 
   private static String displayName(String path) {

@@ -6,6 +6,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Library;
@@ -38,6 +39,16 @@ final class MirrorCommand extends LibraryCommand {
           "Download the mirror into the store's directory, which must be empty or missing, and verify it.");
   private final Argument<Boolean> startAgain =
       flag("--new", "Start a new mirror where an earlier one is gone, such as on another disk.");
+  private final Argument<Double> sample =
+      option(
+          described(
+                  "--verify",
+                  "P",
+                  "After the update, download P percent of the mirror (such as 5 or 5%), compare it with the store,"
+                      + " and replace damaged files.",
+                  "Each run reads a different sample, so twenty runs at 5% cover everything. If the mirror was"
+                      + " damaged, the exit status is 3.")
+              .converters(Converters.percentage(100)));
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final long startNanos = System.nanoTime();
   private @Nullable MirrorResult restored;
@@ -54,6 +65,7 @@ final class MirrorCommand extends LibraryCommand {
         "To resume an interrupted run, start it again.");
     examples(
         "intarsia mirror s3:bucket/images",
+        "intarsia mirror s3:bucket/images --verify 5%",
         "intarsia mirror /mnt/usb/images --limit-rate 20MB",
         "intarsia --store /srv/images mirror --restore s3:bucket/images");
   }
@@ -70,6 +82,9 @@ final class MirrorCommand extends LibraryCommand {
         "mirror needs a store in a local directory; for a server, run it there with --store DIR, and for a cluster,"
             + " see docs/guides/backup-library.md");
     refuseIf(restore.get() && startAgain.get(), "--new cannot be combined with --restore");
+    refuseIf(
+        restore.get() && verifies(),
+        "--verify cannot be combined with --restore, which verifies everything");
     boolean isLocal = Remote.isLocal(path.get());
     if (isLocal && !Files.isDirectory(Path.of(path.get()))) {
       refuseIf(
@@ -85,6 +100,10 @@ final class MirrorCommand extends LibraryCommand {
             && Remote.realPath(path.get())
                 .startsWith(Remote.realPath(program.stores().storeDirectory().toString())),
         "the mirror cannot be inside the store");
+  }
+
+  private boolean verifies() {
+    return sample.orNull() != null;
   }
 
   private Remote remote() {
@@ -111,7 +130,12 @@ final class MirrorCommand extends LibraryCommand {
     MirrorResult result;
     try (Workspace workspace =
         new Workspace(program.stores().storeDirectory(), program.stores().keys())) {
-      result = new Mirror(workspace, remote(), startAgain.get(), program.progress()).update();
+      result =
+          new Mirror(workspace, remote(), startAgain.get(), program.progress())
+              .updateAndVerify(sample.orElse(0.0));
+    }
+    if (!result.repaired().isEmpty()) {
+      program.note(result.repairText() + "; check the storage of " + remote());
     }
     if (result.isDamaged()) {
       program.note(
@@ -119,10 +143,16 @@ final class MirrorCommand extends LibraryCommand {
               + " 'intarsia verify', and see docs/guides/mirror.md");
     }
     String deleted = Counts.text(result.deletedFiles(), "file", "files");
-    return print(
-        result,
-        "mirrored to %s: uploaded %s, deleted %s".formatted(remote(), copied(result), deleted),
-        null);
+    String summary =
+        "mirrored to %s: uploaded %s, deleted %s".formatted(remote(), copied(result), deleted);
+    if (verifies()) {
+      summary +=
+          ", verified %s in %s"
+              .formatted(
+                  Sizes.text(result.verifiedBytes()),
+                  Counts.text(result.verifiedFiles(), "file", "files"));
+    }
+    return print(result, summary, null);
   }
 
   private int verify(Library library, MirrorResult result) throws IOException {
@@ -156,15 +186,19 @@ final class MirrorCommand extends LibraryCommand {
 
   private int print(MirrorResult result, String summary, @Nullable VerifyResult verified)
       throws IOException {
+    boolean isDamaged = result.isDamaged() || (verifies() && !result.repaired().isEmpty());
     printReport(
-        !result.isDamaged(),
+        !isDamaged,
         json ->
             json.object()
                 .put("remote", remote().toString())
                 .put("copiedFiles", result.copiedFiles())
                 .put("copiedBytes", result.copiedBytes())
                 .put("deletedFiles", result.deletedFiles())
-                .put("damaged", result.isDamaged())
+                .put("verifiedFiles", result.verifiedFiles())
+                .put("verifiedBytes", result.verifiedBytes())
+                .put("repairedFiles", result.repaired().size())
+                .put("damaged", isDamaged)
                 .putSeconds("seconds", (System.nanoTime() - startNanos) / 1e9)
                 .endObject(),
         text -> {
@@ -173,6 +207,6 @@ final class MirrorCommand extends LibraryCommand {
             VerifyReport.text(text, verified);
           }
         });
-    return result.isDamaged() ? ExitStatus.DAMAGE_FOUND : ExitStatus.DONE;
+    return isDamaged ? ExitStatus.DAMAGE_FOUND : ExitStatus.DONE;
   }
 }

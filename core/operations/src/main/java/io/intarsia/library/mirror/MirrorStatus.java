@@ -26,7 +26,7 @@ public record MirrorStatus(
     REPAIRED,
     /** The store is damaged, so only its intact files were uploaded. */
     DAMAGED,
-    /** The run ended with an error, was interrupted, or has not ended yet. */
+    /** The run ended with an error. */
     FAILED
   }
 

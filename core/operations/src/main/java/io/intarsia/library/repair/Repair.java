@@ -107,6 +107,9 @@ public final class Repair {
         }
       }
       VerifyResult after = new VerifyLibrary(workspace, progress).run(new VerifyRequest(0, false));
+      if (!after.damaged().isEmpty()) {
+        notes.addAll(MirrorHint.lines(workspace));
+      }
       return new RepairResult(
           files.size(),
           lost,

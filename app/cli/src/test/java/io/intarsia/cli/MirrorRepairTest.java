@@ -1,0 +1,245 @@
+package io.intarsia.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.library.mirror.MirrorStatus;
+import io.intarsia.library.mirror.MirrorStatus.Result;
+import io.intarsia.library.mirror.MirrorStatuses;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.frame.TwinCrc;
+import io.intarsia.store.record.RecordFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A store and its mirror repair each other, and damage never travels between them. */
+@Tag("slow")
+class MirrorRepairTest {
+  @TempDir Path home;
+  private final List<String> options = new ArrayList<>();
+
+  private Path store() {
+    return home.resolve(".intarsia");
+  }
+
+  private Path mirror() {
+    return home.resolve("mirror");
+  }
+
+  private Run run(int status, String... words) {
+    Run run =
+        Run.at(home, Stream.concat(options.stream(), Stream.of(words)).toArray(String[]::new));
+    assertThat(run.status()).as(run.err()).isEqualTo(status);
+    return run;
+  }
+
+  private Run update(int status, String... more) {
+    return run(
+        status,
+        Stream.concat(Stream.of("mirror", mirror().toString()), Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  /** Makes more records than an update downloads anyway. */
+  private void createMirror(boolean isEncrypted) throws IOException {
+    if (isEncrypted) {
+      Path key = Files.writeString(home.resolve("key"), "01".repeat(32));
+      options.addAll(List.of("--key-file", key.toString()));
+      run(0, "init", "--encrypt");
+    }
+    byte[] disk = new byte[300 << 10];
+    new Random(1).nextBytes(disk);
+    run(0, "checkin", Files.write(home.resolve("disk.raw"), disk).toString(), "disk");
+    run(0, "config", "gc.slack", "0%");
+    for (int i = 0; i < 11; i++) {
+      run(0, "describe", "disk", "change " + i);
+    }
+    update(0);
+  }
+
+  private Map<String, byte[]> mirrored() throws IOException {
+    Map<String, byte[]> files = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(mirror())) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        files.put(mirror().relativize(file).toString(), Files.readAllBytes(file));
+      }
+    }
+    return files;
+  }
+
+  private void assertMirrorHas(Map<String, byte[]> files) {
+    files.forEach((name, bytes) -> assertThat(mirror().resolve(name)).hasBinaryContent(bytes));
+  }
+
+  private static void replace(Path file, byte[] bytes) throws IOException {
+    var modified = Files.getLastModifiedTime(file);
+    Files.delete(file);
+    Files.setLastModifiedTime(Files.write(file, bytes), modified);
+  }
+
+  private static void flip(Path file, int offset) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[offset % bytes.length] ^= 0x40;
+    replace(file, bytes);
+  }
+
+  private String largestPack() throws IOException {
+    return mirrored().entrySet().stream()
+        .filter(file -> file.getValue().length > 200 << 10)
+        .findFirst()
+        .orElseThrow()
+        .getKey();
+  }
+
+  private MirrorStatus status() throws IOException {
+    try (Workspace workspace = new Workspace(store())) {
+      return new MirrorStatuses(workspace).list().getFirst();
+    }
+  }
+
+  @ParameterizedTest(name = "encrypted: {0}")
+  @ValueSource(booleans = {false, true})
+  void updateReplacesAllSmallFiles(boolean isEncrypted) throws IOException {
+    createMirror(isEncrypted);
+    Map<String, byte[]> good = mirrored();
+    List<String> small =
+        good.keySet().stream().filter(name -> !name.matches("(packs|heal)/.*")).toList();
+
+    for (String name : small) {
+      flip(mirror().resolve(name), 8); // the format version
+    }
+    assertThat(update(0).err()).contains("damaged or missing files in the mirror");
+    assertMirrorHas(good);
+
+    for (int i = 0; i < small.size(); i++) {
+      if (i % 3 == 0) {
+        Files.delete(mirror().resolve(small.get(i)));
+      } else {
+        replace(mirror().resolve(small.get(i)), new byte[0]);
+      }
+    }
+    update(0);
+    assertMirrorHas(good);
+  }
+
+  @Test
+  void reencryptionIsNotReportedAsDamage() throws IOException {
+    createMirror(true);
+    run(0, "key", "rotate", "--reencrypt");
+
+    assertThat(update(0, "--verify=100").err()).isEmpty();
+  }
+
+  @Test
+  void laterReleasesFilesAreNotTakenForDamage() throws IOException {
+    createMirror(false);
+    Map<String, byte[]> good = mirrored();
+    for (var checksum :
+        Map.of("store", 56, RecordFile.key(12), 24, RecordFile.key(2), 24).entrySet()) {
+      byte[] own = good.get(checksum.getKey());
+      byte[] newer = own.clone();
+      newer[8] = 99;
+      LittleEndian.put64(newer, checksum.getValue(), TwinCrc.of(newer, 0, checksum.getValue()));
+      replace(mirror().resolve(checksum.getKey()), newer);
+
+      assertThat(update(ExitStatus.FAILED).err()).contains("later release");
+      assertThat(mirror().resolve(checksum.getKey())).hasBinaryContent(newer);
+      replace(mirror().resolve(checksum.getKey()), own);
+    }
+    assertThat(status().lastUpdate().result()).isEqualTo(Result.FAILED);
+    assertThat(status().updated()).isBefore(status().lastUpdate().time());
+  }
+
+  @Test
+  void anotherStoresMirrorIsRefusedEvenWithoutItsHeader() throws IOException {
+    createMirror(false);
+    replace(mirror().resolve("store"), new byte[0]);
+    Files.delete(mirror().resolve("store.copy"));
+    Map<String, byte[]> before = mirrored();
+    options.addAll(List.of("--store", home.resolve("other").toString()));
+    run(0, "init");
+    run(0, "checkin", home.resolve("disk.raw").toString(), "disk");
+    for (int i = 0; i < 12; i++) {
+      run(0, "describe", "disk", "other " + i);
+    }
+
+    update(ExitStatus.FAILED);
+    assertMirrorHas(before);
+  }
+
+  @Test
+  void damagedFilesOfTheStoreNeverReplaceGoodOnes() throws IOException {
+    createMirror(false);
+    Map<String, byte[]> good = mirrored();
+    Map<String, String> oneOfEachKind = new TreeMap<>();
+    good.keySet().forEach(name -> oneOfEachKind.put(name.replaceAll("[0-9a-f/]", ""), name));
+    oneOfEachKind.values().remove("last-record");
+    for (String name : oneOfEachKind.values()) {
+      byte[] own = good.get(name);
+      flip(store().resolve(name), own.length / 2);
+
+      Run.at(home, "mirror", mirror().toString(), "--verify=100");
+      assertThat(mirror().resolve(name)).hasBinaryContent(own);
+      replace(store().resolve(name), own);
+    }
+  }
+
+  @Test
+  void rotatingSamplesFindADamagedPackOnce() throws IOException {
+    createMirror(false);
+    assertThat(status().lastCheck()).isNull();
+    Map<String, byte[]> good = mirrored();
+    String pack = largestPack();
+    flip(mirror().resolve(pack), 100_000);
+
+    List<Integer> statuses = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      int status = Run.at(home, "mirror", mirror().toString(), "--verify=34%").status();
+      statuses.add(status);
+      assertThat(status().lastCheck())
+          .extracting(MirrorStatus.Run::result)
+          .isEqualTo(status == 0 ? Result.OK : Result.REPAIRED);
+    }
+    assertThat(statuses).containsExactlyInAnyOrder(0, 0, ExitStatus.DAMAGE_FOUND);
+    assertMirrorHas(good);
+
+    Files.delete(mirror().resolve(pack));
+    assertThat(update(ExitStatus.DAMAGE_FOUND, "--verify=1").err()).contains(pack);
+  }
+
+  @Test
+  void repairNamesCommandsThatRecoverDataFromTheMirror() throws IOException {
+    createMirror(false);
+    Files.delete(store().resolve(largestPack()));
+
+    String advice = new String(run(ExitStatus.DAMAGE_FOUND, "repair").out(), UTF_8);
+    List<String> commands = advice.lines().filter(line -> line.startsWith("  intarsia ")).toList();
+    assertThat(commands).hasSize(2);
+    for (String command : commands) {
+      String[] words =
+          command
+              .replaceFirst("#.*", "")
+              .replace("SCRATCH", home + "/scratch")
+              .strip()
+              .split(" ", -1);
+      run(0, Arrays.copyOfRange(words, 1, words.length));
+    }
+    run(0, "checkout", "disk", home.resolve("back.raw").toString());
+    assertThat(home.resolve("back.raw")).hasSameBinaryContentAs(home.resolve("disk.raw"));
+  }
+}

@@ -1,0 +1,215 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreHeader;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.KeyException;
+import io.intarsia.store.error.StoreException;
+import io.intarsia.store.error.TooNewException;
+import io.intarsia.store.frame.TwinCrc;
+import io.intarsia.store.record.BlobRecordLog;
+import io.intarsia.store.record.RecordFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells an earlier state of a store, even a damaged one, from a destination that an update must not
+ * touch: another store, a diverged or newer copy, or unrelated files.
+ */
+final class Ancestry {
+  /** Every version of the header has its checksum here. */
+  private static final int HEADER_CHECKSUM = 56;
+
+  /** The start of a sealed file, up to the end of its random salt, and the tag at its end. */
+  private static final int SALTED_BYTES = 48;
+
+  private static final int TAG_BYTES = 16;
+
+  private static final Pattern NOT_DIGITS = Pattern.compile("\\D");
+
+  private final Store store;
+  private final MirrorState mirror;
+  private final Snapshot snapshot;
+  private final BlobStore own;
+  private final BlobStore theirs;
+  private final BlobRecordLog ownLog;
+  private final BlobRecordLog theirLog;
+
+  Ancestry(Store store, MirrorState mirror) throws IOException {
+    this.store = store;
+    this.mirror = mirror;
+    this.snapshot = mirror.snapshot();
+    this.own = StoreLocation.of(snapshot.directory()).blobs();
+    this.theirs = StoreLocation.of(mirror.samples()).blobs();
+    this.ownLog = new BlobRecordLog(store.parts().keys().blobs(own));
+    this.theirLog = new BlobRecordLog(store.parts().keys().blobs(theirs));
+  }
+
+  /** Throws unless the remote is empty, or holds an earlier state of this store. */
+  void require() throws IOException {
+    if (mirror.has("sessions/%016x".formatted(store.parts().sessionId()))) {
+      throw new LibraryException(
+          mirror.remote() + " is the store itself; choose another destination");
+    }
+    if (!mirror.isMirror()) {
+      requireUnused();
+      return;
+    }
+    // Packs have random names, so one in common identifies a mirror without a usable header.
+    boolean isIdentified =
+        hasOwnHeader() || snapshot.packs().keySet().stream().anyMatch(mirror::has);
+    if (store.header().isEncrypted() && !StoreKeys.supersede(own, theirs)) {
+      throw refusal("is ahead of this store: it has keys that this store lacks");
+    }
+    if (!hasEarlierRecords() && !isIdentified) {
+      throw notAMirror();
+    }
+  }
+
+  /** A plain copy that was interrupted before its header has only this store's packs and index. */
+  private void requireUnused() throws LibraryException {
+    for (String file : mirror.files().keySet()) {
+      boolean isOwn =
+          snapshot.packs().containsKey(file)
+              || (Layout.isSegment(file) && snapshot.metadata().containsKey(file))
+              || file.matches("(packs|index|tmp)/|packs/../")
+              || file.equals(Layout.LAST_RECORD)
+              || file.startsWith(Layout.INCOMING + "/")
+              || HousekeepingFiles.matches(file.split("/", 2)[0]);
+      if (!isOwn) {
+        throw new LibraryException(
+            "%s is not empty and is not a mirror (it contains '%s'); choose an empty destination"
+                .formatted(mirror.remote(), file));
+      }
+    }
+  }
+
+  /** Returns false if both copies are damaged or missing, and throws for a foreign header. */
+  private boolean hasOwnHeader() throws IOException {
+    StoreHeader header = StoreHeader.stored(theirs);
+    if (header != null) {
+      if (!header.id().equals(store.header().id())) {
+        throw refusal("is the mirror of another store");
+      }
+      return true;
+    }
+    boolean hasOwn = false;
+    for (String file : Layout.HEADERS) {
+      byte[] bytes = mirror.bytes(file);
+      if (mirror.hasSame(file)) {
+        hasOwn = true;
+      } else if (bytes.length >= HEADER_CHECKSUM + Long.BYTES
+          && TwinCrc.of(bytes, 0, HEADER_CHECKSUM) == LittleEndian.i64(bytes, HEADER_CHECKSUM)) {
+        throw notAMirror();
+      }
+    }
+    return hasOwn;
+  }
+
+  /**
+   * Compares the newest record that is readable, and returns false if none is. Each record has its
+   * time and author, so histories that have diverged never agree again.
+   */
+  private boolean hasEarlierRecords() throws IOException {
+    List<Long> numbers = numbers(mirror.files().keySet());
+    long newer = numbers.isEmpty() ? 0 : numbers.getFirst() - mirror.ownLastRecord();
+    if (newer > 0) {
+      throw refusal(
+          "is ahead of this store by %d %s".formatted(newer, newer == 1 ? "change" : "changes"));
+    }
+    int sampled = 0;
+    for (int at = 0; at < numbers.size(); at++) {
+      if (at == sampled) {
+        sampled = Math.min(numbers.size(), Math.max(1, 8 * sampled));
+        mirror.sample(numbers.subList(at, sampled).stream().map(RecordFile::key).toList());
+      }
+      if (agrees(numbers.get(at))) {
+        return true;
+      }
+      if (!isDamaged(RecordFile.key(numbers.get(at)))) {
+        throw refusal("may be ahead of this store: its latest records cannot be read");
+      }
+    }
+    return false;
+  }
+
+  /** Throws if one of these sampled files is an intact record with another change than ours. */
+  void requireNoOtherChanges(Collection<String> files) throws IOException {
+    for (long number : numbers(files)) {
+      agrees(number);
+    }
+  }
+
+  /** The records among some files, the newest first. */
+  private static List<Long> numbers(Collection<String> files) {
+    return files.stream()
+        .filter(file -> Layout.isRecord(file) || Layout.isRecordCopy(file))
+        .map(file -> Long.parseLong(NOT_DIGITS.matcher(file).replaceAll("")))
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  /** Returns false if the mirror's record is unreadable, and throws if it has another change. */
+  private boolean agrees(long number) throws IOException {
+    String record = RecordFile.key(number);
+    if (!mirror.hasSame(record)) {
+      mirror.sample(List.of(record.replace(".rec", "-copy")));
+    }
+    byte[] expected = ownLog.read(number);
+    try {
+      if (Arrays.equals(expected, theirLog.read(number))) {
+        return true;
+      }
+    } catch (TooNewException e) {
+      throw refusal("is ahead of this store: a later release has written its " + record);
+    } catch (StoreException | KeyException | EOFException e) {
+      return false;
+    }
+    throw refusal(
+        "is ahead of this store: the two have diverged, and each has its own change in " + record);
+  }
+
+  /** Whether an unreadable record is damaged, rather than sealed with a key that we lack. */
+  private boolean isDamaged(String record) throws IOException {
+    if (!store.header().isEncrypted() || !mirror.has(record)) {
+      return true;
+    }
+    for (String keys : Layout.KEYS) {
+      if (mirror.hasSame(keys)) {
+        return true;
+      }
+    }
+    byte[] found = mirror.bytes(record);
+    byte[] ours = Files.readAllBytes(snapshot.directory().resolve(record));
+    int salted = Math.min(found.length, SALTED_BYTES);
+    int end = ours.length;
+    return Arrays.equals(found, new byte[found.length])
+        || Arrays.equals(found, 0, salted, ours, 0, salted)
+        || (found.length == end
+            && Arrays.equals(found, end - TAG_BYTES, end, ours, end - TAG_BYTES, end));
+  }
+
+  private LibraryException notAMirror() {
+    return new LibraryException(
+        "%s is not a mirror, or its header is damaged or from a later release; choose an empty destination"
+            .formatted(mirror.remote()));
+  }
+
+  private LibraryException refusal(String what) {
+    return new LibraryException(
+        "%s %s; it was left unchanged. Recover its backups with 'intarsia --store NEW mirror --restore %1$s', or mirror to another destination"
+            .formatted(mirror.remote(), what));
+  }
+}

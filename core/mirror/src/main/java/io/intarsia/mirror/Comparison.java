@@ -1,0 +1,61 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.MessageDigests;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How files of a remote compare with local ones. A file that either side lacks is in neither list.
+ *
+ * @param different the files that differ or are unreadable; the fault may be on either side
+ */
+record Comparison(List<String> same, List<String> different) {
+  /**
+   * @param listedHash to compare by the remote's own checksums; null to download the files
+   */
+  static Comparison of(
+      Remote remote,
+      Path directory,
+      List<String> files,
+      @Nullable String listedHash,
+      Progress progress)
+      throws IOException {
+    String hash = listedHash == null ? "md5" : listedHash;
+    Map<String, String> theirs = remote.checksums(files, hash, listedHash == null, progress);
+    MessageDigest digest = MessageDigests.of(hash.equals("md5") ? "MD5" : "SHA-1");
+    List<String> same = new ArrayList<>();
+    List<String> different = new ArrayList<>();
+    for (String file : Layout.select(files, theirs::containsKey)) {
+      try {
+        boolean isSame = checksum(directory.resolve(file), digest).equals(theirs.get(file));
+        (isSame ? same : different).add(file);
+      } catch (NoSuchFileException e) {
+        // re-encrypted under a new name
+      } catch (IOException e) {
+        different.add(file); // the verification before an upload reports it
+      }
+    }
+    return new Comparison(same, different);
+  }
+
+  private static String checksum(Path file, MessageDigest digest) throws IOException {
+    digest.reset();
+    try (InputStream in = Files.newInputStream(file);
+        OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+      in.transferTo(out);
+    }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+}

@@ -1,0 +1,77 @@
+package io.intarsia.mirror;
+
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the immutable small files that a mirror has with other content than the store, at a cost
+ * that suits the back end.
+ */
+final class Differences {
+  /** What an update may download from a server that lists no checksums. */
+  private static final int MAX_DOWNLOADS = 1000;
+
+  private static final long MAX_DOWNLOAD_BYTES = 64 << 20;
+
+  private Differences() {}
+
+  /** The files that change only by re-encryption, and keep their names when they do. */
+  static boolean isResealed(String file) {
+    return Layout.isRecord(file) || Layout.isRecordCopy(file) || Layout.isManifestCopy(file);
+  }
+
+  static Set<String> in(MirrorState mirror) throws IOException {
+    Map<String, Long> sizes = mirror.snapshot().metadata();
+    Set<String> different = new HashSet<>();
+    Set<String> open = new HashSet<>();
+    for (String file : Layout.select(sizes.keySet(), mirror::has)) {
+      if (isResealed(file) || Layout.isSegment(file)) {
+        if (!mirror.hasSize(file, sizes.getOrDefault(file, 0L))
+            || (mirror.isSampled(file) && !mirror.hasSame(file))) {
+          different.add(file);
+        } else if (!mirror.isSampled(file)) {
+          open.add(file);
+        }
+      }
+    }
+    Remote remote = mirror.remote();
+    String listedHash = remote.backend().listedHash();
+    if (listedHash != null) {
+      Comparison listed = compare(mirror, List.copyOf(open), listedHash);
+      different.addAll(listed.different());
+      listed.different().forEach(open::remove);
+      listed.same().forEach(open::remove);
+    }
+    List<String> downloads = remote.disks().isEmpty() ? some(open, sizes) : List.copyOf(open);
+    different.addAll(compare(mirror, downloads, null).different());
+    return different;
+  }
+
+  private static Comparison compare(
+      MirrorState mirror, List<String> files, @Nullable String listedHash) throws IOException {
+    return Comparison.of(
+        mirror.remote(), mirror.snapshot().directory(), files, listedHash, Progress.none());
+  }
+
+  private static List<String> some(Set<String> files, Map<String, Long> sizes) {
+    List<String> shuffled = new ArrayList<>(files);
+    Collections.shuffle(shuffled);
+    List<String> chosen = new ArrayList<>();
+    long bytes = 0;
+    for (String file : shuffled) {
+      long size = sizes.getOrDefault(file, 0L);
+      if (chosen.size() < MAX_DOWNLOADS && bytes + size <= MAX_DOWNLOAD_BYTES) {
+        chosen.add(file);
+        bytes += size;
+      }
+    }
+    return chosen;
+  }
+}

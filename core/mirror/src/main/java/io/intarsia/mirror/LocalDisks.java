@@ -1,0 +1,120 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.HostFileSystem;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** The file systems of this host that hold a destination. There are none for a server or bucket. */
+final class LocalDisks {
+  /** Generous, because a slow disk may have gigabytes of cached writes to catch up on. */
+  private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(30);
+
+  /** The device that each directory was on at first. */
+  private final Map<Path, Object> devices = new HashMap<>();
+
+  LocalDisks(List<Path> directories) throws IOException {
+    for (Path directory : directories) {
+      devices.put(Remote.realPath(directory.toString()), device(directory));
+    }
+  }
+
+  private static Object device(Path directory) throws IOException {
+    return Files.getAttribute(Remote.existingPart(directory.toAbsolutePath()), "unix:dev");
+  }
+
+  boolean isEmpty() {
+    return devices.isEmpty();
+  }
+
+  /** Whether another directory is on one of these file systems. */
+  boolean contain(Path other) throws IOException {
+    return devices.containsValue(device(other));
+  }
+
+  /** A mount point above the destination that is in fstab and has nothing mounted on it. */
+  @Nullable Path unusedMountPoint(Path fstab) throws IOException {
+    if (isEmpty()) {
+      return null;
+    }
+    List<Path> mounted = mountPoints(Path.of("/proc/self/mountinfo"), 4);
+    return mountPoints(fstab, 1).stream()
+        .filter(point -> devices.keySet().stream().anyMatch(path -> path.startsWith(point)))
+        .filter(point -> mounted.stream().noneMatch(used -> covers(used, point)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether a mounted file system is at a mount point, or between it and the destination. */
+  private boolean covers(Path mounted, Path point) {
+    return mounted.startsWith(point)
+        && devices.keySet().stream().anyMatch(path -> path.startsWith(mounted));
+  }
+
+  /** Without symbolic links resolved, because that would touch every network file system. */
+  private static List<Path> mountPoints(Path table, int column) throws IOException {
+    if (!Files.isReadable(table)) {
+      return List.of();
+    }
+    return new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
+        .lines()
+        .map(line -> line.strip().split("\\s+", -1))
+        .filter(fields -> fields.length > column && !fields[0].startsWith("#"))
+        .map(fields -> fields[column].replace("\\040", " "))
+        .filter(point -> point.matches("/[ -~]+"))
+        .map(Path::of)
+        .toList();
+  }
+
+  /** After a disk is unmounted, rclone would carry on in its mount point. */
+  void requireMounted() throws IOException {
+    for (Map.Entry<Path, Object> disk : devices.entrySet()) {
+      if (!device(disk.getKey()).equals(disk.getValue())) {
+        throw new LibraryException(
+            "the disk of %s was unmounted during the update; mount it and run the command again"
+                .formatted(disk.getKey()));
+      }
+    }
+  }
+
+  /** Makes all that was written durable, which rclone never does. */
+  void sync() throws IOException {
+    for (Path directory : devices.keySet()) {
+      FutureTask<Boolean> sync =
+          new FutureTask<>(() -> {
+            HostFileSystem.sync(Remote.existingPart(directory));
+            return true;
+          });
+      Thread.ofPlatform().daemon().name("sync").start(sync);
+      try {
+        sync.get(SYNC_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      } catch (ExecutionException e) {
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        throw new LibraryException(
+            "cannot sync %s; check its disk".formatted(cause.getMessage()), cause);
+      } catch (TimeoutException e) {
+        throw new LibraryException(
+            "cannot sync %s within %s; check its disk"
+                .formatted(directory, DurationText.of(SYNC_TIMEOUT)),
+            e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted while syncing " + directory);
+      }
+    }
+    requireMounted();
+  }
+}

@@ -1,0 +1,138 @@
+package io.intarsia.mirror;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.store.PackId;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.error.KeyException;
+import io.intarsia.store.error.StoreException;
+import io.intarsia.store.frame.TwinCrc;
+import io.intarsia.store.heal.StoreParity;
+import io.intarsia.store.index.IndexSegment;
+import io.intarsia.store.index.SegmentPack;
+import io.intarsia.store.record.RecordFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Tells which of the files that an update uploads were damaged or lost in the mirror, rather than
+ * new or outdated. That decides only what is reported; if in doubt, a file was not damaged.
+ */
+final class MirrorDamage {
+  private static final int MAX_BYTES = 32 << 20;
+
+  private final Store store;
+  private final MirrorState mirror;
+  private final BlobStore raw;
+
+  MirrorDamage(Store store, MirrorState mirror) {
+    this.store = store;
+    this.mirror = mirror;
+    this.raw = StoreLocation.of(mirror.samples()).blobs();
+  }
+
+  /** Whether re-encryption has changed all records since the mirror got them. */
+  boolean isReencrypted() throws IOException {
+    for (String record : mirror.endRecords()) {
+      if (store.header().isEncrypted() && !mirror.hasSame(record) && isIntact(record)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  List<String> among(Collection<String> uploaded) throws IOException {
+    long finished = mirror.finishedRecord();
+    Set<PackId> indexed = indexedPacks();
+    List<String> damaged = new ArrayList<>();
+    for (String file : uploaded) {
+      if (mirror.has(file) ? isDamaged(file) : finished >= 0 && isLost(file, finished, indexed)) {
+        damaged.add(file);
+      }
+    }
+    return damaged;
+  }
+
+  private boolean isDamaged(String file) throws IOException {
+    if (Layout.isParity(file)) {
+      // Parity that repair has computed again may have another shape.
+      return mirror.hasSize(file, 0)
+          || mirror.hasSize(file, store.directory().resolve(file).toFile().length());
+    }
+    return Layout.isPack(file)
+        || Layout.isSegment(file)
+        || (mirror.isSampled(file) && !isIntact(file));
+  }
+
+  private boolean isLost(String file, long finished, Set<PackId> indexed) {
+    if (Layout.isPack(file)) {
+      return indexed.contains(StoreParity.pack(file));
+    }
+    return Layout.HEADERS.contains(file)
+        || Layout.KEYS.contains(file)
+        || (Layout.isRecord(file) && RecordFile.number(file) <= finished)
+        || (Layout.isSegment(file) && finished == mirror.ownLastRecord() && hasSamePacks());
+  }
+
+  /** Whether nothing but a lost segment can explain that the mirror has another index. */
+  private boolean hasSamePacks() {
+    Snapshot snapshot = mirror.snapshot();
+    return Set.copyOf(Layout.select(mirror.files().keySet(), Layout::isPack))
+            .equals(snapshot.packs().keySet())
+        && snapshot
+            .metadata()
+            .keySet()
+            .containsAll(Layout.select(mirror.files().keySet(), Layout::isSegment));
+  }
+
+  /** The packs in the segments that both have. The mirror got those packs before the segments. */
+  private Set<PackId> indexedPacks() throws IOException {
+    Set<String> common = new HashSet<>();
+    for (String file : Layout.select(mirror.snapshot().metadata().keySet(), Layout::isSegment)) {
+      if (mirror.has(file)) {
+        common.add(file.replaceFirst("\\.\\d+\\.idx$", ".idx")); // the index omits the epoch
+      }
+    }
+    Set<PackId> packs = new HashSet<>();
+    for (IndexSegment segment : store.parts().index().refresh().segments()) {
+      if (common.contains(segment.key())) {
+        segment.packs().stream().map(SegmentPack::id).forEach(packs::add);
+      }
+    }
+    // After re-encryption, the mirror has a pack under its former name.
+    Layout.select(mirror.files().keySet(), Layout::isPack).stream()
+        .filter(file -> !mirror.snapshot().packs().containsKey(file))
+        .forEach(file -> packs.remove(StoreParity.pack(file)));
+    return packs;
+  }
+
+  /** Each small file ends with a checksum of the rest, which service files have as a line. */
+  private boolean isIntact(String file) throws IOException {
+    boolean isSealed = !Layout.HEADERS.contains(file) && !Layout.KEYS.contains(file);
+    byte[] bytes;
+    try {
+      bytes = Blobs.readAll(isSealed ? store.parts().keys().blobs(raw) : raw, file, MAX_BYTES);
+    } catch (NoSuchFileException | StoreException | KeyException | EOFException e) {
+      return false;
+    }
+    int end = bytes.length - (Layout.isService(file) ? 17 : Long.BYTES);
+    if (end <= 0) {
+      return false;
+    }
+    long checksum = TwinCrc.of(bytes, 0, end);
+    return Layout.isService(file)
+        ? new String(bytes, end, bytes.length - end, StandardCharsets.ISO_8859_1)
+            .equals("\n" + HexFormat.of().toHexDigits(checksum))
+        : LittleEndian.i64(bytes, end) == checksum;
+  }
+}

@@ -1,0 +1,80 @@
+package io.intarsia.mirror;
+
+import io.intarsia.library.mirror.MirrorStatus;
+import io.intarsia.library.mirror.MirrorStatus.Result;
+import io.intarsia.library.mirror.MirrorStatus.Run;
+import io.intarsia.library.mirror.MirrorStatuses;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one run, and saves its outcome as the destination's status. */
+final class StatusKeeper {
+  private final MirrorStatuses statuses;
+  private final String destination;
+  private @Nullable Instant updated;
+  private @Nullable Run lastUpdate;
+  private @Nullable Run lastCheck;
+  private double nextSample;
+  private boolean isChecking;
+
+  StatusKeeper(MirrorStatuses statuses, String destination) throws IOException {
+    this.statuses = statuses;
+    this.destination = destination;
+    MirrorStatus before = statuses.find(destination);
+    if (before != null) {
+      updated = before.updated();
+      lastUpdate = before.lastUpdate();
+      lastCheck = before.lastCheck();
+      nextSample = before.nextSample() >= 0 && before.nextSample() < 1 ? before.nextSample() : 0;
+    }
+  }
+
+  void updated(MirrorResult result) {
+    lastUpdate = run(result);
+    if (!result.isDamaged()) {
+      updated = lastUpdate.time();
+    }
+  }
+
+  MirrorSample beginCheck(double percent) {
+    isChecking = true;
+    return new MirrorSample(nextSample, percent);
+  }
+
+  void checked(MirrorSample sample, MirrorResult result) {
+    lastCheck = run(result);
+    nextSample = sample.end();
+  }
+
+  private static Run run(MirrorResult result) {
+    Instant now = Instant.now();
+    if (result.isDamaged()) {
+      return new Run(now, Result.DAMAGED, "the store is damaged; only intact files were uploaded");
+    }
+    return result.repaired().isEmpty()
+        ? new Run(now, Result.OK, "")
+        : new Run(now, Result.REPAIRED, result.repairText());
+  }
+
+  void failed(Exception failure) {
+    Run run = new Run(Instant.now(), Result.FAILED, String.valueOf(failure.getMessage()));
+    if (isChecking) {
+      lastCheck = run;
+    } else {
+      lastUpdate = run;
+    }
+  }
+
+  /** A full or damaged store must not turn a good update into a failure. */
+  void save(Progress progress) {
+    try {
+      if (lastUpdate != null) {
+        statuses.save(new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample));
+      }
+    } catch (IOException e) {
+      progress.note("cannot save the mirror's status: " + e.getMessage());
+    }
+  }
+}
