@@ -145,6 +145,8 @@ done
 
 part clients/ssh 'openssh-server:/usr/sbin/sshd openssh-client:ssh jq:jq procps:pgrep python3:python3' 'program interop/ssh.sh' 'program interop/ssh.sh'
 part clients/rclone 'rclone:rclone jq:jq' 'program interop/rclone.sh' 'program interop/rclone.sh'
+part clients/rclone-s3 'rclone:rclone python3:python3' 'program interop/rclone-s3.sh interop/bucket.py' 'program interop/rclone-s3.sh'
+part clients/rclone-power 'root rclone:rclone e2fsprogs:mkfs.ext4' 'program interop/rclone-power.sh' 'program interop/rclone-power.sh'
 part clients/publish 'root tools jq:jq nginx-light:nginx packer:packer vagrant:vagrant podman:podman containerd:containerd' \
   'program interop/publish.sh' 'program interop/publish.sh'
 tempest='tempest:tempest python3-tempest:/usr/lib/python3/dist-packages/tempest'
