@@ -1,6 +1,7 @@
 package io.intarsia.store;
 
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
@@ -31,6 +32,16 @@ public interface ChunkReader {
 
   /** Reads into a buffer of at least {@link FrameId#plainLength} bytes; returns the length. */
   int readFrame(FrameId frame, byte[] into) throws IOException;
+
+  /**
+   * Reads a chunk from another frame than the one in which reading it has failed.
+   *
+   * @throws DamagedException the {@code failure}, unless another pack has an intact copy
+   */
+  default byte[] readOtherCopy(Fingerprint chunk, FrameId failed, DamagedException failure)
+      throws IOException {
+    throw failure;
+  }
 
   /**
    * The plain bytes of a chunk, through a bounded cache of plain frames. The frame's checksum is

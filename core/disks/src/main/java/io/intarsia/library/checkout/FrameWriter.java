@@ -29,10 +29,14 @@ final class FrameWriter {
     if (plain.length < work.frame().plainLength()) {
       plain = new byte[work.frame().plainLength()];
     }
-    reader.readFrame(work.frame(), plain);
     List<FrameWork.Piece> pieces = work.inFrameOrder();
-    if (verify) {
-      verify(work, pieces);
+    try {
+      reader.readFrame(work.frame(), plain);
+      if (verify) {
+        verify(work, pieces);
+      }
+    } catch (DamagedException e) {
+      readOtherCopies(work, pieces, e);
     }
     int first = 0;
     while (first < pieces.size()) {
@@ -47,6 +51,22 @@ final class FrameWriter {
       sink.write(piece.disk(), plain, piece.frameOffset(), (int) length, zeros);
       progress.advance(length);
       first = end;
+    }
+  }
+
+  /** Fills in the needed parts of a damaged frame from other packs that have the same chunks. */
+  private void readOtherCopies(
+      FrameWork work, List<FrameWork.Piece> pieces, DamagedException failure) throws IOException {
+    int readOffset = -1;
+    for (FrameWork.Piece piece : pieces) {
+      if (piece.chunkOffset() != readOffset) {
+        byte[] chunk = reader.readOtherCopy(piece.chunk(), work.frame(), failure);
+        if (chunk.length != piece.chunkLength()) {
+          throw failure;
+        }
+        readOffset = piece.chunkOffset();
+        System.arraycopy(chunk, 0, plain, readOffset, chunk.length);
+      }
     }
   }
 

@@ -103,6 +103,16 @@ public final class StoreReader implements ChunkReader {
   }
 
   @Override
+  public byte[] readOtherCopy(Fingerprint chunk, FrameId failed, DamagedException failure)
+      throws IOException {
+    byte[] bytes = extract(findIntactCopy(chunk, failed, failure));
+    if (!fingerprints.ofChunk(bytes, 0, bytes.length).equals(chunk)) {
+      throw failure;
+    }
+    return bytes;
+  }
+
+  @Override
   public byte[] readChunk(Fingerprint fingerprint) throws IOException {
     return read(fingerprint, require(fingerprint));
   }
@@ -111,7 +121,7 @@ public final class StoreReader implements ChunkReader {
     try {
       return extract(place);
     } catch (DamagedException e) {
-      return extract(findIntactCopy(fingerprint, place, e));
+      return extract(findIntactCopy(fingerprint, place.frame(), e));
     }
   }
 
@@ -123,7 +133,7 @@ public final class StoreReader implements ChunkReader {
     try {
       cache.read(place.frame(), packs, place.offset() + from, into, offset, length);
     } catch (DamagedException e) {
-      place = findIntactCopy(fingerprint, place, e);
+      place = findIntactCopy(fingerprint, place.frame(), e);
       cache.read(place.frame(), packs, place.offset() + from, into, offset, length);
     }
   }
@@ -176,10 +186,10 @@ public final class StoreReader implements ChunkReader {
   }
 
   /** Finds an intact copy other than {@code damaged}. */
-  private Place findIntactCopy(Fingerprint fingerprint, Place damaged, DamagedException problem)
+  private Place findIntactCopy(Fingerprint fingerprint, FrameId damaged, DamagedException problem)
       throws IOException {
     for (Place other : places.placesNow(fingerprint)) {
-      if (!other.frame().equals(damaged.frame())) {
+      if (!other.frame().equals(damaged)) {
         try {
           cache.get(other.frame(), packs);
           return other;

@@ -122,8 +122,20 @@ public final class RootCheck {
       }
     } catch (DamagedException e) {
       suspects.add(frame.pack());
-      failure = e;
+      readOtherCopies(reader, frame, chunks.keySet(), e);
     }
     return frame;
+  }
+
+  private void readOtherCopies(
+      StoreReader reader, FrameId frame, Set<Fingerprint> chunks, DamagedException damage)
+      throws IOException {
+    try {
+      for (Fingerprint chunk : chunks) {
+        reader.readOtherCopy(chunk, frame, damage);
+      }
+    } catch (DamagedException e) {
+      failure = damage;
+    }
   }
 }

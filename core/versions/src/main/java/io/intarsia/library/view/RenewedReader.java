@@ -5,6 +5,7 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.read.FrameCache;
@@ -100,6 +101,12 @@ final class RenewedReader implements ChunkReader {
   @Override
   public int readFrame(FrameId frame, byte[] into) throws IOException {
     return read(reader -> reader.readFrame(frame, into));
+  }
+
+  @Override
+  public byte[] readOtherCopy(Fingerprint chunk, FrameId failed, DamagedException failure)
+      throws IOException {
+    return read(reader -> reader.readOtherCopy(chunk, failed, failure));
   }
 
   @Override
