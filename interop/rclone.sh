@@ -137,8 +137,9 @@ rm -r usb
 mv disk1 usb
 i checkin 4.raw second
 i mirror ./usb
-rm "$(ls usb/records/* | tail -1)"
+ls usb/records/* | tail -2 | xargs rm # the last record and its copy
 exits 3 "mirror is incomplete" --store partial mirror --restore ./usb
+exits 3 "" --store partial repair
 has partial first 5.raw
 
 echo "== a full destination keeps its versions, and drops the remains of an upload that is no longer needed"

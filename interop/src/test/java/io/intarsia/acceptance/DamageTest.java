@@ -245,7 +245,7 @@ class DamageTest {
     String name = isEncrypted ? "catalog-2.db" : "catalog.db";
     int lastByteOfUserVersion = 63;
     List<Damage> damages = new ArrayList<>();
-    for (int bit : new int[] {0, 2, 1}) {
+    for (int bit : new int[] {0, 2, 1, 3}) {
       damages.add(new Damage("schema flipped in bit " + bit, lastByteOfUserVersion, bit));
     }
     assertEach(name, damages);

@@ -38,6 +38,11 @@ class MissingRecordTest {
     return cli.store().resolve("records").resolve(String.format("%016d.rec", number));
   }
 
+  private void deleteWithCopy(int number) throws IOException {
+    Files.delete(record(number));
+    Files.delete(record(number).resolveSibling(String.format("%016d-copy", number)));
+  }
+
   private void damaged(String words, Object... args) {
     Cli.Outcome outcome = cli.run(args);
     assertThat(outcome.err() + new String(outcome.out(), StandardCharsets.UTF_8)).contains(words);
@@ -61,7 +66,7 @@ class MissingRecordTest {
 
   @Test
   void missingRecordIsNamedAndRepaired() throws IOException {
-    Files.delete(record(1));
+    deleteWithCopy(1);
     damaged("records/0000000000000001.rec", "verify");
     damaged("records/0000000000000001.rec", "rebuild", "catalog");
     allComeOut();
@@ -75,19 +80,24 @@ class MissingRecordTest {
   @Test
   void missingRecordIsNamedWhereTheCatalogIsMissingToo() throws IOException {
     byte[] record = Files.readAllBytes(record(1));
-    Files.delete(record(1));
+    deleteWithCopy(1);
     Files.delete(cli.store().resolve("catalog.db"));
     damaged("records/0000000000000001.rec", "list");
     damaged("records/0000000000000001.rec", "gc");
-    damaged("records/0000000000000001.rec", "repair");
     Files.write(record(1), record);
     allComeOut();
+    cli.good("verify");
+
+    deleteWithCopy(1);
+    Files.delete(cli.store().resolve("catalog.db"));
+    damaged("--accept-lost-records", "repair");
+    cli.good("repair", "--accept-lost-records");
     cli.good("verify");
   }
 
   @Test
   void missingLastRecordStopsCheckInsAndGc() throws IOException {
-    Files.delete(record(3));
+    deleteWithCopy(3);
     damaged("records/0000000000000003.rec", "verify");
     damaged("records/0000000000000003.rec", "rebuild", "catalog");
     damaged("records/0000000000000003.rec", "gc");

@@ -696,6 +696,10 @@ class OperationRightsTest {
     of(ADMINISTRATOR, "Library.heal(Progress)", user -> user.library.heal(SILENT));
     of(ADMINISTRATOR, "Library.rebuildIndex(Progress)", user -> user.library.rebuildIndex(SILENT));
     of(ADMINISTRATOR, "Library.rebuildCatalog()", user -> user.library.rebuildCatalog());
+    of(
+        ADMINISTRATOR,
+        "RecoveryService.acceptLostRecords()",
+        user -> RecoveryService.of(user.library).acceptLostRecords());
     ofKeys("Library.keys()", user -> user.library.keys());
     ofKeys("Library.addKey(Secret)", user -> user.library.addKey(Secret.of(new byte[] {'k'})));
     ofKeys("Library.removeKey(int)", user -> user.library.removeKey(1));

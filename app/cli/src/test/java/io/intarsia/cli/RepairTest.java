@@ -420,7 +420,8 @@ class RepairTest {
     String record = "records/0000000000000001.rec";
     flip(home.resolve(".intarsia").resolve(record), 30);
     assertThat(Run.at(home, "verify").text())
-        .contains("'intarsia repair' to rebuild", "restore them from a backup of this store");
+        .contains("'intarsia repair' to rebuild", "--from BACKUP");
+    Files.delete(home.resolve(".intarsia/records/0000000000000001-copy"));
     Files.delete(home.resolve(".intarsia/catalog.db"));
     Run repair = Run.at(home, "repair");
     assertThat(repair.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);

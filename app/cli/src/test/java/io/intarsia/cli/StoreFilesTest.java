@@ -65,7 +65,6 @@ class StoreFilesTest {
     }
     Set<StoreFile> expected = EnumSet.allOf(StoreFile.class);
     expected.remove(StoreFile.LIVE_DIRECTORY); // needs a FUSE mount
-    expected.remove(StoreFile.RECORD_COPY);
     if (!isEncrypted) {
       expected.remove(StoreFile.KEYS);
     }

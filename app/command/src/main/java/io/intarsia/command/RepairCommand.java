@@ -1,14 +1,18 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.DamageText;
+import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.repair.RepairResult;
+import io.intarsia.library.workspace.Hold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +35,12 @@ final class RepairCommand extends LibraryCommand {
           "If the --from stores are encrypted, read their key from FILE. Alternatively, set"
               + " $INTARSIA_FROM_KEY_COMMAND. By default, the damaged store's key is used.");
 
+  private final Argument<Boolean> acceptLostRecords =
+      flag(
+          "--accept-lost-records",
+          "Instead of repairing, end the hold that follows the loss of a record. First check the"
+              + " owners, permissions, locks and protected versions.");
+
   RepairCommand(Intarsia program) {
     super(
         program,
@@ -38,10 +48,11 @@ final class RepairCommand extends LibraryCommand {
         "Find and repair damage in the store.",
         "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
             + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",
-        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog,"
-            + " the settings and the list of packs that gc is about to delete. The store's header and keys are"
-            + " recovered from their spare copies. Lost version records are recovered from the catalog.",
-        "If a metadata file cannot be recovered, restore it from a backup of this store.",
+        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog"
+            + " and the list of packs that gc is about to delete. The header, keys, settings, accounts and records are"
+            + " restored from their spare copies, and records also from the catalog or a copy of the store in --from.",
+        "If a record has no copy left, only its own change is lost. The store is then on hold: only administrators can"
+            + " use the older images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");
     modifiesStore();
     examples(
@@ -52,7 +63,29 @@ final class RepairCommand extends LibraryCommand {
   }
 
   @Override
+  protected void check() throws LibraryException {
+    refuseIf(
+        acceptLostRecords.get() && !from.get().isEmpty(),
+        "--accept-lost-records cannot be combined with --from");
+  }
+
+  private int accept(Library library) throws IOException {
+    long lost = RecoveryService.of(library).acceptLostRecords();
+    String note =
+        lost == 0
+            ? "the store is not on hold"
+            : "accepted the loss of %s; the store is no longer on hold"
+                .formatted(Counts.text(lost, "record", "records"));
+    RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), List.of(note), List.of(), 0);
+    printReport(true, json -> json(json, result), text -> text.line(note));
+    return ExitStatus.DONE;
+  }
+
+  @Override
   protected int run(Library library) throws IOException {
+    if (acceptLostRecords.get()) {
+      return accept(library);
+    }
     for (Path source : from.get()) {
       if (!Files.isRegularFile(source)) {
         LocalPath.require(source, "--from needs an image file, or a local or mounted store");
@@ -104,6 +137,13 @@ final class RepairCommand extends LibraryCommand {
     }
     if (!result.reindexed().isEmpty()) {
       text.line("rebuilt the file trees of " + String.join(", ", result.reindexed()));
+    }
+    long held = result.damaged().stream().filter(VerifyReport::isHold).count();
+    if (held > 0) {
+      text.line(Hold.ADVICE);
+    }
+    if (held > 0 && held == result.damaged().size()) {
+      return;
     }
     text.line(
         result.damaged().isEmpty()

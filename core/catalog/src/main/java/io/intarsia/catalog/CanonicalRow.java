@@ -79,6 +79,10 @@ public final class CanonicalRow {
     return new CanonicalRow("author").add(recordNumber).add(author.name()).add(author.at());
   }
 
+  public static CanonicalRow lostRecord(long number, boolean isAccepted) {
+    return new CanonicalRow("lost_record").add(number).add(isAccepted ? 1 : 0);
+  }
+
   public static CanonicalRow imageDetail(long imageId, String kind, String name, String value) {
     return new CanonicalRow("image_detail").add(imageId).add(kind).add(name).add(value);
   }

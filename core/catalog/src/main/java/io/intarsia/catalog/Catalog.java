@@ -53,10 +53,16 @@ public interface Catalog extends AutoCloseable {
    */
   void keepRecord(long recordNumber, byte[] payload) throws CatalogException;
 
+  /**
+   * The lost records that no administrator has accepted, in ascending order. Until then, the images
+   * that they may have changed are reported with an owner and grants that match no user.
+   */
+  List<Long> unacceptedLosses() throws CatalogException;
+
   /** The id for an image that does not exist yet. */
   long nextImageId() throws CatalogException;
 
-  /** The number for the next version of an image; 1 if no image has the id. */
+  /** The next version number of a known or new image. It skips those that lost records may hold. */
   long nextVersionNumber(long imageId) throws CatalogException;
 
   /** All images by name (in the order of its bytes), those without a present version included. */

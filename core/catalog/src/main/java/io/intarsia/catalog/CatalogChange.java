@@ -187,4 +187,14 @@ public sealed interface CatalogChange {
 
   /** A live image is gone, and its name free. */
   record LiveDiscarded(long id) implements CatalogChange {}
+
+  /** Stands in for a record whose change is unknown. Later records may depend on that change. */
+  record RecordLost() implements CatalogChange {}
+
+  /** An administrator has reviewed the store after the loss of these records. */
+  record LossAccepted(List<Long> records) implements CatalogChange {
+    public LossAccepted {
+      records = List.copyOf(records);
+    }
+  }
 }

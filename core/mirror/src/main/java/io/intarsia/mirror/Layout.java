@@ -10,6 +10,7 @@ final class Layout {
   static final List<String> HEADERS = List.of("store", "store.copy");
   static final List<String> KEYS = List.of("keys", "keys.copy");
   static final String SETTINGS = "settings";
+  static final String SETTINGS_COPY = "settings.copy";
   static final String CONDEMNED = "condemned";
 
   /** Only in a mirror: the number of its last record, once an upload has finished. */

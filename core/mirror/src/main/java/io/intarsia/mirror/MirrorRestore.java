@@ -6,8 +6,11 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreHeader;
+import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.StoreException;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +33,61 @@ import org.jspecify.annotations.Nullable;
  * Downloads a mirror into a new store. The header is put in place last, so no command takes an
  * unfinished restore for a store. Needs no key.
  */
-public record MirrorRestore(Remote remote, Path directory, Progress progress) {
+public final class MirrorRestore {
   /** Marks an unfinished restore, and holds the header until the end. */
   private static final String PENDING = "restoring";
 
   private static final int MAX_DEPTH = 8;
   private static final int MAX_LAST_RECORD_BYTES = 64;
+
+  /** If {@code last-record} is further ahead of the records, it is more likely damaged itself. */
+  private static final int MAX_LOST_AT_END = 1000;
+
+  private final Source remote;
+  private final Path directory;
+  private final Progress progress;
+
+  /** The reading half of a {@link Remote}. Its text is the name to show. */
+  interface Source {
+    Map<String, Long> list(int depth) throws IOException;
+
+    void download(List<String> files, Path to, int transfers, Progress progress) throws IOException;
+
+    void downloadIncoming(String file, Path to) throws IOException;
+  }
+
+  private record RemoteSource(Remote remote) implements Source {
+    @Override
+    public Map<String, Long> list(int depth) throws IOException {
+      return remote.list(depth);
+    }
+
+    @Override
+    public void download(List<String> files, Path to, int transfers, Progress progress)
+        throws IOException {
+      remote.download(files, to, transfers, progress);
+    }
+
+    @Override
+    public void downloadIncoming(String file, Path to) throws IOException {
+      remote.downloadIncoming(file, to);
+    }
+
+    @Override
+    public String toString() {
+      return remote.toString();
+    }
+  }
+
+  public MirrorRestore(Remote remote, Path directory, Progress progress) {
+    this(new RemoteSource(remote), directory, progress);
+  }
+
+  MirrorRestore(Source remote, Path directory, Progress progress) {
+    this.remote = remote;
+    this.directory = directory;
+    this.progress = progress;
+  }
 
   public MirrorResult run() throws IOException {
     Path pending = directory.resolve(PENDING);
@@ -54,7 +107,11 @@ public record MirrorRestore(Remote remote, Path directory, Progress progress) {
       if (held.tryLock() == null) {
         throw new LibraryException("another restore into " + directory + " is running");
       }
+      for (String header : Layout.HEADERS) {
+        Files.deleteIfExists(pending.resolve(header));
+      }
       remote.download(headers, pending, 1, Progress.none());
+      boolean hasBothHeaders = !replaceDamagedHeader(pending);
       if (StoreHeader.stored(StoreLocation.of(pending).blobs()) == null) {
         if (!isResumed) {
           FileTrees.delete(pending);
@@ -65,9 +122,34 @@ public record MirrorRestore(Remote remote, Path directory, Progress progress) {
       // Read before the listing, because an update writes it after the records.
       String lastRecord = readLastRecord(top.get(Layout.LAST_RECORD), pending);
       MirrorResult result = download(remote.list(MAX_DEPTH), lastRecord);
-      finish(pending, headers);
-      return result;
+      finish(pending);
+      return new MirrorResult(
+          result.copiedFiles(), result.copiedBytes(), 0, result.isDamaged() || !hasBothHeaders);
     }
+  }
+
+  /** Replaces a damaged or missing header file by the other one, and returns whether it did. */
+  private boolean replaceDamagedHeader(Path pending) throws IOException {
+    StoreLocation location = StoreLocation.of(pending);
+    try {
+      Store.header(location);
+    } catch (DamagedException e) {
+      // the damage may be in the format version, so the copy decides
+    } catch (StoreException e) {
+      return false; // an intact header of another release
+    }
+    List<DamagedException> damages = StoreHeaderCopies.check(location.blobs());
+    if (damages.size() != 1) {
+      return false;
+    }
+    String damaged = damages.getFirst().file();
+    String intact = Layout.HEADERS.get(1 - Layout.HEADERS.indexOf(damaged));
+    Files.copy(
+        pending.resolve(intact), pending.resolve(damaged), StandardCopyOption.REPLACE_EXISTING);
+    progress.note(
+        "the mirror's file '%s' is damaged or missing; '%s' was used instead"
+            .formatted(damaged, intact));
+    return true;
   }
 
   private void requireUnused(boolean isResumed) throws IOException {
@@ -123,15 +205,7 @@ public record MirrorRestore(Remote remote, Path directory, Progress progress) {
                 .formatted(remote, file));
       }
     }
-    List<String> records = Layout.select(files, Layout::isRecord);
-    long expectedLast =
-        lastRecord != null && lastRecord.matches("\\d{1,16}") ? Long.parseLong(lastRecord) : -1;
-    boolean isComplete = closeGap(records, expectedLast, listing);
-    if (expectedLast < 0 && (lastRecord != null || records.isEmpty())) {
-      progress.note("the mirror is incomplete: no upload to it is known to have finished");
-      isComplete = false;
-    }
-    return new MirrorResult(files.size(), bytes, 0, !isComplete);
+    return new MirrorResult(files.size(), bytes, 0, !checkRecords(listing, lastRecord));
   }
 
   /** A plain copy of a store also has its live directory. */
@@ -144,7 +218,7 @@ public record MirrorRestore(Remote remote, Path directory, Progress progress) {
   private void discardAllBut(Set<String> wanted) throws IOException {
     BlobStore local = StoreLocation.of(directory).blobs();
     Set<String> found = new HashSet<>(Layout.KEYS);
-    found.addAll(List.of(Layout.SETTINGS, Layout.CONDEMNED));
+    found.addAll(List.of(Layout.SETTINGS, Layout.SETTINGS_COPY, Layout.CONDEMNED));
     for (String folder : List.of("packs/", "heal/", "index/", "records/", "service/")) {
       found.addAll(local.list(folder));
     }
@@ -153,45 +227,58 @@ public record MirrorRestore(Remote remote, Path directory, Progress progress) {
       if (!wanted.contains(file)
           || Layout.isMutable(file)
           || Layout.isRecord(file)
+          || Layout.isRecordCopy(file)
           || Layout.isManifestCopy(file)) {
         local.delete(file);
       }
     }
   }
 
-  /**
-   * A store with a missing record cannot be opened, but the records before it are a valid state.
-   *
-   * @param expectedLast the mirror must have the records up to this one
-   * @return whether no record is missing
-   */
-  private boolean closeGap(List<String> records, long expectedLast, Map<String, Long> listing)
+  /** Returns whether the mirror has every record, or at least its copy, up to the last one. */
+  private boolean checkRecords(Map<String, Long> listing, @Nullable String lastRecord)
       throws IOException {
-    long last = records.isEmpty() ? 0 : RecordFile.number(records.getLast());
-    for (long number = 1; number <= Math.max(last, expectedLast); number++) {
-      String record = RecordFile.key(number);
-      if (!listing.containsKey(record) && listing.containsKey(Layout.INCOMING + "/" + record)) {
+    TreeSet<Long> present = new TreeSet<>(List.of(0L));
+    listing.keySet().forEach(file -> present.add(RecordFile.numberOfEither(file)));
+    long expected =
+        lastRecord != null && lastRecord.matches("\\d{1,16}") ? Long.parseLong(lastRecord) : -1;
+    boolean isFinished = expected >= 0 && expected <= present.last() + MAX_LOST_AT_END;
+    long last = isFinished ? Math.max(expected, present.last()) : present.last();
+    // rclone deletes a file before it moves another onto it
+    for (String file : listing.keySet()) {
+      String record = file.replaceFirst("^" + Layout.INCOMING + "/", "");
+      long number = RecordFile.number(record);
+      if (number > 0 && number <= last && !listing.containsKey(record)) {
         remote.downloadIncoming(record, directory);
-      }
-      if (!Files.exists(directory.resolve(record))) {
-        for (String later : Layout.select(records, file -> file.compareTo(record) > 0)) {
-          Files.delete(directory.resolve(later));
-        }
-        progress.note(
-            "the mirror is incomplete: it lacks %s, so the store was restored as it was before that change"
-                .formatted(record));
-        return false;
+        present.add(number);
       }
     }
-    return true;
+    long missing = last - (present.size() - 1);
+    if (!present.contains(last)) {
+      // Without a trace of the newest record, the store would pass for complete.
+      Files.createFile(
+          Files.createDirectories(directory.resolve(RecordFile.PREFIX))
+              .resolveSibling(RecordFile.key(last)));
+    }
+    if (missing > 0) {
+      progress.note(
+          "the mirror is incomplete: it lacks %d of %d records; run 'intarsia repair' to use the others"
+              .formatted(missing, last));
+    }
+    if (!isFinished && (lastRecord != null || last == 0)) {
+      progress.note(
+          "the mirror is incomplete, or its file '%s' is damaged: no upload to it is known to have finished"
+              .formatted(Layout.LAST_RECORD));
+      return false;
+    }
+    return missing == 0;
   }
 
-  private void finish(Path pending, List<String> headers) throws IOException {
+  private void finish(Path pending) throws IOException {
     for (String folder : List.of("packs", "index", "records", "sessions", "locks", "tmp")) {
       Files.createDirectories(directory.resolve(folder));
     }
     syncAll(directory);
-    for (String header : headers) {
+    for (String header : Layout.HEADERS) {
       Files.move(
           pending.resolve(header), directory.resolve(header), StandardCopyOption.ATOMIC_MOVE);
     }

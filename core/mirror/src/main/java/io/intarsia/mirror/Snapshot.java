@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
 import io.intarsia.store.blob.BlobStore;
@@ -41,6 +42,7 @@ record Snapshot(
 
   /** Holds up commits only while it creates the links. */
   static Snapshot take(Store store, Path directory) throws IOException {
+    SmallFiles.completeCopies(store);
     BlobStore raw = store.location().blobs();
     Coordination locks = store.parts().coordination();
     try (var _ = locks.lock(Coordination.Lock.INDEX);
@@ -50,7 +52,7 @@ record Snapshot(
       raw.sync("");
       List<String> files = new ArrayList<>(Layout.HEADERS);
       files.addAll(Layout.KEYS);
-      files.addAll(List.of(Layout.SETTINGS, Layout.CONDEMNED));
+      files.addAll(List.of(Layout.SETTINGS, Layout.SETTINGS_COPY, Layout.CONDEMNED));
       for (String folder : List.of("index/", "records/", "service/")) {
         files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
       }

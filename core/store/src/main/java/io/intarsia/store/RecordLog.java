@@ -3,8 +3,8 @@ package io.intarsia.store;
 import java.io.IOException;
 
 /**
- * The version records, numbered from 1 without gaps, one file each. Specified in
- * docs/internals/formats/record.md. Thread-safe.
+ * The version records, numbered from 1 without gaps. Each has a file and a spare copy, and is lost
+ * only if both are. Specified in docs/internals/formats/record.md. Thread-safe.
  */
 public interface RecordLog {
   /** The longest payload, in bytes. */
@@ -31,6 +31,9 @@ public interface RecordLog {
   /** The format of records that protect a version, which older releases might remove. */
   int PROTECT_VERSION = 8;
 
+  /** The format of records that stand in for a lost one, or accept that loss. */
+  int LOSS_VERSION = 9;
+
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;
 
@@ -42,13 +45,14 @@ public interface RecordLog {
    */
   void requireNoGap(long applied) throws IOException;
 
-  /** Costs a single file system lookup. */
+  /** Costs at most two file system lookups. */
   boolean exists(long number) throws IOException;
 
   /**
    * The payload of a record.
    *
-   * @throws io.intarsia.store.error.DamagedException if it is missing or its checksum is wrong
+   * @throws io.intarsia.store.error.DamagedException if its file and its copy are missing or
+   *     damaged
    */
   byte[] read(long number) throws IOException;
 

@@ -32,6 +32,7 @@ import io.intarsia.store.read.PackReader;
 import io.intarsia.store.read.StoreReader;
 import io.intarsia.store.read.SuspectPacks;
 import io.intarsia.store.record.BlobRecordLog;
+import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.ReadOnlyCoordination;
@@ -115,8 +116,8 @@ public final class Store implements AutoCloseable {
             keys);
     this.reader = new StoreReader(places, parts.packs(), keys.fingerprints());
     this.merging = new IndexMerging(parts);
-    this.records = new BlobRecordLog(blobs);
-    this.writableRecords = new BlobRecordLog(blobs, committing);
+    this.records = new BlobRecordLog(blobs, new AtomicBoolean(), location.keepsCopies(), _ -> {});
+    this.writableRecords = new BlobRecordLog(blobs, committing, location.keepsCopies(), _ -> {});
   }
 
   /** The pack size plus the overshoot of the last frames; 0 if parity is disabled. */
@@ -236,8 +237,16 @@ public final class Store implements AutoCloseable {
 
   /** Reads the records without opening the store, which avoids the index and a session. */
   public static RecordLog records(StoreLocation location, StoreKeys keys) throws IOException {
+    return records(location, keys, _ -> {});
+  }
+
+  /** Also reports the damage of each record that is read from its copy. */
+  public static RecordLog records(
+      StoreLocation location, StoreKeys keys, Consumer<DamagedException> bypassed)
+      throws IOException {
     StoreOpening.requireMatching(header(location), keys);
-    return new BlobRecordLog(keys.blobs(location.blobs()));
+    return new BlobRecordLog(
+        keys.blobs(location.blobs()), new AtomicBoolean(), location.keepsCopies(), bypassed);
   }
 
   /** Reads the header without opening the store. */
@@ -267,7 +276,12 @@ public final class Store implements AutoCloseable {
       if (changed.options().chunkSize() != header.chunkSize()) {
         throw new IllegalArgumentException("the chunk size of a store cannot be changed");
       }
-      replacement.with(StoreSettingsFile.encode(changed));
+      byte[] bytes = StoreSettingsFile.encode(changed);
+      if (location.keepsCopies()) {
+        StoreSettingsFile.files(parts.blobs(), header).replace(replacement, bytes);
+      } else {
+        replacement.with(bytes);
+      }
       location.keepDeleted(changed.gc().keepDays());
       return changed;
     }
@@ -396,6 +410,7 @@ public final class Store implements AutoCloseable {
         // this commit may depend on segments that other processes have not synced
         parts.blobs().sync(IndexLayout.PREFIX);
       }
+      long appendedBefore = writableRecords.appended();
       committing.set(true);
       T done;
       try {
@@ -403,7 +418,11 @@ public final class Store implements AutoCloseable {
       } finally {
         committing.set(false);
       }
-      restoreReserve();
+      restoreReserve(); // first, so that the copies cannot use up the reserve on a full disk
+      long appended = writableRecords.appended() - appendedBefore;
+      if (appended > 0 && location.keepsCopies()) {
+        new RecordCopies(parts.blobs()).afterCommit(appended, writableRecords.lastKnown());
+      }
       return done;
     }
   }

@@ -84,6 +84,11 @@ public interface StoreLocation {
     return null;
   }
 
+  /** Whether small files get spare copies. A cluster's database has its own redundancy. */
+  default boolean keepsCopies() {
+    return host() == null;
+  }
+
   /** This host's cache of a remote store; null if there is none. */
   default @Nullable HostCache cache() {
     return null;

@@ -1,6 +1,7 @@
 package io.intarsia.store;
 
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.CopiedValue;
 import java.io.IOException;
 
 /**
@@ -44,6 +45,11 @@ public record StoreSettings(
    */
   public static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
     return StoreSettingsFile.read(blobs, header);
+  }
+
+  /** The file of the settings and its copy. */
+  public static CopiedValue files(BlobStore blobs, StoreHeader header) {
+    return StoreSettingsFile.files(blobs, header);
   }
 
   /** The initial settings of a store. */

@@ -2,17 +2,17 @@ package io.intarsia.store;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.blob.CopiedValue;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 
 /** The encoding of the settings. Specified in docs/internals/formats/store.md. */
 final class StoreSettingsFile {
   static final String KEY = "settings";
+  static final String COPY = "settings.copy";
   static final int LENGTH = 48;
 
   private static final String MAGIC = "INTSETT\n";
@@ -38,13 +38,12 @@ final class StoreSettingsFile {
 
   /** Falls back to the options in the header if the settings were never changed. */
   static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
-    byte[] bytes;
-    try {
-      bytes = Blobs.readAll(blobs, KEY, LENGTH);
-    } catch (NoSuchFileException e) {
-      return StoreSettings.first(header);
-    }
-    return decode(bytes, header);
+    byte[] bytes = files(blobs, header).read();
+    return bytes == null ? StoreSettings.first(header) : decode(KEY, bytes, header);
+  }
+
+  static CopiedValue files(BlobStore blobs, StoreHeader header) {
+    return new CopiedValue(blobs, KEY, COPY, LENGTH, (file, bytes) -> decode(file, bytes, header));
   }
 
   static byte[] encode(StoreSettings settings) {
@@ -69,13 +68,14 @@ final class StoreSettingsFile {
     return bytes;
   }
 
-  private static StoreSettings decode(byte[] bytes, StoreHeader header) throws StoreException {
+  private static StoreSettings decode(String file, byte[] bytes, StoreHeader header)
+      throws StoreException {
     if (bytes.length != LENGTH) {
-      throw damaged("expected " + LENGTH + " bytes, found " + bytes.length);
+      throw new DamagedException(file, "expected " + LENGTH + " bytes, found " + bytes.length);
     }
     try {
       int version = Math.clamp(Magic.version(bytes), VERSION, UNDELETE_VERSION);
-      Magic.check(KEY, bytes, MAGIC, version, CHECKSUM);
+      Magic.check(file, bytes, MAGIC, version, CHECKSUM);
       StoreOptions options =
           new StoreOptions(
               header.chunkSize(),
@@ -96,15 +96,8 @@ final class StoreSettingsFile {
           LittleEndian.u16(bytes, FRAME_CHECKS_DISABLED) == 0,
           bytes[PARITY_DISABLED] == 0,
           bytes[DEFAULT_ACCESS]);
-    } catch (DamagedException e) {
-      throw damaged(e.what());
     } catch (IllegalArgumentException e) {
-      throw damaged(String.valueOf(e.getMessage()));
+      throw new DamagedException(file, String.valueOf(e.getMessage()));
     }
-  }
-
-  private static DamagedException damaged(String what) {
-    return new DamagedException(
-        KEY, what + "; delete the file to restore the store's initial settings");
   }
 }

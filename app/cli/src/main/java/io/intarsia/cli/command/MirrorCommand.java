@@ -156,9 +156,14 @@ final class MirrorCommand extends LibraryCommand {
   }
 
   private int verify(Library library, MirrorResult result) throws IOException {
-    program.hint("the store is restored and can be used; verifying it now");
     VerifyResult verified = null;
     try {
+      boolean isUsable =
+          library.verify(new VerifyRequest(0, false), program.progress()).damaged().isEmpty();
+      program.hint(
+          isUsable
+              ? "the store is restored and can be used; verifying its data now"
+              : "the restored store needs 'intarsia repair'; verifying its data first");
       verified = library.verify(VerifyRequest.full(), program.progress());
     } catch (KeyException e) {
       program.note(

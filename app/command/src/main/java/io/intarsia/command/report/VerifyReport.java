@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
+import io.intarsia.library.workspace.Hold;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -64,10 +65,15 @@ public final class VerifyReport {
         + " no usable parity data; run 'intarsia repair' to add it";
   }
 
+  /** Whether damage is a record that has been declared lost, so that no repair can help. */
+  public static boolean isHold(Damage damage) {
+    return damage.what().equals(Hold.DAMAGE);
+  }
+
   /** Suggests how to repair the damage. */
   private static String advice(List<Damage> damaged) {
     Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-    damaged.forEach(damage -> kinds.add(damage.kind()));
+    damaged.stream().filter(damage -> !isHold(damage)).map(Damage::kind).forEach(kinds::add);
     List<String> advice = new ArrayList<>();
     if (kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
       advice.add(
@@ -81,7 +87,10 @@ public final class VerifyReport {
     }
     if (kinds.contains(Kind.RECORD)) {
       advice.add(
-          "if 'intarsia repair' cannot rebuild the damaged version records, restore them from a backup of this store");
+          "if you have a backup of this store, add '--from BACKUP' in case a record has no copy left");
+    }
+    if (damaged.stream().anyMatch(VerifyReport::isHold)) {
+      advice.add(Hold.ADVICE);
     }
     return String.join("; then ", advice);
   }

@@ -161,6 +161,7 @@ public final class Dispatch {
       case PURGE -> recovery().purge(arg(), arg());
       case PROTECT -> result = recovery().setProtected(arg(), booleanArg());
       case REMOVE_WITH_GRACE -> recovery().removeWithGrace(arg());
+      case ACCEPT_LOST_RECORDS -> result = recovery().acceptLostRecords();
       case PUBLICATIONS -> result = publishing().list();
       case PUBLISH -> result = publishing().publish(arg(), arg());
       case UNPUBLISH -> publishing().unpublish(arg(), arg());

@@ -131,6 +131,7 @@ public enum Operation {
   PURGE(RecoveryService.class),
   PROTECT(RecoveryService.class),
   REMOVE_WITH_GRACE(RecoveryService.class),
+  ACCEPT_LOST_RECORDS(RecoveryService.class),
 
   PUBLICATIONS(PublishService.class),
   PUBLISH(PublishService.class),

@@ -12,7 +12,9 @@ import io.intarsia.catalog.CatalogChange.LiveCreated;
 import io.intarsia.catalog.CatalogChange.LiveDiscarded;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
+import io.intarsia.catalog.CatalogChange.LossAccepted;
 import io.intarsia.catalog.CatalogChange.OwnerChanged;
+import io.intarsia.catalog.CatalogChange.RecordLost;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.CatalogChange.VersionProtected;
 import io.intarsia.catalog.CatalogChange.VersionRemoved;
@@ -52,6 +54,26 @@ record ChangeApplier(Database database) {
       Schema.CURRENT.migrate(database, Schema.DETAILS);
       Authors.insert(database, recordNumber, author);
     }
+    Instant time = author == null ? Instant.EPOCH : author.at();
+    CatalogChange applicable =
+        LostRecords.exist(database)
+            ? new LossInference(database, recordNumber, time).prepare(change)
+            : change;
+    if (applicable != null) {
+      perform(recordNumber, applicable);
+    }
+    database.updateOne(
+        """
+        INSERT INTO applied VALUES (1, ?, ?)
+        ON CONFLICT (id) DO UPDATE SET last_record = excluded.last_record,
+          row_check = excluded.row_check\
+        """,
+        recordNumber,
+        database.check(CanonicalRow.applied(recordNumber)));
+  }
+
+  /** Makes a change, or refuses it if it contradicts the catalog. */
+  void perform(long recordNumber, CatalogChange change) throws CatalogException {
     switch (change) {
       case VersionAdded added -> add(recordNumber, added);
       case VersionReplaced replaced -> replace(recordNumber, replaced);
@@ -74,19 +96,14 @@ record ChangeApplier(Database database) {
       case LiveTakenOver taken -> takeOverLive(recordNumber, taken);
       case LiveRebased rebased -> rebaseLive(rebased);
       case LiveDiscarded discarded -> LiveRows.delete(database, requireLive(discarded.id()).id());
+      case RecordLost _ -> LostRecords.insert(database, recordNumber);
+      case LossAccepted accepted -> LostRecords.accept(database, accepted.records());
     }
-    database.updateOne(
-        """
-        INSERT INTO applied VALUES (1, ?, ?)
-        ON CONFLICT (id) DO UPDATE SET last_record = excluded.last_record,
-          row_check = excluded.row_check\
-        """,
-        recordNumber,
-        database.check(CanonicalRow.applied(recordNumber)));
   }
 
   long nextImageId() throws CatalogException {
-    return database.number("SELECT COALESCE(MAX(id), 0) + 1 FROM image");
+    return database.number("SELECT COALESCE(MAX(id), 0) + 1 FROM image")
+        + LostRecords.imageIdsToSkip(database);
   }
 
   private void add(long recordNumber, VersionAdded added) throws CatalogException {
@@ -122,7 +139,7 @@ record ChangeApplier(Database database) {
     long imageId = added.id().imageId();
     ImageRow image = Images.row(database, imageId);
     if (image == null) {
-      if (imageId != nextImageId()) {
+      if (imageId != nextImageId() && !LostRecords.exist(database)) {
         throw refused("image ID " + imageId + " is out of sequence");
       }
       requireFree(added.imageName());

@@ -40,7 +40,8 @@ final class Dump implements Catalog.RowCursor {
           new Table(
               Schema.DETAILS, Authors.SELECT + "ORDER BY record_number", Authors::readCanonical),
           new Table(
-              Schema.DETAILS, DetailRows.SELECT + DetailRows.ORDER, DetailRows::readCanonical));
+              Schema.DETAILS, DetailRows.SELECT + DetailRows.ORDER, DetailRows::readCanonical),
+          new Table(Schema.LOSSES, LostRecords.SELECT, LostRecords::readCanonical));
 
   private final Database database;
   private int table;

@@ -41,6 +41,7 @@ final class Images {
     Map<Long, ImageDetails> details =
         DetailRows.select(database, images.size() == 1 ? images.getFirst().id() : null);
     images.replaceAll(image -> image.with(details.getOrDefault(image.id(), ImageDetails.NONE)));
+    LostRecords.hold(database, images);
     return images;
   }
 

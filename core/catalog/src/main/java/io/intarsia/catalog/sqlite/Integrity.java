@@ -24,6 +24,7 @@ final class Integrity {
     // A schema number that is too low would hide tables from the dump, and from all queries.
     requireAbsentBefore(database, Schema.LIVE_IMAGES, "live_image");
     requireAbsentBefore(database, Schema.DETAILS, "image_detail");
+    requireAbsentBefore(database, Schema.LOSSES, "lost_record");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.

@@ -32,7 +32,8 @@ record Schema(String folder, List<String> migrations, int required) {
               "V3__records.sql",
               "V4__live_images.sql",
               "V5__details_and_authors.sql",
-              "V6__protected_versions.sql"),
+              "V6__protected_versions.sql",
+              "V7__lost_records.sql"),
           3);
 
   /** The schema that has live images. */
@@ -43,6 +44,9 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** The schema in which versions can be protected. */
   static final int PROTECTION = 6;
+
+  /** The schema that lists lost records. */
+  static final int LOSSES = 7;
 
   enum State {
     NEW,

@@ -110,7 +110,7 @@ final class SqliteCatalog implements Catalog {
   public synchronized void check(CatalogChange change) throws CatalogException {
     database.execute("BEGIN IMMEDIATE");
     try {
-      applier.apply(applier.lastRecord() + 1, change, null);
+      applier.perform(applier.lastRecord() + 1, change);
     } catch (CatalogException | RuntimeException e) {
       database.rollback(e);
       throw e;
@@ -142,6 +142,11 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
+  public synchronized List<Long> unacceptedLosses() throws CatalogException {
+    return LostRecords.unaccepted(database);
+  }
+
+  @Override
   public synchronized long nextImageId() throws CatalogException {
     return applier.nextImageId();
   }
@@ -149,7 +154,8 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized long nextVersionNumber(long imageId) throws CatalogException {
     return database.number(
-        "SELECT COALESCE(MAX(number), 0) + 1 FROM version WHERE image_id = ?", imageId);
+            "SELECT COALESCE(MAX(number), 0) + 1 FROM version WHERE image_id = ?", imageId)
+        + LostRecords.versionNumbersToSkip(database, imageId);
   }
 
   @Override

@@ -199,13 +199,13 @@ class SchemaTest {
   void aNewerCatalogIsRefusedAndLeftAsItIs() throws IOException {
     Path file = folder.resolve("catalog.db");
     try (Database database = new Opening(file, Schema.CURRENT, CatalogCipher.none()).forWriting()) {
-      database.execute("PRAGMA user_version = 7");
+      database.execute("PRAGMA user_version = 8");
     }
     byte[] before = Files.readAllBytes(file);
     for (Catalogs.Mode mode : Catalogs.Mode.values()) {
       assertThatThrownBy(() -> SqliteCatalog.open(file, mode, CatalogCipher.none()))
           .isInstanceOf(CatalogTooNewException.class)
-          .hasMessageContaining("schema version 7");
+          .hasMessageContaining("schema version 8");
     }
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
   }

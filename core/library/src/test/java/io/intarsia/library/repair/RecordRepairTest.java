@@ -43,7 +43,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Records that are damaged or missing are written again from the catalog, and only they. */
+/** Records that are damaged or missing are restored from their copies or the catalog. */
 @ParameterizedClass(name = "encrypted: {0}")
 @ValueSource(booleans = {false, true})
 class RecordRepairTest {
@@ -94,6 +94,16 @@ class RecordRepairTest {
 
   private Path record(long number) {
     return store.resolve(RecordFile.key(number));
+  }
+
+  /** Leaves a record as an earlier release wrote it. Verification adds the copy again. */
+  private void deleteCopy(long number) throws IOException {
+    Files.delete(store.resolve(RecordFile.copyKey(number)));
+  }
+
+  private void deleteWithCopy(long number) throws IOException {
+    Files.delete(record(number));
+    deleteCopy(number);
   }
 
   private Path catalog() {
@@ -153,6 +163,10 @@ class RecordRepairTest {
         String what = fate + " " + number;
         byte[] before = Files.readAllBytes(record(number));
         fate.befall(record(number), random);
+        boolean hasCopy = number != 3 || fate == Fate.EMPTY;
+        if (!hasCopy) {
+          deleteCopy(number);
+        }
         assertThat(verified())
             .as(what)
             .anyMatch(damage -> (damage.file() + damage.what()).contains(RecordFile.key(number)));
@@ -165,7 +179,8 @@ class RecordRepairTest {
                 RecordFile.key(number)
                     + " "
                     + fate.words()
-                    + " and has been restored from the catalog");
+                    + " and has been restored from "
+                    + (hasCopy ? "its copy" : "the catalog"));
         if (!isEncrypted) {
           assertThat(record(number)).as(what).hasBinaryContent(before);
         }
@@ -193,7 +208,7 @@ class RecordRepairTest {
     assertThat(Files.getAttribute(record(4), "unix:ino")).isEqualTo(file);
     assertSound();
     for (int number = 1; number <= RECORDS; number++) {
-      Files.delete(record(number));
+      deleteWithCopy(number);
     }
     Files.delete(record(1).resolveSibling(""));
     assertThat(repaired().notes()).hasSize(RECORDS);
@@ -204,14 +219,14 @@ class RecordRepairTest {
   }
 
   @Test
-  void aDamagedCatalogIsNotTrusted() throws IOException {
-    Files.delete(record(3));
+  void aCatalogThatHasLostItsPositionStillSuppliesTheNewestRecord() throws IOException {
+    deleteWithCopy(RECORDS);
     byte[] bytes = Files.readAllBytes(catalog());
     Arrays.fill(bytes, 4096, 2 * 4096, (byte) 0x55);
     Files.write(catalog(), bytes);
-    assertThatThrownBy(this::repaired).isInstanceOf(CatalogDamagedException.class);
-    assertThat(record(3)).doesNotExist();
-    assertThat(verified()).anyMatch(damage -> damage.file().equals(RecordFile.key(3)));
+    assertThat(repaired().notes())
+        .contains(RecordFile.key(RECORDS) + " was missing and has been restored from the catalog");
+    assertSound();
   }
 
   /** As long as its row says that it is sound, a record is kept by a catalog that is damaged. */
@@ -220,7 +235,7 @@ class RecordRepairTest {
     try (Library library = open(store)) {
       library.digest(ImageReference.parse("image1"), 0, Progress.none());
     }
-    Files.delete(record(RECORDS));
+    deleteWithCopy(RECORDS);
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + catalog());
         Statement statement = connection.createStatement()) {
       assertThat(statement.executeUpdate("UPDATE digest SET row_check = row_check + 1")).isOne();
@@ -237,7 +252,7 @@ class RecordRepairTest {
 
   @Test
   void aKeyIsNotRotatedWhileTheCatalogIsDamaged() throws IOException {
-    Files.delete(record(RECORDS));
+    deleteWithCopy(RECORDS);
     byte[] bytes = Files.readAllBytes(catalog());
     Arrays.fill(bytes, 4096, 2 * 4096, (byte) 0x55);
     Files.write(catalog(), bytes);
@@ -257,11 +272,11 @@ class RecordRepairTest {
       }
     }
     Files.copy(other.resolve("catalog.db"), catalog(), StandardCopyOption.REPLACE_EXISTING);
-    Files.delete(record(3));
-    assertThatThrownBy(this::repaired)
-        .isInstanceOf(CatalogDamagedException.class)
-        .hasMessageContaining("another store");
-    assertThat(record(3)).doesNotExist();
+    deleteWithCopy(3);
+    assertThat(repaired().notes()).anyMatch(note -> note.contains("has no intact copy"));
+    try (Library library = open(store)) {
+      assertThat(library.list()).isNotEmpty().noneMatch(image -> image.name().startsWith("other"));
+    }
   }
 
   /** Of which some things are the same, and others are not. */
@@ -269,7 +284,7 @@ class RecordRepairTest {
   void theCatalogOfADivergedCopyIsNotTrusted() throws IOException {
     byte[] copied = Files.readAllBytes(catalog());
     byte[] fifth = Files.readAllBytes(record(RECORDS));
-    Files.delete(record(RECORDS));
+    deleteWithCopy(RECORDS);
     Files.delete(catalog());
     try (Library library = open(store)) {
       checkIn(library, "instead");
@@ -279,6 +294,7 @@ class RecordRepairTest {
     assertThat(other).isNotEqualTo(fifth);
     Files.write(catalog(), copied);
     Fate.FLIPPED.befall(record(2), random);
+    deleteCopy(2);
     assertThat(repaired().notes())
         .anyMatch(note -> note.contains("it conflicts with " + RecordFile.key(RECORDS)));
     assertThat(record(RECORDS)).hasBinaryContent(other);
@@ -288,11 +304,11 @@ class RecordRepairTest {
   @Test
   void aRecordOfANewerIntarsiaIsLeftAsItIs() throws IOException {
     byte[] newer = Files.readAllBytes(record(3));
-    LittleEndian.put16(newer, 8, 9);
+    LittleEndian.put16(newer, 8, 10);
     int checksum = isEncrypted ? 56 : 24;
     LittleEndian.put64(newer, checksum, TwinCrc.of(newer, 0, checksum));
     Files.write(record(3), newer);
-    Files.delete(record(1));
+    deleteWithCopy(1);
     RepairResult result = repaired();
     assertThat(result.notes())
         .contains(RecordFile.key(1) + " was missing and has been restored from the catalog");
@@ -310,18 +326,18 @@ class RecordRepairTest {
       statement.executeUpdate("PRAGMA user_version = 2");
     }
     byte[] second = Files.readAllBytes(record(2));
-    Files.delete(record(2));
+    deleteWithCopy(2);
     try (Library library = open(store)) {
       assertThat(library.list()).hasSize(RECORDS - 2);
     }
-    Files.delete(record(1));
+    deleteWithCopy(1);
     RepairResult result = repaired();
     assertThat(record(1)).exists();
     assertThat(result.damaged()).anyMatch(damage -> damage.file().equals(RecordFile.key(2)));
     assertThat(result.notes()).anyMatch(note -> note.contains(RecordFile.key(2)));
     Files.write(record(2), second);
     assertSound();
-    Files.delete(record(2));
+    deleteWithCopy(2);
     assertThat(repaired().damaged()).isEmpty();
     assertSound();
   }
@@ -349,7 +365,7 @@ class RecordRepairTest {
   /** The catalog under the key before knows what a record said, and goes. */
   @Test
   void aKeyIsNotRotatedWhileARecordIsLost() throws IOException {
-    Files.delete(record(3));
+    deleteWithCopy(3);
     try (Library library = open(store)) {
       assertThatThrownBy(library::rotateKey)
           .isInstanceOf(DamagedException.class)

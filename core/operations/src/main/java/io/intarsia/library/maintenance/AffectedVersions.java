@@ -8,6 +8,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.service.ManifestCopies;
+import io.intarsia.library.service.SmallFiles;
 import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.StoreCatalog;
 import io.intarsia.library.workspace.Workspace;
@@ -72,10 +73,18 @@ public final class AffectedVersions implements AutoCloseable {
     return new BlobRecordLog(workspace.keys().blobs(workspace.location().blobs()));
   }
 
-  /** Adds the missing copies of manifests, and returns the errors of the damaged ones. */
-  List<DamagedException> checkManifestCopies() throws IOException {
+  /** Adds the missing spare copies, and returns the errors of damaged service files. */
+  List<DamagedException> checkServiceFiles() throws IOException {
+    SmallFiles.completeCopies(workspace.store());
     ManifestCopies.addMissing(workspace, catalog.roots());
-    return ManifestCopies.findDamaged(workspace);
+    List<DamagedException> damages = new ArrayList<>(ManifestCopies.findDamaged(workspace));
+    damages.addAll(SmallFiles.findDamaged(workspace));
+    return damages;
+  }
+
+  /** The lost records that keep the store on hold. */
+  List<Long> unacceptedLosses() throws IOException {
+    return catalog.unacceptedLosses();
   }
 
   /** All versions, {@code NAME@V}. */

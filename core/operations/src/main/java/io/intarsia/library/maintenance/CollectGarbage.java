@@ -53,7 +53,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
   /** Runs gc if the {@code gc.auto} threshold is reached; otherwise returns null. */
   public @Nullable GcResult runIfDue() throws IOException {
     int percent = workspace.store().settings().gc().auto();
-    if (percent == 0) {
+    if (percent == 0 || !workspace.catalog().unacceptedLosses().isEmpty()) {
       return null;
     }
     FreedSpace freed = new FreedSpace(workspace);

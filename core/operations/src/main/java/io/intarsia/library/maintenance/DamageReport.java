@@ -3,14 +3,15 @@ package io.intarsia.library.maintenance;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
+import io.intarsia.library.workspace.Hold;
 import io.intarsia.store.PackId;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.record.RecordFile;
-import io.intarsia.store.session.Condemned;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,11 +26,6 @@ final class DamageReport {
   private static final int MAX_FILES = 100_000;
 
   private static final String INDEX = "index";
-  private static final String HEADER = "store";
-  private static final String HEADER_COPY = "store.copy";
-  private static final String SETTINGS = "settings";
-  private static final String KEYS = "keys";
-  private static final String KEYS_COPY = "keys.copy";
 
   private final io.intarsia.store.verify.VerifyResult checked;
   private final CatalogCheck.@Nullable Problem catalogProblem;
@@ -80,9 +76,12 @@ final class DamageReport {
     if (loss != null) {
       addMissing(loss.walk().lostObjects(), true, loss.locations(), reported);
       addMissing(loss.walk().lostChunks(), false, loss.locations(), reported);
-      for (DamagedException copy : affected.checkManifestCopies()) {
-        addFile(copy.file(), copy.what(), Kind.PACK, null, affected);
+      for (DamagedException file : affected.checkServiceFiles()) {
+        addFile(file.file(), file.what(), Kind.PACK, null, affected);
       }
+    }
+    for (long lost : affected.unacceptedLosses()) {
+      addFile(RecordFile.key(lost), Hold.DAMAGE, Kind.RECORD, null, affected);
     }
     if (catalogProblem != null && !isReported(catalogProblem.file())) {
       Kind kind = kind(catalogProblem.file());
@@ -204,12 +203,12 @@ final class DamageReport {
     if (file.startsWith(INDEX)) {
       return Kind.INDEX;
     }
-    return switch (file) {
-      case HEADER, HEADER_COPY -> Kind.HEADER;
+    return switch (StoreFile.of(file)) {
+      case HEADER -> Kind.HEADER;
       case SETTINGS -> Kind.SETTINGS;
-      case Condemned.KEY -> Kind.CONDEMNED;
-      case KEYS, KEYS_COPY -> Kind.KEYS;
-      default -> Kind.PACK;
+      case CONDEMNED -> Kind.CONDEMNED;
+      case KEYS -> Kind.KEYS;
+      case null, default -> Kind.PACK;
     };
   }
 }

@@ -42,4 +42,10 @@ public interface RecoveryService {
    * Lets the next gc free removed versions, regardless of {@code undelete.days} and grace periods.
    */
   void purge(String name, List<Integer> versions) throws IOException;
+
+  /**
+   * Ends the hold that follows the loss of records, and returns how many were lost. Only for
+   * administrators.
+   */
+  long acceptLostRecords() throws IOException;
 }

@@ -8,6 +8,7 @@ import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
 import java.time.Instant;
@@ -46,5 +47,10 @@ public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
   @Override
   public void purge(String name, List<Integer> versions) throws IOException {
     workspaces.run(workspace -> new RemovedVersions(workspace).purge(name, versions));
+  }
+
+  @Override
+  public long acceptLostRecords() throws IOException {
+    return workspaces.call(Hold::end);
   }
 }

@@ -58,7 +58,7 @@ public record VerifyResult(
     CHUNK,
     /** A lost directory, block map or manifest. */
     OBJECT,
-    /** A damaged pack, or copy of manifests, in which nothing that a version needs is lost. */
+    /** A damaged pack or service file, in which nothing that a version needs is lost. */
     PACK,
     INDEX,
     RECORD,

@@ -7,6 +7,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.history.RemovedVersions;
+import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.RootsSource;
@@ -41,6 +42,7 @@ final class VersionRoots implements RootsSource {
     workspace.intactCatalog();
     // versions that the catalog has not seen yet must not be treated as garbage
     Catalog catalog = workspace.caughtUp(workspace.store().records());
+    Hold.requireNone(catalog, "free data");
     long lastRecord = catalog.lastRecord();
     Set<Fingerprint> manifests = new LinkedHashSet<>();
     for (Root root : catalog.roots()) {

@@ -59,6 +59,7 @@ final class Entry {
           pinned = to == null ? NONE : to;
       case CatalogChange.ImageRenamed(long id, _) when id == image -> present.clear();
       case CatalogChange.OwnerChanged(long id, _) when id == image -> present.clear();
+      case CatalogChange.RecordLost _ -> present.clear(); // it may have been one of the above
       default -> {
         return false;
       }

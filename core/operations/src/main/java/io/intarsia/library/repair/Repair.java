@@ -10,14 +10,17 @@ import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ManifestCopies;
+import io.intarsia.library.service.SmallFiles;
 import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.CopiedValue;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.error.DamagedException;
@@ -86,14 +89,18 @@ public final class Repair {
         collectDamage(remaining, files, packs);
       }
       repairHeaderAndKeys();
-      resetSettings();
+      repairSettings();
       if (rebuildIndex(files)) {
         // packs that depend on the repaired ones can only be verified now
         var afterRebuild = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
         collectDamage(afterRebuild, files, packs);
       }
-      files.addAll(new RecordRepair(workspace, notes).run());
+      List<String> records = new RecordRepair(workspace, sources, notes).run();
+      files.addAll(records);
       rebuildCatalog(files);
+      if (!records.isEmpty()) {
+        rebuildIndex(new HashSet<>()); // only the versions known now may need a lost segment
+      }
       try (Workspace opened = new Workspace(workspace)) {
         restore(opened, packs, sources);
         // The final verification writes them again.
@@ -101,6 +108,10 @@ public final class Repair {
           files.add(file);
           notes.add(file + ", a copy of a version's manifests, was damaged and has been discarded");
         }
+        Map<String, String> serviceFiles = SmallFiles.repair(opened);
+        files.addAll(serviceFiles.keySet());
+        notes.addAll(serviceFiles.values());
+        notes.addAll(new OrphanedVersions(opened).recover());
         unprotected.removeAll(packs);
         if (opened.store().settings().heals()) {
           writeParity(unprotected);
@@ -186,12 +197,23 @@ public final class Repair {
     }
   }
 
-  private void resetSettings() throws IOException {
-    try {
-      StoreSettings.read(workspace.keys().blobs(location.blobs()), Store.header(location));
-    } catch (DamagedException e) {
-      location.blobs().delete(e.file());
-      notes.add("the settings were damaged and have been reset to the defaults");
+  private void repairSettings() throws IOException {
+    StoreHeader header = Store.header(location);
+    Coordination coordination = location.coordination();
+    try (Session session = coordination.begin();
+        var _ = coordination.lock(Coordination.Lock.COMMIT)) {
+      BlobStore blobs = workspace.keys().blobs(location.blobs(session.name()));
+      CopiedValue settings = StoreSettings.files(blobs, header);
+      String restored = settings.repair();
+      if (restored != null) {
+        notes.add(restored + " was damaged or missing and has been restored from its copy");
+      } else if (!settings.damages().isEmpty()) {
+        blobs.delete(settings.copy());
+        blobs.delete(settings.key());
+        notes.add(
+            "the settings were damaged and have been reset to the defaults; if you had set"
+                + " undelete.days, set it again before gc runs");
+      }
     }
   }
 

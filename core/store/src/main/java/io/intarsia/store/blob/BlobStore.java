@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 public interface BlobStore {
   List<String> BLOB_FOLDERS = List.of("packs/", "index/", "heal/", "search/");
 
+  /**
+   * Ends the key of a record's copy. It has no dot, so earlier releases do not list such a file.
+   */
+  String COPY_SUFFIX = "-copy";
+
   /** Stamp of a value that is not there. */
   long ABSENT = 0;
 

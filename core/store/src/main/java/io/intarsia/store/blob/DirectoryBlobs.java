@@ -156,7 +156,7 @@ public final class DirectoryBlobs implements BlobStore {
         if (HousekeepingFiles.matches(name)) {
           continue;
         }
-        if (name.indexOf('.') > 0) {
+        if (name.indexOf('.') > 0 || name.endsWith(COPY_SUFFIX)) {
           keys.add(prefix + name);
         } else if (depth < 2 && isDirectory(entry)) {
           list(entry, prefix + name + "/", depth + 1, keys);

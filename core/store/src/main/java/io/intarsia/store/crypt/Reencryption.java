@@ -51,6 +51,7 @@ final class Reencryption {
           reencryptFolder("service/");
           reencryptFile(Condemned.KEY);
           reencryptFile(SETTINGS);
+          reencryptFile(SETTINGS + ".copy");
           reencryptFile(VERIFIED);
           reencryptFile(DAMAGE);
         }

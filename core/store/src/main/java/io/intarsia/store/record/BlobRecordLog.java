@@ -5,17 +5,22 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.ChangedException;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Records as blobs. */
 public final class BlobRecordLog implements RecordLog {
   private final BlobStore blobs;
   private final AtomicBoolean writable;
+  private final boolean hasCopies;
+  private final Consumer<DamagedException> bypassed;
   private final AtomicLong newest = new AtomicLong();
+  private final AtomicLong appended = new AtomicLong();
 
   /** A log that cannot be appended to. */
   public BlobRecordLog(BlobStore blobs) {
@@ -26,8 +31,32 @@ public final class BlobRecordLog implements RecordLog {
    * @param writable whether {@link #append} is allowed now
    */
   public BlobRecordLog(BlobStore blobs, AtomicBoolean writable) {
+    this(blobs, writable, true, _ -> {});
+  }
+
+  /**
+   * @param hasCopies false where the records are not files
+   * @param bypassed receives the damage of each record that is read from its copy
+   */
+  public BlobRecordLog(
+      BlobStore blobs,
+      AtomicBoolean writable,
+      boolean hasCopies,
+      Consumer<DamagedException> bypassed) {
     this.blobs = blobs;
     this.writable = writable;
+    this.hasCopies = hasCopies;
+    this.bypassed = bypassed;
+  }
+
+  /** How many records this instance has appended. */
+  public long appended() {
+    return appended.get();
+  }
+
+  /** The highest number that this instance has seen or appended, without any lookup. */
+  public long lastKnown() {
+    return newest.get();
   }
 
   @Override
@@ -48,7 +77,7 @@ public final class BlobRecordLog implements RecordLog {
   private static long highest(List<String> keys) {
     long highest = 0;
     for (String key : keys) {
-      highest = Math.max(highest, RecordFile.number(key));
+      highest = Math.max(highest, RecordFile.numberOfEither(key));
     }
     return highest;
   }
@@ -70,17 +99,45 @@ public final class BlobRecordLog implements RecordLog {
 
   @Override
   public boolean exists(long number) throws IOException {
-    return blobs.exists(RecordFile.key(number));
+    return blobs.exists(RecordFile.key(number))
+        || (hasCopies && blobs.exists(RecordFile.copyKey(number)));
   }
 
   @Override
   public byte[] read(long number) throws IOException {
-    String key = RecordFile.key(number);
+    try {
+      return readOriginal(number);
+    } catch (DamagedException damage) {
+      if (!hasCopies) {
+        throw damage;
+      }
+      try {
+        byte[] payload = readCopy(number);
+        bypassed.accept(damage);
+        return payload;
+      } catch (StoreException e) {
+        damage.addSuppressed(e);
+        throw damage;
+      }
+    }
+  }
+
+  /** Like {@link #read}, but ignores the copy. */
+  public byte[] readOriginal(long number) throws IOException {
+    return read(RecordFile.key(number), number);
+  }
+
+  /** Like {@link #read}, but reads only the copy. */
+  public byte[] readCopy(long number) throws IOException {
+    return read(RecordFile.copyKey(number), number);
+  }
+
+  private byte[] read(String key, long number) throws IOException {
     try {
       byte[] bytes = Blobs.readAll(blobs, key, RecordFile.OVERHEAD + MAX_PAYLOAD);
-      return RecordFile.decode(number, bytes);
+      return RecordFile.decode(key, number, bytes);
     } catch (NoSuchFileException e) {
-      throw missing(number);
+      throw new DamagedException(key, "the file is missing");
     }
   }
 
@@ -98,13 +155,18 @@ public final class BlobRecordLog implements RecordLog {
       throw new ChangedException(RecordFile.key(number));
     }
     newest.set(number);
+    appended.incrementAndGet();
     blobs.rememberLast(RecordFile.key(number));
     return number;
   }
 
   @Override
   public void restore(long number, byte[] payload, int version) throws IOException {
-    Blobs.write(blobs, RecordFile.key(number), encode(number, payload, version));
+    byte[] bytes = encode(number, payload, version);
+    Blobs.write(blobs, RecordFile.key(number), bytes);
+    if (hasCopies) {
+      Blobs.write(blobs, RecordFile.copyKey(number), bytes);
+    }
   }
 
   private byte[] encode(long number, byte[] payload, int version) {

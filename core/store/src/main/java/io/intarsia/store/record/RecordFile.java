@@ -2,6 +2,7 @@ package io.intarsia.store.record;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.RecordLog;
+import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Magic;
@@ -27,10 +28,24 @@ public final class RecordFile {
     return PREFIX + "0".repeat(DIGITS - digits.length()) + digits + SUFFIX;
   }
 
+  /** The key of a record's spare copy. */
+  public static String copyKey(long number) {
+    return key(number).replace(SUFFIX, BlobStore.COPY_SUFFIX);
+  }
+
+  /** The number in the key of a record or of its copy; 0 for any other key. */
+  public static long numberOfEither(String key) {
+    return Math.max(number(key), number(key, BlobStore.COPY_SUFFIX));
+  }
+
   /** The number of a record's key; 0 if it is not the key of a record. */
   public static long number(String key) {
+    return number(key, SUFFIX);
+  }
+
+  private static long number(String key, String suffix) {
     int end = PREFIX.length() + DIGITS;
-    if (key.length() != end + SUFFIX.length() || !key.startsWith(PREFIX) || !key.endsWith(SUFFIX)) {
+    if (key.length() != end + suffix.length() || !key.startsWith(PREFIX) || !key.endsWith(suffix)) {
       return 0;
     }
     long number = 0;
@@ -58,11 +73,15 @@ public final class RecordFile {
 
   /** The payload. */
   static byte[] decode(long number, byte[] bytes) throws StoreException {
-    String key = key(number);
+    return decode(key(number), number, bytes);
+  }
+
+  /** The payload of the record or copy that was read from {@code key}. */
+  static byte[] decode(String key, long number, byte[] bytes) throws StoreException {
     if (bytes.length < OVERHEAD) {
       throw new DamagedException(key, "the file is truncated");
     }
-    int version = Math.clamp(Magic.version(bytes), RecordLog.VERSION, RecordLog.PROTECT_VERSION);
+    int version = Math.clamp(Magic.version(bytes), RecordLog.VERSION, RecordLog.LOSS_VERSION);
     Magic.check(key, bytes, MAGIC, version, HEADER_CHECKSUM);
     int end = bytes.length - 8;
     if (TwinCrc.of(bytes, 0, end) != LittleEndian.i64(bytes, end)) {

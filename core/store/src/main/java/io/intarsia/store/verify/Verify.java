@@ -19,6 +19,7 @@ import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
 import io.intarsia.store.record.BlobRecordLog;
+import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Session;
@@ -186,7 +187,9 @@ public final class Verify {
 
   private void checkSettings(StoreHeader header) throws IOException {
     try {
-      StoreSettings.read(blobs, header);
+      for (DamagedException damaged : StoreSettings.files(blobs, header).damages()) {
+        damages.add(damaged.file(), damaged.what());
+      }
     } catch (StoreException e) {
       damages.add("settings", String.valueOf(e.getMessage()));
     }
@@ -222,9 +225,10 @@ public final class Verify {
 
   private void checkRecords() throws IOException {
     BlobRecordLog records = new BlobRecordLog(blobs);
+    RecordCopies copies = new RecordCopies(blobs);
     long last = 0;
     for (String key : blobs.list(RecordFile.PREFIX)) {
-      long number = RecordFile.number(key);
+      long number = RecordFile.numberOfEither(key);
       if (number == 0) {
         damages.add(key, "invalid file name for a record");
       }
@@ -235,12 +239,18 @@ public final class Verify {
       return;
     }
     for (long number = 1; number <= last; number++) {
+      byte[] payload = null;
       try {
-        checkedBytes.addAndGet(records.read(number).length); // the total is not yet known
+        payload = records.readOriginal(number);
+        checkedBytes.addAndGet(payload.length); // the total is not yet known
       } catch (DamagedException e) {
         damages.add(RecordFile.key(number), e.what());
       } catch (StoreException e) {
         damages.add(RecordFile.key(number), String.valueOf(e.getMessage()));
+      }
+      String problem = location.keepsCopies() ? copies.problem(number, payload) : null;
+      if (problem != null) {
+        damages.add(RecordFile.copyKey(number), problem);
       }
     }
   }

@@ -213,6 +213,7 @@ public final class ChangeLog {
       }
       case CatalogChange.LiveRebased rebased -> ofLive("commit", rebased.id(), rebased.base());
       case CatalogChange.LiveDiscarded discarded -> ofLive("discard", discarded.id(), null);
+      case CatalogChange.RecordLost _, CatalogChange.LossAccepted _ -> null; // of no known image
     };
   }
 

@@ -100,8 +100,11 @@ public record Undelete(Workspace workspace, Progress progress) {
     }
   }
 
-  /** An object in a live pack implies that everything below it is kept too. */
-  private static void keep(ChunkReader reader, Inserter inserter, Fingerprint manifest)
+  /**
+   * References all of a version's data, or stores it again. An object in a live pack implies that
+   * everything below it is kept too.
+   */
+  public static void keep(ChunkReader reader, Inserter inserter, Fingerprint manifest)
       throws IOException {
     ArrayDeque<Fingerprint> todo = new ArrayDeque<>(List.of(manifest));
     while (!todo.isEmpty()) {

@@ -33,6 +33,9 @@ public final class VersionRecordCodec {
   /** First byte: the record protects or unprotects a version. */
   private static final int PROTECTION_PREFIX = 22;
 
+  /** First byte: the record stands in for a lost one, or accepts such losses. */
+  private static final int LOSS_PREFIX = 24;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -52,6 +55,8 @@ public final class VersionRecordCodec {
   private static final int LIVE_TAKEN_OVER = 19;
   private static final int UNDELETED = 21;
   private static final int PROTECTED = 23;
+  private static final int LOST = 25;
+  private static final int LOSS_ACCEPTED = 26;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -71,6 +76,9 @@ public final class VersionRecordCodec {
       body.u8(UNDELETE_PREFIX);
     } else if (entry.change() instanceof CatalogChange.VersionProtected) {
       body.u8(PROTECTION_PREFIX);
+    } else if (entry.change() instanceof CatalogChange.RecordLost
+        || entry.change() instanceof CatalogChange.LossAccepted) {
+      body.u8(LOSS_PREFIX);
     }
     RecordAuthor author = entry.author();
     if (author != null) {
@@ -133,6 +141,11 @@ public final class VersionRecordCodec {
           Texts.writeOptional(
               body.u8(DESCRIBED).varint(described.imageId()), described.description());
       case CatalogChange.ImageLabeled labeled -> DetailChangeCodec.write(body.u8(LABELED), labeled);
+      case CatalogChange.RecordLost _ -> body.u8(LOST);
+      case CatalogChange.LossAccepted accepted -> {
+        body.u8(LOSS_ACCEPTED).varint(accepted.records().size());
+        accepted.records().forEach(body::varint);
+      }
     }
     Texts.writeList(body, entry.leftOut());
     Texts.writeList(body, entry.notes());
@@ -149,6 +162,9 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
+    if (first == LOSS_PREFIX) {
+      return RecordLog.LOSS_VERSION;
+    }
     if (first == PROTECTION_PREFIX) {
       return RecordLog.PROTECT_VERSION;
     }
@@ -177,7 +193,8 @@ public final class VersionRecordCodec {
           keepsFile
               || prefix == HOST_PREFIX
               || prefix == UNDELETE_PREFIX
-              || prefix == PROTECTION_PREFIX;
+              || prefix == PROTECTION_PREFIX
+              || prefix == LOSS_PREFIX;
       int first = hasPrefix ? body.u8() : prefix;
       RecordAuthor author =
           first == AUTHORED ? new RecordAuthor(Texts.read(body), readTime(body)) : null;
@@ -219,6 +236,10 @@ public final class VersionRecordCodec {
                     body.varint(Long.MAX_VALUE), Texts.readOptional(body));
             case LABELED -> DetailChangeCodec.readLabeled(body);
             case LOCKED_BY -> DetailChangeCodec.readHeldLock(body);
+            case LOST -> new CatalogChange.RecordLost();
+            case LOSS_ACCEPTED ->
+                new CatalogChange.LossAccepted(
+                    body.list(RecordLog.MAX_PAYLOAD, 1, () -> body.varint(Long.MAX_VALUE)));
             default -> throw new InvalidObjectException("unknown record type " + kind);
           };
       VersionRecord entry =

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,13 @@ public final class ManifestCopies {
     } catch (StoreException | IllegalArgumentException e) {
       return Map.of();
     }
+  }
+
+  /** The manifests that have a copy. */
+  public static List<Fingerprint> manifests(Workspace workspace) throws IOException {
+    return list(workspace).stream()
+        .map(name -> Fingerprint.read(HexFormat.of().parseHex(name.substring(FOLDER.length())), 0))
+        .toList();
   }
 
   /** Reads all copies, and returns the error of each damaged one. */

@@ -5,6 +5,7 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.blob.CopiedValue;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.TwinCrc;
@@ -27,6 +28,12 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceFiles {
   /** The longest text, in bytes. */
   public static final int MAX_BYTES = 16 << 20;
+
+  /** The files that have a spare copy: they control access, or only a person can recreate them. */
+  static final List<String> ESSENTIAL =
+      List.of("accounts", "tokens", "publications", "publishing-disabled", "notify");
+
+  static final String COPIES = "copies/";
 
   private static final String FOLDER = "service/";
   private static final String SUFFIX = ".json";
@@ -66,17 +73,17 @@ public final class ServiceFiles {
 
   /** Reads a text within a running call. */
   public static @Nullable String read(Workspace workspace, String name) throws IOException {
-    return read(workspace.store().parts().blobs(), key(name));
+    return read(workspace.store(), name);
   }
 
   /** A number that almost certainly changes when the text does; 0 if the file does not exist. */
   public long stamp(String name) throws IOException {
     return workspaces.call(workspace -> {
-      try {
-        return workspace.store().parts().blobs().stamp(key(name));
-      } catch (NoSuchFileException e) {
-        return 0L;
-      }
+      Store store = workspace.store();
+      long stamp = Blobs.stampIfPresent(store.parts().blobs(), key(name));
+      return stamp == BlobStore.ABSENT && hasCopy(store, name)
+          ? Blobs.stampIfPresent(store.parts().blobs(), key(COPIES + name))
+          : stamp;
     });
   }
 
@@ -127,7 +134,7 @@ public final class ServiceFiles {
       Replacement replacement = Replacement.begin(blobs, key(name));
       String after;
       try {
-        String before = read(blobs, key(name));
+        String before = read(store, name);
         after = change.apply(before);
         if (after == null && before == null) {
           return;
@@ -138,8 +145,27 @@ public final class ServiceFiles {
         }
         after = change.apply(null);
       }
-      replacement.with(after == null ? null : encode(name, after));
+      byte[] bytes = after == null ? null : encode(name, after);
+      if (hasCopy(store, name)) {
+        withCopy(store, name).replace(replacement, bytes);
+      } else {
+        replacement.with(bytes);
+      }
     }
+  }
+
+  private static boolean hasCopy(Store store, String name) {
+    return ESSENTIAL.contains(name) && store.location().keepsCopies();
+  }
+
+  /** One of the {@link #ESSENTIAL} files, and its copy. */
+  static CopiedValue withCopy(Store store, String name) {
+    return new CopiedValue(
+        store.parts().blobs(),
+        key(name),
+        key(COPIES + name),
+        MAX_BYTES + CHECKSUM_LENGTH,
+        ServiceFiles::decode);
   }
 
   private static String key(String name) {
@@ -160,13 +186,19 @@ public final class ServiceFiles {
     return all;
   }
 
-  private static @Nullable String read(BlobStore blobs, String key) throws IOException {
-    byte[] all;
+  private static @Nullable String read(Store store, String name) throws IOException {
     try {
-      all = Blobs.readAll(blobs, key, MAX_BYTES + CHECKSUM_LENGTH);
+      byte[] all =
+          hasCopy(store, name)
+              ? withCopy(store, name).read()
+              : Blobs.readAll(store.parts().blobs(), key(name), MAX_BYTES + CHECKSUM_LENGTH);
+      return all == null ? null : decode(key(name), all);
     } catch (NoSuchFileException e) {
       return null;
     }
+  }
+
+  private static String decode(String key, byte[] all) throws DamagedException {
     int length = all.length - CHECKSUM_LENGTH;
     if (length < 0
         || !new String(all, length, CHECKSUM_LENGTH, StandardCharsets.ISO_8859_1)

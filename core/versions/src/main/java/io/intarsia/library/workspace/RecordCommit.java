@@ -23,6 +23,7 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     RecordAuthor author = new RecordAuthor(user.name(), clock.now());
     VersionRecord draft = maker.make(current);
     VersionRecord entry = draft.author() == null ? draft.by(author) : draft;
+    Hold.check(current, entry.change());
     current.check(entry.change());
     byte[] payload = VersionRecordCodec.encode(entry);
     VersionRecordCodec.decode(payload); // an undecodable record would block every later reader

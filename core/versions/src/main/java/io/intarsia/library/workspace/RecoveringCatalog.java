@@ -34,7 +34,7 @@ final class RecoveringCatalog {
   private final StoreCatalog storeCatalog;
   private final ImagePermissions rights;
   private final BooleanSupplier writable;
-  private final Map<Long, DamagedException> recordDamages = new TreeMap<>();
+  private final Map<String, DamagedException> recordDamages = new TreeMap<>();
   private @Nullable Catalog catalog;
   private @Nullable CatalogException catalogDamage;
   private boolean inMemory;
@@ -54,7 +54,7 @@ final class RecoveringCatalog {
   }
 
   RecordLog records() throws IOException {
-    return Store.records(location, keys.get());
+    return Store.records(location, keys.get(), damage -> recordDamages.put(damage.file(), damage));
   }
 
   /** The damage to the catalog and the records that was worked around. */
@@ -129,7 +129,7 @@ final class RecoveringCatalog {
     } catch (DamagedException e) {
       byte[] copy =
           read(catalog -> Optional.ofNullable(catalog.record(number))).orElseThrow(() -> e);
-      recordDamages.put(number, e);
+      recordDamages.put(e.file(), e);
       return copy;
     }
   }

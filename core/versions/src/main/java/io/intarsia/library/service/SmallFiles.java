@@ -1,0 +1,103 @@
+package io.intarsia.library.service;
+
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreFile;
+import io.intarsia.store.StoreSettings;
+import io.intarsia.store.blob.CopiedValue;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.ReadOnlyStoreException;
+import io.intarsia.store.error.StoreFullException;
+import io.intarsia.store.record.RecordCopies;
+import io.intarsia.store.session.Coordination;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Maintains the spare copies of a store's small files, and checks and repairs service files. */
+public final class SmallFiles {
+  private SmallFiles() {}
+
+  /** Adds the copies that earlier releases and interrupted commands have not written. */
+  public static void completeCopies(Store store) throws IOException {
+    if (!store.location().keepsCopies()) {
+      return;
+    }
+    Coordination coordination = store.parts().coordination();
+    try {
+      store.requireWritable();
+      new RecordCopies(store.parts().blobs()).addMissing(coordination);
+      try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
+        StoreSettings.files(store.parts().blobs(), store.header()).updateCopy();
+        for (String name : ServiceFiles.ESSENTIAL) {
+          ServiceFiles.withCopy(store, name).updateCopy();
+        }
+      }
+    } catch (DamagedException | ReadOnlyStoreException | StoreFullException e) {
+      return; // the store is complete without them
+    }
+  }
+
+  /** The damage to service files other than the copies of manifests. */
+  public static List<DamagedException> findDamaged(Workspace workspace) throws IOException {
+    List<DamagedException> damages = new ArrayList<>();
+    for (String name : ServiceFiles.ESSENTIAL) {
+      damages.addAll(ServiceFiles.withCopy(workspace.store(), name).damages());
+    }
+    damages.addAll(damagedDispensable(workspace).values());
+    return damages;
+  }
+
+  /**
+   * Restores essential service files from their copies, and deletes other damaged ones. Returns a
+   * note for each file that it has dealt with, by the file's name.
+   */
+  public static Map<String, String> repair(Workspace workspace) throws IOException {
+    Map<String, String> notes = new TreeMap<>();
+    Store store = workspace.store();
+    store.requireWritable();
+    try (var _ = store.parts().coordination().lock(Coordination.Lock.COMMIT)) {
+      for (String name : ServiceFiles.ESSENTIAL) {
+        CopiedValue value = ServiceFiles.withCopy(store, name);
+        String restored = value.repair();
+        if (restored != null) {
+          notes.put(
+              restored, restored + " was damaged or missing and has been restored from its copy");
+        }
+        for (DamagedException left : value.damages()) {
+          notes.put(
+              left.file(),
+              left.file()
+                  + " has no intact copy; restore it from a backup of this store, or delete it to"
+                  + " start over without its contents");
+        }
+      }
+    }
+    for (Map.Entry<String, DamagedException> damaged : damagedDispensable(workspace).entrySet()) {
+      ServiceFiles.changeOrBeginAnew(workspace, damaged.getKey(), text -> text);
+      String file = damaged.getValue().file();
+      notes.put(file, file + " was damaged and has been discarded; no version needs it");
+    }
+    return notes;
+  }
+
+  private static Map<String, DamagedException> damagedDispensable(Workspace workspace)
+      throws IOException {
+    Map<String, DamagedException> damaged = new TreeMap<>();
+    for (String file : workspace.store().parts().blobs().list("service/")) {
+      String name = file.replaceAll("^service/|\\.json$", "");
+      if (StoreFile.SERVICE.matches(file)
+          && !ServiceFiles.ESSENTIAL.contains(name.replace(ServiceFiles.COPIES, ""))
+          && !name.equals("usage")) { // its next sample replaces a damaged one
+        try {
+          ServiceFiles.read(workspace, name);
+        } catch (DamagedException e) {
+          damaged.put(name, e);
+        }
+      }
+    }
+    return damaged;
+  }
+}
