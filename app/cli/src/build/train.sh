@@ -117,9 +117,11 @@ train() {
 
 # Each start loads all classes of its cache, so the S3 and PostgreSQL clients go into a second cache. It is built alongside the first,
 # from the same commands and an 'init' of a cluster. That exercises both clients before the mock rejects the first insert.
+# The nightly job is in that cache too, because it shares the TOML parser.
 cp -al "$stage" "$stage.cluster"
 rm "$stage.cluster/script"
 sed "s|/${stage##*/}/|/${stage##*/}.cluster/|g" "$stage/script" >"$stage.cluster/script"
+printf 'training-night\t%s\t%s\n' "$stage.cluster/backups" "$mocks/worker" >>"$stage.cluster/script"
 printf -- '--store\t%s\tinit\n' "$stage.cluster/cluster.toml" >>"$stage.cluster/script"
 (
   unset http_proxy HTTP_PROXY https_proxy HTTPS_PROXY AWS_DEFAULTS_MODE # these would send the S3 client to other hosts

@@ -24,9 +24,10 @@ jvm() {
 start() {
   # Every command works with either cache: a wrong guess only costs time.
   case "$* ${INTARSIA_STORE-} " in
-  *".toml "*) aot=cluster.aot ;;
+  *".toml "* | "nightly "* | *" nightly "*) aot=cluster.aot ;;
   *) aot=intarsia.aot ;;
   esac
+  # The nightly job's worker is 'backup --worker', so it is tuned like any backup.
   # A backup waits for libvirt and QEMU, so a core is free to compile sooner than compiler.options says.
   # Most of that code runs only briefly, so inlining less saves a fifth of C1's time and costs nothing measurable.
   # Its peak memory is 17 MB lower if full collections leave no garbage in place.

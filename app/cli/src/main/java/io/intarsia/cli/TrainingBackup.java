@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the AOT training run that mocks QEMU. It serves a disk over NBD for a full and an
- * incremental check-in, and for {@code backup} with the build's mock virsh.
+ * incremental check-in, and for {@code backup} and the nightly job's worker with the build's mock
+ * virsh.
  */
 final class TrainingBackup implements Exports {
   private static final int PAGE_BYTES = 4096;
@@ -53,10 +54,8 @@ final class TrainingBackup implements Exports {
       NbdAddress address = new NbdAddress(null, 0, socket, "vda", false, null);
       String base = checkIn(library, address, null, null);
       checkIn(library, address, base, vm.change());
-      // Only the second one finds an earlier backup.
-      for (int i = 0; i < 2; i++) {
-        Main.run(new String[] {"--store=" + store, "backup", "trained"}, streams);
-      }
+      Main.run(new String[] {"--store=" + store, "backup", "trained"}, streams);
+      TrainingNight.runWorker(store, streams);
     }
   }
 

@@ -15,6 +15,9 @@ public final class TrainingRun {
   /** Starts a line that names the store and the image for {@link TrainingBackup}. */
   private static final String BACKUP = "training-backup";
 
+  /** Starts a line that names that store and the mock worker for {@link TrainingNight}. */
+  private static final String NIGHT = "training-night";
+
   private TrainingRun() {}
 
   /** Takes the path of the command file as its only argument. */
@@ -27,16 +30,20 @@ public final class TrainingRun {
             own.in(), OutputStream.nullOutputStream(), own.err(), false, false, own.environment());
     for (String line : Files.readAllLines(Path.of(args[0]))) {
       String[] words = line.split("\t", -1);
-      String status =
-          words[0].equals(BACKUP) ? backUp(words, streams) : "" + Main.run(words, streams);
-      own.err().println(status + " " + line);
+      own.err().println(status(words, streams) + " " + line);
     }
   }
 
-  private static String backUp(String[] words, Streams streams) {
+  private static String status(String[] words, Streams streams) {
     try {
-      TrainingBackup.run(Path.of(words[1]), Path.of(words[2]), streams);
-      return "0";
+      if (words[0].equals(BACKUP)) {
+        TrainingBackup.run(Path.of(words[1]), Path.of(words[2]), streams);
+        return "0";
+      }
+      return Integer.toString(
+          words[0].equals(NIGHT)
+              ? TrainingNight.runJob(Path.of(words[1]), words[2], streams)
+              : Main.run(words, streams));
     } catch (IOException e) {
       return e.toString();
     }

@@ -13,6 +13,8 @@ import io.intarsia.nightly.process.Launcher;
 import io.intarsia.nightly.process.SupervisedProcess;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.worker.BackupWorker;
+import io.intarsia.nightly.worker.SupervisedWorker;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This machine. Each command runs in a process of its own, so that it has its own heap and can be
- * killed if it hangs.
+ * This machine. Each command and each worker runs in a process of its own, so that it has its own
+ * heap and can be killed if it hangs.
  *
  * @param program has the job's environment
  * @param lock null in a dry run
@@ -95,17 +97,36 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   public int intarsia(
       List<String> words, Duration timeout, Consumer<String> out, Consumer<String> err)
       throws IOException {
-    List<String> command = new ArrayList<>(Launcher.words());
-    command.addAll(words);
-    Map<String, String> environment = settings.environment();
-    environment.put(ProgressTicks.VARIABLE, "1");
-    int jobs = Integer.parseInt(settings.get(Key.JOBS));
-    if (jobs > 1 && words.getFirst().equals("backup")) {
-      environment.put("INTARSIA_THREADS", "" + Math.max(1, Budget.threadLimit() / jobs));
-    }
     return new SupervisedProcess(
             "'intarsia " + words.getFirst() + "'", SupervisedProcess.Kind.COMMAND, timeout)
-        .run(command, environment, out, err);
+        .run(command(words), environment(), out, err);
+  }
+
+  /** The launcher tunes the JVM for a backup because of the word {@code backup}. */
+  @Override
+  public BackupWorker newWorker() {
+    Map<String, String> environment = environment();
+    int jobs = Integer.parseInt(settings.get(Key.JOBS));
+    if (jobs > 1) {
+      environment.put("INTARSIA_THREADS", "" + Math.max(1, Budget.threadLimit() / jobs));
+    }
+    return new SupervisedWorker(
+        command(new StepCommands(settings, this).worker()),
+        environment,
+        settings.duration(Key.STEP_TIMEOUT, null),
+        name());
+  }
+
+  private static List<String> command(List<String> words) {
+    List<String> command = new ArrayList<>(Launcher.words());
+    command.addAll(words);
+    return command;
+  }
+
+  private Map<String, String> environment() {
+    Map<String, String> environment = settings.environment();
+    environment.put(ProgressTicks.VARIABLE, "1");
+    return environment;
   }
 
   @Override

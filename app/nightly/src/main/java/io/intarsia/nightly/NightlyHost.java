@@ -2,6 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.library.Library;
+import io.intarsia.nightly.worker.BackupWorker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,9 @@ public interface NightlyHost {
    */
   int intarsia(List<String> words, Duration timeout, Consumer<String> out, Consumer<String> err)
       throws IOException;
+
+  /** A worker for the job's store. It starts its process when it gets its first task. */
+  BackupWorker newWorker();
 
   /** The earliest time of the next run, if a timer is known. */
   default @Nullable Instant nextRun() {

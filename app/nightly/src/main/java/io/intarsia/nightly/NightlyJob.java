@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Durations;
@@ -86,7 +87,7 @@ public final class NightlyJob {
     for (Vm vm : active) {
       Step step = recorder.add("backup " + vm.name(), vm, null);
       step.run(_ -> release.run(vm));
-      step.run(_ -> VmSteps.hooks(settings, vm, step).after(vm, "failed"));
+      step.run(_ -> VmSteps.hooks(settings, vm, step).after(vm, BackupOutcome.Kind.FAILED));
     }
     recorder.end(State.KILLED);
     if (settings.isOn(Key.AFTER_JOB)) {

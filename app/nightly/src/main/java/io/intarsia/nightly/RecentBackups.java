@@ -93,7 +93,9 @@ final class RecentBackups {
     List<String> mayEnd = new HostMemory(settings).transientVms();
     for (Vm vm : skipped) {
       List<BackupStatus> own = all.stream().filter(each -> vm.is(each.uuid())).toList();
-      if (!own.isEmpty() && own.stream().allMatch(each -> isOverdue(each, vm))) {
+      if (!own.isEmpty()
+          && !mayEnd.contains(vm.uuid())
+          && own.stream().allMatch(each -> isOverdue(each, vm))) {
         String text =
             "the VM is skipped, and %s; fix the cause, or set skip = true for it"
                 .formatted(lastBackup(own.getFirst()));

@@ -111,9 +111,7 @@ final class Step {
   synchronized String takeLastError() {
     String text = lastError;
     lastError = "";
-    return vm != null && text.startsWith(vm.name() + ": ")
-        ? text.substring(vm.name().length() + 2)
-        : text;
+    return text;
   }
 
   synchronized Outcome outcome() {

@@ -1,7 +1,11 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.policy.BackupTask;
+import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.history.Retention;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -10,60 +14,66 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the settings into commands of Intarsia, and runs them for a step. */
 record StepCommands(NightlySettings settings, NightlyHost host) {
 
-  List<String> backup(Vm vm) {
-    List<String> words = new ArrayList<>(List.of("backup", vm.uuid(), "--log-disks"));
-    option(words, "--connect", Key.CONNECT, null);
-    option(words, "--scratch", Key.SCRATCH, vm);
-    option(words, "--limit-rate", Key.LIMIT_RATE, vm);
-    settings
-        .list(Key.EXCLUDE_DISKS, vm)
-        .forEach(disk -> words.add("--exclude=" + vm.uuid() + ":" + disk));
-    if (!settings.isOn(Key.FREEZE, vm)) {
-      words.add("--no-freeze");
-    }
-    if (!settings.get(Key.CHECKPOINT, vm).equals("memory")) {
-      words.add(settings.isOn(Key.CHECKPOINT, vm) ? "--checkpoint" : "--no-checkpoint");
-    }
-    keep(words, settings.retention(vm));
+  List<String> worker() {
+    List<String> words = new ArrayList<>(List.of("backup", "--worker"));
+    option(words, "--connect", Key.CONNECT);
+    option(words, "--key-file", Key.KEY_FILE);
     return words;
+  }
+
+  BackupTask backup(Vm vm) {
+    Tracking tracking = settings.isOn(Key.CHECKPOINT, vm) ? Tracking.CHECKPOINT : Tracking.NONE;
+    RateLimit limit =
+        settings.isOn(Key.LIMIT_RATE, vm)
+            ? Converters.rate(settings.get(Key.LIMIT_RATE, vm))
+            : RateLimit.NONE;
+    return new BackupTask(
+        vm,
+        null,
+        settings.list(Key.EXCLUDE_DISKS, vm),
+        settings.isOn(Key.SCRATCH, vm) ? settings.get(Key.SCRATCH, vm) : null,
+        settings.get(Key.CHECKPOINT, vm).equals("memory") ? Tracking.BITMAPS : tracking,
+        settings.isOn(Key.FREEZE, vm),
+        limit.bytesPerSecond(),
+        false,
+        settings.retention(vm));
   }
 
   List<String> push(String destination) {
     List<String> words = new ArrayList<>(List.of("push", "--backups", destination));
-    option(words, "--limit-rate", Key.PUSH_LIMIT_RATE, null);
-    option(words, "--from-key-file", Key.PUSH_KEY_FILE, null);
-    option(words, "--verify", Key.PUSH_VERIFY, null);
+    option(words, "--limit-rate", Key.PUSH_LIMIT_RATE);
+    option(words, "--from-key-file", Key.PUSH_KEY_FILE);
+    option(words, "--verify", Key.PUSH_VERIFY);
     keep(words, settings.pushRetention(destination));
     return words;
   }
 
   List<String> mirror(String destination) {
     List<String> words = new ArrayList<>(List.of("mirror", destination));
-    option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE, null);
+    option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE);
     return words;
   }
 
   List<String> testBoot(String version) {
     List<String> words = new ArrayList<>(List.of("test-boot", version));
     words.add("--timeout=" + settings.duration(Key.TEST_BOOT_TIMEOUT, null).toSeconds());
-    option(words, "--memory", Key.TEST_BOOT_MEMORY, null);
-    option(words, "--cpus", Key.TEST_BOOT_CPUS, null);
-    option(words, "--firmware", Key.TEST_BOOT_FIRMWARE, null);
-    option(words, "--output", Key.TEST_BOOT_OUTPUT, null);
+    option(words, "--memory", Key.TEST_BOOT_MEMORY);
+    option(words, "--cpus", Key.TEST_BOOT_CPUS);
+    option(words, "--firmware", Key.TEST_BOOT_FIRMWARE);
+    option(words, "--output", Key.TEST_BOOT_OUTPUT);
     if (!settings.isOn(Key.TEST_BOOT_KVM)) {
       words.add("--no-kvm");
     }
     return words;
   }
 
-  private void option(List<String> words, String option, Key key, @Nullable Vm vm) {
-    if (settings.isOn(key, vm)) {
-      words.add(option + "=" + settings.get(key, vm));
+  private void option(List<String> words, String option, Key key) {
+    if (settings.isOn(key)) {
+      words.add(option + "=" + settings.get(key));
     }
   }
 
@@ -85,7 +95,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
 
   int run(Step step, List<String> words) throws IOException {
     List<String> whole = new ArrayList<>(words);
-    option(whole, "--key-file", Key.KEY_FILE, null);
+    option(whole, "--key-file", Key.KEY_FILE);
     Duration timeout = settings.duration(Key.STEP_TIMEOUT, null);
     if (words.getFirst().equals("test-boot")) {
       timeout = timeout.plus(settings.duration(Key.TEST_BOOT_TIMEOUT, null));

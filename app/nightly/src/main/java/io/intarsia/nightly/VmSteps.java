@@ -1,36 +1,39 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.policy.BackupOutcome;
+import io.intarsia.backup.policy.BackupRecorder;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.ExitStatus;
-import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.backup.NightlyStep.Outcome;
+import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.BackupHooks;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Backs up the VMs. The job runs their hooks itself, so that they outlast a killed backup. */
-public final class VmSteps {
-  /** The status of {@code backup}, as a step, if it had nothing to back up on this host. */
-  public static final int SKIPPED = 4;
-
-  /** The status of {@code backup}, as a step, if it has recorded its failure in the store. */
-  public static final int FAILURE_RECORDED = 6;
-
+/**
+ * Backs up the VMs, with one worker for each of {@code jobs}. The job runs the hooks and records
+ * the outcomes itself, so that both outlast a worker that is killed.
+ */
+final class VmSteps {
   private final NightlySettings settings;
   private final NightlyHost host;
   private final StoreConnection store;
   private final RunRecorder recorder;
   private final Map<Vm, Step> steps = new LinkedHashMap<>();
   private final List<Vm> active = new ArrayList<>();
+  private final AtomicBoolean hasFoundDamage = new AtomicBoolean();
 
   /** Plans a step for each VM that is not to be skipped. */
   VmSteps(
@@ -56,16 +59,28 @@ public final class VmSteps {
     for (Vm vm : steps.keySet()) {
       queues.computeIfAbsent(ImageName.plain(vm), _ -> new ArrayList<>()).add(vm);
     }
-    try (ExecutorService pool = Threads.start("vm", Integer.parseInt(settings.get(Key.JOBS)))) {
-      queues.values().forEach(queue -> pool.execute(() -> queue.forEach(this::backUp)));
+    Queue<List<Vm>> waiting = new ConcurrentLinkedQueue<>(queues.values());
+    int jobs = Integer.parseInt(settings.get(Key.JOBS));
+    try (ExecutorService pool = Threads.start("vm", jobs)) {
+      for (int i = 0; i < jobs; i++) {
+        pool.execute(() -> work(waiting));
+      }
     }
   }
 
-  private void backUp(Vm vm) {
+  private void work(Queue<List<Vm>> waiting) {
+    try (BackupWorker worker = host.newWorker()) {
+      for (List<Vm> vms = waiting.poll(); vms != null; vms = waiting.poll()) {
+        vms.forEach(vm -> runStep(worker, vm));
+      }
+    }
+  }
+
+  private void runStep(BackupWorker worker, Vm vm) {
     Step step = steps.get(vm);
     if (step != null && !Thread.currentThread().isInterrupted()) {
       setActive(vm, true);
-      step.run(_ -> backUp(vm, step));
+      step.run(_ -> backUp(worker, vm, step));
       setActive(vm, false);
       recorder.update(store);
     }
@@ -79,27 +94,54 @@ public final class VmSteps {
     host.setActive(List.copyOf(active));
   }
 
-  private void backUp(Vm vm, Step step) {
+  private void backUp(BackupWorker worker, Vm vm, Step step) {
     recorder.update(store);
+    long start = System.nanoTime();
+    BackupOutcome outcome = withHooks(worker, vm, step);
+    outcome = recorded(outcome, (System.nanoTime() - start) / 1_000_000, step);
+    switch (outcome.kind()) {
+      case BACKED_UP -> {}
+      case SKIPPED, GONE -> step.skip(outcome.whySkipped());
+      case FAILED -> step.fail(String.valueOf(outcome.error()));
+    }
+    if (outcome.foundDamage() && !hasFoundDamage.getAndSet(true)) {
+      reportDamage(vm);
+    }
+  }
+
+  private BackupOutcome withHooks(BackupWorker worker, Vm vm, Step step) {
     BackupHooks hooks = hooks(settings, vm, step);
-    boolean isRecorded = false;
+    if (!(hooks.pre() + hooks.post()).isEmpty() && isGone(vm)) {
+      BackupOutcome gone = BackupOutcome.gone(vm, host.name(), "");
+      step.out(MessageLine.safe(vm.name() + ": " + gone.whySkipped()));
+      return gone;
+    }
+    BackupOutcome outcome;
     try {
       hooks.before(vm);
-      isRecorded = runBackup(vm, step);
+      outcome = worker.backUp(new StepCommands(settings, host).backup(vm), step::out, step::err);
     } catch (IOException e) {
-      step.fail(Failure.of(e).message());
+      outcome = BackupOutcome.failed(vm, host.name(), message(e));
     }
     try {
-      Outcome outcome = step.outcome();
-      hooks.after(
-          vm, outcome == Outcome.FAILED ? "failed" : outcome == Outcome.SKIPPED ? "skipped" : "ok");
+      hooks.after(vm, outcome.kind());
+      return outcome;
     } catch (IOException e) {
-      step.fail(Failure.of(e).message());
-      isRecorded = false;
+      return outcome.withError(message(e));
     }
-    if (step.outcome() == Outcome.FAILED && !isRecorded) {
-      reportFailure(vm, step);
+  }
+
+  /** The hooks of a VM that has ended since the job began would probably fail. */
+  private boolean isGone(Vm vm) {
+    try {
+      return host.vms().stream().noneMatch(each -> each.is(vm.uuid()));
+    } catch (IOException e) {
+      return false; // the backup reports that
     }
+  }
+
+  private String message(IOException e) {
+    return settings.withoutSecrets(Failure.of(e).message());
   }
 
   static BackupHooks hooks(NightlySettings settings, Vm vm, Step step) {
@@ -111,37 +153,33 @@ public final class VmSteps {
         step::err);
   }
 
-  /** Returns whether the command has recorded a failure. */
-  private boolean runBackup(Vm vm, Step step) throws IOException {
-    StepCommands commands = new StepCommands(settings, host);
-    List<String> words = commands.backup(vm);
-    int status = commands.run(step, words);
-    if (status == SKIPPED) {
-      String warning = step.takeLastError();
-      step.skip(warning.isEmpty() ? "no disk to back up" : warning);
-    } else if (status != ExitStatus.DONE) {
-      StepCommands.fail(step, words, status);
-    }
-    return status == FAILURE_RECORDED;
-  }
-
-  private void reportFailure(Vm vm, Step step) {
+  /** Records the outcome even if the job is stopping. */
+  private BackupOutcome recorded(BackupOutcome outcome, long millis, Step step) {
     boolean isInterrupted = Thread.interrupted();
-    String error = settings.withoutSecrets(step.message());
     try {
-      store.call(library -> {
-        String image = ImageName.of(library, vm);
-        library
-            .backups()
-            .report(new BackupAttempt(vm.name(), vm.uuid(), host.name(), image, null, error));
-        return true;
+      return store.call(library -> {
+        BackupRecorder.record(library, outcome, millis);
+        return outcome;
       });
     } catch (IOException e) {
-      step.note(vm.name() + ": cannot record the failure: " + Failure.of(e).message());
+      if (outcome.kind() != BackupOutcome.Kind.BACKED_UP) {
+        step.note(outcome.vm().name() + ": cannot record the result: " + message(e));
+      }
+      return BackupRecorder.notRecorded(outcome, e);
     } finally {
       if (isInterrupted) {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /** Damage has a step of its own, because the backup that has found it may be intact. */
+  private void reportDamage(Vm vm) {
+    String why =
+        "the backup of %s found damage in the store: check its disk, then run 'intarsia verify' and 'intarsia repair'"
+            .formatted(vm.name());
+    Step step = recorder.add("damage");
+    step.note(why);
+    step.failQuietly(why, ExitStatus.DAMAGE_FOUND);
   }
 }

@@ -292,7 +292,11 @@ final class LocalLibrary
       VersionSoftware.prepare(workspace, manifest);
     }
     CheckInResult noted = result;
-    for (String note : AutomaticRepair.run(workspace, manifest)) {
+    AutomaticRepair.Result repair = AutomaticRepair.run(workspace, manifest);
+    if (repair.concerns(workspace, result.image())) {
+      noted = noted.withDamageFound();
+    }
+    for (String note : repair.notes()) {
       noted = noted.withNote(note);
     }
     UsageHistory.recordIfSmall(workspace);

@@ -2,14 +2,15 @@ package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.policy.BackupOutcome;
+import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.policy.BackupRecorder;
-import io.intarsia.backup.policy.BackupRetention;
+import io.intarsia.backup.policy.BackupRunner;
+import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.policy.VmSettings;
-import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupRequest.Tracking;
-import io.intarsia.backup.take.BackupResult;
-import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
@@ -22,25 +23,22 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.workspace.Threads;
-import io.intarsia.nightly.VmSteps;
 import io.intarsia.nightly.process.BackupHooks;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 
 final class BackupCommand extends LibraryCommand {
   /** The time to record a backup that a signal has interrupted. */
@@ -111,12 +109,17 @@ final class BackupCommand extends LibraryCommand {
           "URI",
           "The libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or else qemu:///system.");
 
+  private final Argument<Boolean> worker =
+      flag(
+          OptionSpec.builder("--worker")
+              .hidden(true)
+              .description("Run the tasks that the nightly job sends to standard input."));
+
   private final List<String> unmatched = new ArrayList<>();
   private final FutureTask<String> hostname = new FutureTask<>(() -> host().hostname());
   private final Function<Virsh, VmHost> hosts;
   private List<Vm> chosen = List.of();
   private boolean misconfigured;
-  private boolean isRecorded;
 
   BackupCommand(Intarsia program) {
     this(program, VmHost.Libvirt::new);
@@ -144,7 +147,7 @@ final class BackupCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    refuseIf(all.get() != vm.isAbsent(), "specify either one VM or --all");
+    refuseIf(!worker.get() && all.get() != vm.isAbsent(), "specify either one VM or --all");
     refuseIf(all.get() && adopt.get(), "--adopt cannot be used with --all; specify the VM");
     refuseIf(
         checkpoint.get() && noCheckpoint.get(),
@@ -169,6 +172,16 @@ final class BackupCommand extends LibraryCommand {
   /** The first backup creates the default store, as the first check-in does. */
   @Override
   protected Library open() throws IOException {
+    System.clearProperty(MoreHeapException.ALLOWED); // a restart would repeat backups and hooks
+    if (!worker.get()) {
+      chooseVms();
+    }
+    Threads.ahead("hostname", hostname);
+    Threads.ahead("load-xml", Xml::warmUp);
+    return program.stores().openOrCreateDefault();
+  }
+
+  private void chooseVms() throws IOException {
     List<Vm> candidates = all.get() ? host().vms() : List.of(host().find(vm.get()));
     for (String word : exclude.get()) {
       if (candidates.stream().noneMatch(each -> each.is(word) || each.is(VmSettings.vmOf(word)))) {
@@ -178,9 +191,6 @@ final class BackupCommand extends LibraryCommand {
     unmatched.forEach(program::note);
     chosen =
         candidates.stream().filter(each -> exclude.get().stream().noneMatch(each::is)).toList();
-    Threads.ahead("hostname", hostname);
-    Threads.ahead("load-xml", Xml::warmUp);
-    return program.stores().openOrCreateDefault();
   }
 
   /** A mistake must neither stop the backups nor remove those that the setting was to keep. */
@@ -201,8 +211,8 @@ final class BackupCommand extends LibraryCommand {
     }
   }
 
-  private Set<String> excludedDisks(Vm of) {
-    Set<String> disks = new HashSet<>();
+  private List<String> excludedDisks(Vm of) {
+    List<String> disks = new ArrayList<>();
     for (String word : exclude.get()) {
       if (of.is(VmSettings.vmOf(word))) {
         disks.add(word.substring(word.lastIndexOf(':') + 1));
@@ -213,62 +223,58 @@ final class BackupCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    BackupRunner runner =
+        new BackupRunner(
+            library,
+            host(),
+            Threads.await(hostname),
+            error -> Failure.of(error).kind() == Failure.Kind.DAMAGED);
+    Signals.extendGracePeriod(SIGNAL_GRACE);
+    if (worker.get()) {
+      new WorkerLoop(runner, program.streams(), program.progress(), () -> gcIfDue(library)).run();
+      return ExitStatus.DONE;
+    }
     if (chosen.isEmpty()) {
       program.note(virsh().uri() + " has no VMs to back up");
     }
     if (!set.get().isEmpty()) {
       checkSettings(library);
     }
-    String host = Threads.await(hostname);
-    Signals.extendGracePeriod(SIGNAL_GRACE);
-    List<BackupReport> reports = new ArrayList<>();
+    List<BackupOutcome> outcomes = new ArrayList<>();
     for (Vm each : chosen) {
-      if (VmSettings.of(each, set.get()).isOn("skip", false)) {
-        continue;
-      }
-      long start = System.nanoTime();
-      BackupReport outcome = withHooks(library, each, host);
-      boolean isInterrupted = Thread.interrupted();
-      if (isInterrupted && program.isNightlyStep() && outcome.result() == null) {
-        throw interruption(); // the job records why it ended this step
-      }
-      BackupReport report =
-          recorded(library, outcome, host, (System.nanoTime() - start) / 1_000_000);
-      if (isInterrupted) {
-        throw interruption();
-      }
-      reports.add(report);
-      if (!program.json()) {
-        try (TextOutput text = text()) {
-          report.text(text);
-        }
-      }
-      if (report.error() != null) {
-        program.note(each.name() + ": " + report.error());
+      if (!VmSettings.of(each, set.get()).isOn("skip", false)) {
+        outcomes.add(backUp(runner, each));
       }
     }
     print(
-        reports,
-        reports.stream().allMatch(each -> each.removed().isEmpty()) ? null : gcIfDue(library));
-    return status(reports);
+        outcomes,
+        outcomes.stream().allMatch(each -> each.removed().isEmpty()) ? null : gcIfDue(library));
+    boolean hasFailed = outcomes.stream().anyMatch(each -> each.kind() == Kind.FAILED);
+    return hasFailed || misconfigured ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 
-  private int status(List<BackupReport> reports) {
-    boolean hasFailed = reports.stream().anyMatch(each -> each.error() != null);
-    if (program.isNightlyStep() && hasFailed && isRecorded) {
-      return VmSteps.FAILURE_RECORDED;
+  private BackupOutcome backUp(BackupRunner runner, Vm each) throws IOException {
+    long start = System.nanoTime();
+    BackupOutcome outcome = withHooks(runner, each);
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      BackupRecorder.record(runner.library(), outcome, (System.nanoTime() - start) / 1_000_000);
+    } catch (IOException e) {
+      outcome = BackupRecorder.notRecorded(outcome, e);
     }
-    if (hasFailed || misconfigured) {
-      return ExitStatus.FAILED;
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
     }
-    return program.isNightlyStep() && reports.stream().allMatch(each -> each.result() == null)
-        ? VmSteps.SKIPPED
-        : ExitStatus.DONE;
-  }
-
-  private static InterruptedIOException interruption() {
-    Thread.currentThread().interrupt();
-    return new InterruptedIOException("interrupted");
+    if (!program.json()) {
+      try (TextOutput text = text()) {
+        BackupReport.text(text, outcome);
+      }
+    }
+    if (outcome.error() != null) {
+      program.note(each.name() + ": " + outcome.error());
+    }
+    return outcome;
   }
 
   private BackupHooks hooks() {
@@ -281,94 +287,53 @@ final class BackupCommand extends LibraryCommand {
   }
 
   /** The post-command runs however the backup ends. */
-  private BackupReport withHooks(Library library, Vm each, String host) {
+  private BackupOutcome withHooks(BackupRunner runner, Vm each) {
     if (!post.isAbsent()) {
       Signals.extendGracePeriod();
     }
-    BackupReport report = new BackupReport(each, "", null, List.of(), "aborted", List.of());
+    BackupOutcome outcome = BackupOutcome.failed(each, runner.hostname(), "aborted");
     try {
-      report = backUp(library, each, host);
+      outcome =
+          runner.run(
+              task(each),
+              () -> hooks().before(each),
+              program.progress(),
+              log.get() ? program::hint : _ -> {});
+      if (outcome.kind() == Kind.GONE && !all.get()) {
+        outcome = outcome.withError("the VM no longer exists");
+      }
     } finally {
-      report = afterBackup(report);
+      outcome = afterBackup(outcome);
     }
-    return report;
+    return outcome;
   }
 
-  private BackupReport afterBackup(BackupReport report) {
-    String error = report.error();
+  private BackupOutcome afterBackup(BackupOutcome outcome) {
     try {
-      hooks()
-          .after(
-              report.vm(), error != null ? "failed" : report.result() == null ? "skipped" : "ok");
-      return report;
+      hooks().after(outcome.vm(), outcome.kind());
+      return outcome;
     } catch (IOException e) {
-      return report.withError((error == null ? "" : error + "; ") + e.getMessage());
+      return outcome.withError(String.valueOf(e.getMessage()));
     }
   }
 
-  /** A VM that fails does not stop the others. */
-  private BackupReport backUp(Library library, Vm each, String host) {
-    String image = name.orElse(ImageName.plain(each));
-    var warnings = new VmWarnings(each.name(), program.progress(), new CopyOnWriteArrayList<>());
-    BackupResult result = null;
-    try {
-      image = name.isAbsent() ? ImageName.of(library, each) : image;
-      hooks().before(each);
-      VmSettings own = VmSettings.of(each, set.get());
-      BackupRequest request =
-          new BackupRequest(
-              each,
-              host,
-              image,
-              excludedDisks(each),
-              scratch.orNull(),
-              own.tracking(tracking()),
-              own.isOn("freeze", !noFreeze.get()),
-              limit.orElse(RateLimit.NONE),
-              log.get() ? line -> program.hint(each.name() + ": " + line) : _ -> {},
-              adopt.get());
-      result = host().backUp(library, request, warnings);
-      Retention kept = own.retention(retention.get()).in(retention.zone());
-      List<Integer> removed =
-          result == null || misconfigured
-              ? List.of()
-              : BackupRetention.apply(library, image, kept, warnings);
-      String error = result == null ? null : result.error();
-      return new BackupReport(each, image, result, removed, error, warnings.all());
-    } catch (IOException | UncheckedIOException e) {
-      String cause = Thread.currentThread().isInterrupted() ? "stopped by a signal" : message(e);
-      String why = (result == null ? "" : "old backups were not removed: ") + cause;
-      return new BackupReport(each, image, result, List.of(), why, warnings.all());
-    }
+  private BackupTask task(Vm each) {
+    VmSettings own = VmSettings.of(each, set.get());
+    return new BackupTask(
+        each,
+        name.orNull(),
+        excludedDisks(each),
+        scratch.isAbsent() ? null : scratch.get().toString(),
+        own.tracking(tracking()),
+        own.isOn("freeze", !noFreeze.get()),
+        limit.orElse(RateLimit.NONE).bytesPerSecond(),
+        adopt.get(),
+        misconfigured ? Retention.NOTHING : own.retention(retention.get()).in(retention.zone()));
   }
 
-  private BackupReport recorded(Library library, BackupReport report, String host, long millis) {
-    BackupResult result = report.result();
-    if (result == null && report.error() == null && report.warnings().isEmpty()) {
-      return report;
-    }
-    try {
-      new BackupRecorder(library, host)
-          .record(report.vm(), report.image(), result, report.error(), report.warnings(), millis);
-      isRecorded = true;
-      return report;
-    } catch (IOException e) {
-      return report.error() != null || result == null
-          ? report
-          : report.withError(
-              "the backup was stored, but its status was not recorded: " + message(e));
-    }
-  }
-
-  /** The message of a file system error may be just the file name. */
-  private static String message(Exception e) {
-    return e instanceof FileSystemException || e.getMessage() == null
-        ? e.toString()
-        : e.getMessage();
-  }
-
-  private void print(List<BackupReport> reports, @Nullable GcResult gc) throws IOException {
-    printIfJson(json -> json.array(reports, (out, each) -> each.json(out, unmatched)));
+  private void print(List<BackupOutcome> outcomes, @Nullable GcResult gc) throws IOException {
+    printIfJson(
+        json -> json.array(outcomes, (out, each) -> BackupReport.json(out, each, unmatched)));
     if (gc != null && !program.json()) {
       try (TextOutput text = text()) {
         GcReport.text(text, gc);

@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.BackupResult;
-import io.intarsia.backup.take.Vm;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -10,36 +10,23 @@ import io.intarsia.library.checkin.CheckInResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What {@code backup} did with one VM.
- *
- * @param result null if the backup failed, or the VM was skipped or has no disk
- * @param removed the versions that retention removed
- */
-record BackupReport(
-    Vm vm,
-    String image,
-    @Nullable BackupResult result,
-    List<Integer> removed,
-    @Nullable String error,
-    List<String> warnings) {
+/** Prints what {@code backup} did with one VM. */
+final class BackupReport {
   private static final int WIDTH = 9;
 
-  BackupReport withError(String text) {
-    return new BackupReport(vm, image, result, removed, text, warnings);
-  }
+  private BackupReport() {}
 
   /**
    * @param general warnings about the whole run, for which the JSON list has no other place
    */
-  void json(JsonOutput json, List<String> general) {
+  static void json(JsonOutput json, BackupOutcome outcome, List<String> general) {
+    BackupResult result = outcome.result();
     CheckInResult version = result == null ? null : result.version();
     json.object()
-        .put("vm", vm.name())
-        .put("uuid", vm.uuid())
-        .put("image", image)
+        .put("vm", outcome.vm().name())
+        .put("uuid", outcome.vm().uuid())
+        .put("image", outcome.image())
         .putOptional("version", version == null ? null : (long) version.version())
         .put("consistency", result == null ? null : result.consistency().key())
         .put("storedBytes", version == null ? 0 : version.storedBytes())
@@ -54,24 +41,28 @@ record BackupReport(
           .endObject();
     }
     json.endArray().array("removed");
-    removed.forEach(json::add);
-    json.endArray().put("error", error).array("warnings");
+    outcome.removed().forEach(json::add);
+    json.endArray().put("error", outcome.error()).array("warnings");
     general.forEach(json::add);
-    warnings.forEach(json::add);
+    outcome.warnings().forEach(json::add);
     json.endArray().endObject();
   }
 
-  void text(TextOutput text) throws IOException {
+  static void text(TextOutput text, BackupOutcome outcome) throws IOException {
+    BackupResult result = outcome.result();
     if (result == null) {
-      String outcome = warnings.isEmpty() ? "no disk to back up" : "skipped";
-      text.line(vm.name() + ": " + (error == null ? outcome : "FAILED"));
+      String skipped =
+          outcome.kind() == BackupOutcome.Kind.GONE || outcome.warnings().isEmpty()
+              ? outcome.whySkipped()
+              : "skipped";
+      text.line(outcome.vm().name() + ": " + (outcome.error() == null ? skipped : "FAILED"));
       return;
     }
     CheckInResult version = result.version();
     text.line(
-        vm.name()
+        outcome.vm().name()
             + ": "
-            + image
+            + outcome.image()
             + "@"
             + version.version()
             + ", "
@@ -88,11 +79,13 @@ record BackupReport(
         WIDTH,
         "  stored",
         Sizes.text(version.storedBytes()) + " in " + Durations.text(version.seconds()));
-    if (!removed.isEmpty()) {
+    if (!outcome.removed().isEmpty()) {
       text.pair(
           WIDTH,
           "  removed",
-          removed.stream().map(each -> image + "@" + each).collect(Collectors.joining(" ")));
+          outcome.removed().stream()
+              .map(each -> outcome.image() + "@" + each)
+              .collect(Collectors.joining(" ")));
     }
   }
 }

@@ -1,10 +1,13 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.policy.BackupOutcome;
+import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.command.Commands;
 import io.intarsia.command.ExitStatus;
@@ -27,8 +30,13 @@ import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.worker.BackupWorker;
+import io.intarsia.nightly.worker.WorkerReplies;
 import io.intarsia.remote.protocol.Failure;
+import io.intarsia.remote.protocol.JsonText;
+import io.intarsia.remote.protocol.Wire;
 import io.intarsia.store.StoreLocation;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -137,7 +145,52 @@ public final class SimulatedHost implements VmHost {
         environment.put(ProgressTicks.VARIABLE, "1");
         return run(words, environment, out, err);
       }
+
+      @Override
+      public BackupWorker newWorker() {
+        return new BackupWorker() {
+          @Override
+          public BackupOutcome backUp(BackupTask task, Consumer<String> out, Consumer<String> err)
+              throws IOException {
+            interceptor.before(List.of("backup", task.vm().uuid()));
+            WorkerReplies replies = new WorkerReplies(out, err);
+            Wire sent = work(List.of(task), settings.environment(), replies::standardError);
+            for (String kind = sent.next(); kind != null; kind = sent.next()) {
+              replies.receive(kind, sent);
+            }
+            BackupOutcome outcome = replies.outcome();
+            if (outcome == null) {
+              throw new LibraryException("the worker has exited");
+            }
+            return outcome;
+          }
+
+          @Override
+          public void close() {}
+        };
+      }
     };
+  }
+
+  /** Gives some tasks to one worker, and returns its messages. */
+  Wire work(List<BackupTask> tasks, Map<String, String> environment, Consumer<String> err)
+      throws IOException {
+    StringBuilder input = new StringBuilder();
+    for (BackupTask task : tasks) {
+      input.append(JsonText.of(WorkerReplies.TASK, task));
+    }
+    StringBuilder output = new StringBuilder();
+    run(
+        List.of("backup", "--worker"),
+        environment,
+        stream(input),
+        line -> output.append(line).append('\n'),
+        err);
+    return new Wire(stream(output), OutputStream.nullOutputStream(), Long.MAX_VALUE);
+  }
+
+  private static InputStream stream(CharSequence text) {
+    return new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Runs one command, and returns its exit status. */
@@ -146,11 +199,19 @@ public final class SimulatedHost implements VmHost {
       Map<String, String> environment,
       Consumer<String> out,
       Consumer<String> err) {
+    return run(words, environment, InputStream.nullInputStream(), out, err);
+  }
+
+  private int run(
+      List<String> words,
+      Map<String, String> environment,
+      InputStream in,
+      Consumer<String> out,
+      Consumer<String> err) {
     ByteArrayOutputStream results = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     PrintStream errors = new PrintStream(messages, true, StandardCharsets.UTF_8);
-    Streams streams =
-        new Streams(InputStream.nullInputStream(), results, errors, false, false, environment);
+    Streams streams = new Streams(in, results, errors, false, false, environment);
     String[] args = words.toArray(String[]::new);
     CommandLine line =
         new Commands()
@@ -195,7 +256,10 @@ public final class SimulatedHost implements VmHost {
   public @Nullable BackupResult backUp(Library library, BackupRequest request, Progress progress)
       throws IOException {
     Vm vm = request.vm();
-    Guest guest = Objects.requireNonNull(guests.get(vm));
+    Guest guest = guests.get(vm);
+    if (guest == null) {
+      throw new LibraryException("failed to get domain '" + vm.uuid() + "'");
+    }
     String warning = guest.isRunning() ? null : OtherHost.warning(library, request);
     if (warning != null) {
       progress.note(warning);

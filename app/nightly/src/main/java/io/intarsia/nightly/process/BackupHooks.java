@@ -1,5 +1,6 @@
 package io.intarsia.nightly.process;
 
+import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.nightly.process.SupervisedProcess.Kind;
 import java.io.IOException;
@@ -27,12 +28,14 @@ public record BackupHooks(
     run("the pre-command", Kind.HOOK, pre, vm, "");
   }
 
-  /**
-   * Runs the post-command even after an interruption, since it may undo {@link #before}.
-   *
-   * @param result {@code ok}, {@code failed} or {@code skipped}
-   */
-  public void after(Vm vm, String result) throws IOException {
+  /** Runs the post-command even after an interruption, since it may undo {@link #before}. */
+  public void after(Vm vm, BackupOutcome.Kind outcome) throws IOException {
+    String result =
+        switch (outcome) {
+          case BACKED_UP -> "ok";
+          case SKIPPED, GONE -> "skipped";
+          case FAILED -> "failed";
+        };
     run("the post-command", Kind.CLEANUP, post, vm, result);
   }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class ProcessSession {
   private static final int SESSION_FIELD = 3;
 
   private final ProcessHandle leader;
+  private final Set<ProcessHandle> ignored = new HashSet<>();
   private Map<Path, Counters> before = Map.of();
   private long threadBytes;
   private long writtenBytes;
@@ -39,23 +41,34 @@ final class ProcessSession {
 
   /** The live processes of the session, whatever their process group. */
   List<ProcessHandle> members() {
-    String session = Long.toString(leader.pid());
-    return ProcessHandle.allProcesses()
-        .filter(process -> {
-          String stat = text(directory(process).resolve("stat"));
-          String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-          return fields.length > SESSION_FIELD
-              && !fields[0].equals("Z")
-              && fields[SESSION_FIELD].equals(session);
-        })
-        .toList();
+    return ProcessHandle.allProcesses().filter(this::isMember).toList();
+  }
+
+  private boolean isMember(ProcessHandle process) {
+    String stat = text(directory(process).resolve("stat"));
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+    return fields.length > SESSION_FIELD
+        && !fields[0].equals("Z")
+        && fields[SESSION_FIELD].equals(Long.toString(leader.pid()));
   }
 
   /** The members, and the descendants that have begun sessions of their own. */
   Set<ProcessHandle> all() {
     Set<ProcessHandle> all = new LinkedHashSet<>(members());
     leader.descendants().forEach(all::add);
+    for (ProcessHandle process : ignored) {
+      all.remove(process);
+      process.descendants().forEach(all::remove);
+    }
     return all;
+  }
+
+  /**
+   * Leaves out the helpers that earlier work has left in sessions of their own, such as one that
+   * keeps trying to thaw a guest. Their I/O is not progress.
+   */
+  void ignoreDetachedChildren() {
+    leader.children().filter(child -> !isMember(child)).forEach(ignored::add);
   }
 
   /**

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +68,20 @@ class SupervisedProcessTest {
 
     assertThat(isRunning(lines.getFirst())).isTrue();
     ProcessHandle.of(Long.parseLong(lines.getFirst())).ifPresent(ProcessHandle::destroy);
+  }
+
+  @Test
+  void passesOnWhatABackgroundProcessLogsAfterItsHookHasEnded() throws Exception {
+    BlockingQueue<String> logged = new LinkedBlockingQueue<>();
+    String command =
+        "for n in 1 2 3; do while [ -d \"$D\" ] && [ ! -e \"$D/$n\" ]; do sleep 0.05; done; echo $n >&2; done &";
+    new SupervisedProcess("the hook", Kind.HOOK, LONG)
+        .runShell(command, Map.of("D", "" + home), logged::add);
+
+    for (String line : List.of("1", "2", "3")) {
+      Files.createFile(home.resolve(line));
+      assertThat(logged.poll(1, TimeUnit.MINUTES)).isEqualTo(line);
+    }
   }
 
   @Test

@@ -24,6 +24,8 @@ import java.util.List;
  * @param leftOut container features that were not kept
  * @param notes warnings about the container, one sentence each
  * @param lost the number of lost chunks and objects inherited from a damaged base
+ * @param foundDamage whether other versions were damaged, even if this one has repaired them. Only
+ *     administrators learn about other images
  */
 public record CheckInResult(
     String image,
@@ -42,7 +44,48 @@ public record CheckInResult(
     List<Understood> understood,
     List<String> leftOut,
     List<String> notes,
-    long lost) {
+    long lost,
+    boolean foundDamage) {
+
+  /** A result for a store without known damage to other versions. */
+  public CheckInResult(
+      String image,
+      int version,
+      String id,
+      long virtualBytes,
+      long dataBytes,
+      long newFileBytes,
+      long newSkeletonBytes,
+      BlockCounts blocks,
+      long metadataBytes,
+      long storedBytes,
+      long droppedBytes,
+      List<Dropped> dropped,
+      double seconds,
+      List<Understood> understood,
+      List<String> leftOut,
+      List<String> notes,
+      long lost) {
+    this(
+        image,
+        version,
+        id,
+        virtualBytes,
+        dataBytes,
+        newFileBytes,
+        newSkeletonBytes,
+        blocks,
+        metadataBytes,
+        storedBytes,
+        droppedBytes,
+        dropped,
+        seconds,
+        understood,
+        leftOut,
+        notes,
+        lost,
+        false);
+  }
 
   /** A result for a version that is not damaged. */
   public CheckInResult(
@@ -108,6 +151,11 @@ public record CheckInResult(
     return with(note, lost);
   }
 
+  /** Returns a copy that has {@link #foundDamage}. */
+  public CheckInResult withDamageFound() {
+    return with(understood, notes, lost, true);
+  }
+
   /** Returns a copy with a count of {@link #lost} data, and a warning unless the count is 0. */
   CheckInResult withLost(long count) {
     return count == 0
@@ -123,14 +171,15 @@ public record CheckInResult(
   private CheckInResult with(String note, long lostCount) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return with(understood, all, lostCount);
+    return with(understood, all, lostCount, foundDamage);
   }
 
   CheckInResult withUnderstood(List<Understood> places) {
-    return with(places, notes, lost);
+    return with(places, notes, lost, foundDamage);
   }
 
-  private CheckInResult with(List<Understood> places, List<String> all, long lostCount) {
+  private CheckInResult with(
+      List<Understood> places, List<String> all, long lostCount, boolean damage) {
     return new CheckInResult(
         image,
         version,
@@ -148,7 +197,8 @@ public record CheckInResult(
         places,
         leftOut,
         all,
-        lostCount);
+        lostCount,
+        damage);
   }
 
   public long newBytes() {

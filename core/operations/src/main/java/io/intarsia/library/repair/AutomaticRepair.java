@@ -1,6 +1,7 @@
 package io.intarsia.library.repair;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
@@ -24,22 +25,43 @@ public final class AutomaticRepair {
   private AutomaticRepair() {}
 
   /**
+   * @param notes messages for the user
+   * @param damaged the versions that were known to be damaged, including those now repaired
+   */
+  public record Result(List<String> notes, Set<VersionId> damaged) {
+    /** Whether there was damage that a user who has added to an image may learn of. */
+    public boolean concerns(Workspace workspace, String image) {
+      if (damaged.isEmpty() || workspace.rights().seesAll()) {
+        return !damaged.isEmpty();
+      }
+      try {
+        Image own = workspace.catalog().image(image);
+        return own != null && damaged.stream().anyMatch(each -> each.imageId() == own.id());
+      } catch (IOException e) {
+        return false; // the new version is committed, so its check-in must not fail
+      }
+    }
+  }
+
+  /**
    * Repairs what it can. Reads only the damage marks if the store has no known damage.
    *
    * @param manifest of the new version, which is committed: an error here only adds a note
-   * @return messages for the user
    */
-  public static List<String> run(Workspace workspace, Fingerprint manifest) {
+  public static Result run(Workspace workspace, Fingerprint manifest) {
     List<String> notes = new ArrayList<>();
+    Set<VersionId> found = new HashSet<>();
     try {
       Set<VersionId> before =
           DamageMarks.read(workspace.location(), workspace.keys()).versions().keySet();
+      found.addAll(before);
       Set<VersionId> after =
           Quarantine.resolve(
                   workspace,
                   (own, restoration, damaged) -> search(own, restoration, damaged, manifest))
               .versions()
               .keySet();
+      found.addAll(after);
       if (!after.containsAll(before)) {
         notes.add("damaged earlier versions were repaired with data from the new version");
       }
@@ -50,7 +72,7 @@ public final class AutomaticRepair {
       notes.add("cannot repair damaged versions: " + e.getMessage() + "; run 'intarsia repair'");
     }
     // The notes may concern images that the user has no permission to see.
-    return workspace.rights().seesAll() ? notes : List.of();
+    return new Result(workspace.rights().seesAll() ? notes : List.of(), found);
   }
 
   /**

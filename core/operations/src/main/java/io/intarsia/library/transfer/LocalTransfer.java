@@ -214,7 +214,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
               .run(manifest, receiver.common);
       progress.end();
       VersionSoftware.prepare(workspace, manifest);
-      AutomaticRepair.run(workspace, manifest).forEach(progress::note);
+      AutomaticRepair.run(workspace, manifest).notes().forEach(progress::note);
       UsageHistory.recordIfSmall(workspace);
       return received;
     });

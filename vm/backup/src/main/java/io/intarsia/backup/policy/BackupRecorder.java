@@ -1,37 +1,48 @@
 package io.intarsia.backup.policy;
 
+import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.take.BackupResult;
-import io.intarsia.backup.take.Vm;
+import io.intarsia.backup.take.ImageName;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** Records the backup attempts of one host in the store. */
-public record BackupRecorder(Library library, String host) {
-  public void record(
-      Vm vm,
-      String image,
-      @Nullable BackupResult result,
-      @Nullable String error,
-      List<String> warnings,
-      long millis)
+/** Records the outcomes of backups in the store's backup list. */
+public final class BackupRecorder {
+  private BackupRecorder() {}
+
+  /** A VM that is gone, or that has no disk, gets no entry. */
+  public static void record(Library library, BackupOutcome outcome, long millis)
       throws IOException {
+    if (outcome.kind() == Kind.GONE
+        || (outcome.kind() == Kind.SKIPPED && outcome.warnings().isEmpty())) {
+      return;
+    }
+    BackupResult result = outcome.result();
     List<BackupResult.Disk> disks = result == null ? List.of() : result.disks();
     library
         .backups()
         .report(
             new BackupAttempt(
-                vm.name(),
-                vm.uuid(),
-                host,
-                image,
+                outcome.vm().name(),
+                outcome.vm().uuid(),
+                outcome.host(),
+                outcome.image().isEmpty() ? ImageName.of(library, outcome.vm()) : outcome.image(),
                 result == null ? null : result.version().version(),
-                error,
-                warnings,
+                outcome.error(),
+                outcome.warnings(),
                 result == null ? null : result.consistency().key(),
                 millis,
                 disks.stream().mapToLong(BackupResult.Disk::readBytes).sum()));
+  }
+
+  /** Monitoring would miss a backup that is not recorded, so that is a failure. */
+  public static BackupOutcome notRecorded(BackupOutcome outcome, IOException cause) {
+    return outcome.kind() == Kind.BACKED_UP
+        ? outcome.withError(
+            "the backup was stored, but its status was not recorded: "
+                + BackupRunner.message(cause))
+        : outcome;
   }
 }

@@ -1,4 +1,4 @@
-/** The settings, retention and recording of backups. */
+/** One VM's backup as a whole: its settings, its outcome, retention and recording. */
 @NullMarked
 package io.intarsia.backup.policy;
 

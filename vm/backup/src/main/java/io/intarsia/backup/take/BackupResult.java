@@ -47,6 +47,10 @@ public record BackupResult(
    */
   public record Disk(String target, long sizeBytes, long readBytes, @Nullable String whyInFull) {}
 
+  BackupResult withDamageFound() {
+    return new BackupResult(version.withDamageFound(), consistency, disks, error);
+  }
+
   BackupResult withError(@Nullable String text) {
     return new BackupResult(version, consistency, disks, text);
   }

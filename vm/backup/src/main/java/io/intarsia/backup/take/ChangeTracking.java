@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeTracking {
   private final LockedVm vm;
+  private final BackupHistory history;
   private final @Nullable LastBackup last;
   private final Policy policy;
   private final Consumer<String> warnings;
@@ -61,13 +62,10 @@ final class ChangeTracking {
    * @param batch takes the monitor queries of a running VM
    */
   ChangeTracking(
-      LockedVm vm,
-      @Nullable LastBackup last,
-      Policy policy,
-      Batch batch,
-      Consumer<String> warnings) {
+      LockedVm vm, BackupHistory history, Policy policy, Batch batch, Consumer<String> warnings) {
     this.vm = vm;
-    this.last = last;
+    this.history = history;
+    this.last = history.last();
     this.policy = policy;
     this.warnings = warnings;
     this.checkpoints = new Checkpoints(vm, policy.names());
@@ -142,7 +140,7 @@ final class ChangeTracking {
     Set<String> ours = new HashSet<>(bitmaps.intact(disk));
     ours.removeIf(name -> !policy.names().isBitmap(name) && !policy.names().isCheckpoint(name));
     return DiskPlan.choose(
-        last == null ? null : last.previous(disk),
+        history.previous(disk),
         new DiskPlan.Current(
             vm.isRunning(),
             disk.source(),

@@ -45,6 +45,8 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
         if (machine != null && Xml.parse(machine.definition()).text("uuid").equals(vm.uuid())) {
           return new LastBackup(version, machine);
         }
+      } catch (NoSuchVersionException e) {
+        // It has just been removed.
       } catch (IOException e) {
         // Damage in an old backup must not stop the next one. An unreachable store does.
         library.image(image);

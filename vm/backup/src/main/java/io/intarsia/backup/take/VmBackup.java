@@ -45,9 +45,9 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     }
     if (!state.get("id").isEmpty()) {
       try (LockedVm locked = LockedVm.running(virsh, vm, state, disks)) {
-        LastBackup last = LastBackup.find(library, request.image(), vm);
+        BackupHistory history = BackupHistory.read(library, request.image(), vm);
         Batch before = new Batch(virsh);
-        return store(locked, state, last, policy(true, before), before, Consistency.CRASH);
+        return store(locked, state, history, policy(true, before), before, Consistency.CRASH);
       }
     }
     String warning = OtherHost.warning(library, request);
@@ -55,7 +55,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       progress.note(warning);
       return null;
     }
-    return storeStopped(state, disks, LastBackup.find(library, request.image(), vm));
+    return storeStopped(state, disks, BackupHistory.read(library, request.image(), vm));
   }
 
   private List<Xml> selectDisks(Xml state) {
@@ -92,7 +92,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
   /**
    * A stopped VM's disks are written only on request, and only if no other host can access them.
    */
-  private BackupResult storeStopped(Xml state, List<VmDisk> disks, @Nullable LastBackup last)
+  private BackupResult storeStopped(Xml state, List<VmDisk> disks, BackupHistory history)
       throws IOException {
     boolean saved = virsh.lists(request.vm().uuid(), "--with-managed-save");
     if (saved) {
@@ -112,7 +112,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     List<VmDisk> writable = policy.mayWrite() ? qcow2 : List.of();
     try (LockedVm locked = LockedVm.stopped(virsh, request.vm(), state, disks, writable)) {
       Consistency consistency = saved ? Consistency.SAVED : Consistency.OFF;
-      return store(locked, state, last, policy, new Batch(virsh), consistency);
+      return store(locked, state, history, policy, new Batch(virsh), consistency);
     }
   }
 
@@ -137,7 +137,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
   private BackupResult store(
       LockedVm vm,
       Xml state,
-      @Nullable LastBackup last,
+      BackupHistory history,
       ChangeTracking.Policy policy,
       Batch before,
       Consistency unfrozen)
@@ -148,7 +148,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         afterBegin.add("dumpxml", "--inactive", "--security-info", request.vm().uuid());
     Batch.Reply<String> autostarted = afterBegin.add("list", "--all", "--autostart", "--uuid");
     ScratchSpace scratch = new ScratchSpace(vm, request.scratch(), before);
-    ChangeTracking tracking = new ChangeTracking(vm, last, policy, before, progress::note);
+    ChangeTracking tracking = new ChangeTracking(vm, history, policy, before, progress::note);
     BackupResult result = null;
     try {
       vm.requireNoJob(before);
@@ -167,7 +167,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
                 consistency,
                 freeze);
         BackupResult stored =
-            new JobCheckIn(library, vm, job, tracking, last, request, progress)
+            new JobCheckIn(library, vm, job, tracking, history.last(), request, progress)
                 .run(request.image(), machine, consistency);
         VmDisk modified = tracking.modifiedMeanwhile();
         if (modified != null) {
@@ -179,7 +179,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         if (vm.wasStarted(logBytes)) {
           throw discard(stored, "the VM was started during its backup; run the backup again");
         }
-        result = stored;
+        result = history.unreadable() == null ? stored : stored.withDamageFound();
         tracking.commit();
       }
       if (vm.hasStopped()) {

@@ -1,4 +1,4 @@
-package io.intarsia.cli.command;
+package io.intarsia.backup.policy;
 
 import io.intarsia.library.progress.Progress;
 import java.util.List;

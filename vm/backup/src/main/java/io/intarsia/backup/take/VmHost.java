@@ -1,10 +1,6 @@
-package io.intarsia.cli.command;
+package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
-import io.intarsia.backup.take.BackupRequest;
-import io.intarsia.backup.take.BackupResult;
-import io.intarsia.backup.take.Vm;
-import io.intarsia.backup.take.VmBackup;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -12,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code backup} needs from the hypervisor. */
-interface VmHost {
+public interface VmHost {
   String hostname() throws IOException;
 
   List<Vm> vms() throws IOException;

@@ -1,0 +1,91 @@
+package io.intarsia.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The nightly job with its real worker processes, against libvirt. */
+@Tag("daemon")
+class NightlyWorkerTest {
+  /** Gives each VM an agent, and kills the first worker while its guest is frozen. */
+  private static final String VIRSH =
+      """
+      case $* in
+      *domfsfreeze*) echo freeze >>calls ;;
+      *domfsthaw*) echo thaw >>calls ;;
+      *backup-begin*) echo $PPID >>workers; /usr/bin/virsh "$@" && { ! mkdir once 2>&- || kill -9 $PPID; } ;;
+      *--state-paused*) ;;
+      *" dumpxml "*) /usr/bin/virsh "$@" |
+        sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
+      *) exec /usr/bin/virsh "$@" ;;
+      esac
+      """;
+
+  @TempDir Path work;
+
+  @Test
+  void aKilledWorkerCostsOneBackupAndItsSuccessorTakesTheRest() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    Path virsh = Files.createDirectory(work.resolve("bin")).resolve("virsh");
+    Files.writeString(virsh, "#!/bin/sh\ncd '" + work + "'\n" + VIRSH);
+    Tool.run("chmod", "+x", virsh);
+    try (Libvirt libvirt = Libvirt.start()) {
+      start(libvirt, "a", "b", "c");
+      Cli.Outcome night = night(cli, libvirt);
+
+      assertThat(night.status()).as(night.err()).isOne();
+      assertThat(night.err()).containsSubsequence("a=failed", "signal 9", "b=ok", "c=ok");
+      List<String> workers = Files.readAllLines(work.resolve("workers"));
+      assertThat(workers.get(1)).isNotEqualTo(workers.get(0)).isEqualTo(workers.get(2));
+      assertThat(Files.readAllLines(work.resolve("calls")))
+          .containsExactlyInAnyOrder("freeze", "thaw", "freeze", "thaw", "freeze", "thaw");
+      assertThat(libvirt.tryVirsh("backup-dumpxml", "a").text()).contains("no domain backup job");
+    }
+  }
+
+  @Test
+  void anUnreadableLastBackupIsReportedAsDamage() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    try (Libvirt libvirt = Libvirt.start()) {
+      start(libvirt, "a");
+      assertThat(night(cli, libvirt).status()).isZero();
+      try (Stream<Path> files = Files.walk(cli.store().resolve("packs"))) {
+        for (Path pack : files.filter(Files::isRegularFile).toList()) {
+          Files.delete(pack);
+        }
+      }
+      Cli.Outcome night = night(cli, libvirt);
+
+      assertThat(night.status()).as(night.err()).isEqualTo(3);
+      assertThat(new String(night.out(), StandardCharsets.UTF_8))
+          .containsSubsequence("a@2", "in full: a@1 is damaged");
+    }
+  }
+
+  private void start(Libvirt libvirt, String... vms) throws IOException {
+    for (String vm : vms) {
+      Path disk = work.resolve(vm + ".raw");
+      Tool.run("truncate", "-s", "4M", disk);
+      libvirt.define(vm, disk);
+      libvirt.virsh("start", "--paused", vm);
+      libvirt.write(vm, 0, 1, 0, 1 << 20);
+    }
+  }
+
+  private Cli.Outcome night(Cli cli, Libvirt libvirt) throws IOException {
+    String toml = "verify = false\npost-command = 'echo $INTARSIA_VM=$INTARSIA_RESULT'\n";
+    Path settings = Files.writeString(work.resolve("nightly.toml"), toml);
+    List<String> wrapper = new ArrayList<>(libvirt.environment());
+    wrapper.add("PATH=" + work.resolve("bin") + ":" + System.getenv("PATH"));
+    return Cli.end(cli.start(wrapper, "nightly", "--config", settings));
+  }
+}

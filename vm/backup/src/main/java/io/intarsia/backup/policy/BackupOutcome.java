@@ -1,0 +1,63 @@
+package io.intarsia.backup.policy;
+
+import io.intarsia.backup.take.BackupResult;
+import io.intarsia.backup.take.Vm;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What became of one VM's backup.
+ *
+ * @param image empty if the attempt failed before one was chosen
+ * @param result the stored backup, which a failed attempt may have too
+ * @param removed the versions that retention removed
+ * @param error null unless the attempt failed
+ * @param foundDamage whether damage was found in the store, however the attempt ended
+ */
+public record BackupOutcome(
+    Vm vm,
+    String host,
+    String image,
+    Kind kind,
+    @Nullable BackupResult result,
+    List<Integer> removed,
+    @Nullable String error,
+    List<String> warnings,
+    boolean foundDamage) {
+
+  public enum Kind {
+    BACKED_UP,
+    /** There was nothing to back up on this host; see {@link #whySkipped}. */
+    SKIPPED,
+    /** libvirt no longer has the VM, as happens when a transient one stops. */
+    GONE,
+    FAILED
+  }
+
+  private static final String NO_LONGER_EXISTS = "skipped: the VM no longer exists";
+
+  public static BackupOutcome failed(Vm vm, String host, String error) {
+    return new BackupOutcome(vm, host, "", Kind.FAILED, null, List.of(), error, List.of(), false);
+  }
+
+  public static BackupOutcome gone(Vm vm, String host, String image) {
+    return new BackupOutcome(
+        vm, host, image, Kind.GONE, null, List.of(), null, List.of(NO_LONGER_EXISTS), false);
+  }
+
+  /** Fails the attempt, or adds to the reasons why it failed. */
+  public BackupOutcome withError(String text) {
+    String all = error == null ? text : error + "; " + text;
+    return new BackupOutcome(
+        vm, host, image, Kind.FAILED, result, removed, all, warnings, foundDamage);
+  }
+
+  public BackupOutcome withDamageFound() {
+    return new BackupOutcome(vm, host, image, kind, result, removed, error, warnings, true);
+  }
+
+  /** The reason why the VM was skipped or is gone. */
+  public String whySkipped() {
+    return warnings.isEmpty() ? "no disk to back up" : warnings.getLast();
+  }
+}

@@ -1,0 +1,103 @@
+package io.intarsia.backup.policy;
+
+import io.intarsia.backup.policy.BackupOutcome.Kind;
+import io.intarsia.backup.take.BackupRequest;
+import io.intarsia.backup.take.BackupResult;
+import io.intarsia.backup.take.ImageName;
+import io.intarsia.backup.take.Vm;
+import io.intarsia.backup.take.VmHost;
+import io.intarsia.bytes.RateLimit;
+import io.intarsia.library.Library;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Backs up VMs one at a time, and applies their retention policies.
+ *
+ * @param isDamage recognizes the errors that mean damage to the store
+ */
+public record BackupRunner(
+    Library library, VmHost host, String hostname, Predicate<Throwable> isDamage) {
+
+  /** Work that must succeed for a backup to begin. */
+  @FunctionalInterface
+  public interface Preparation {
+    void run() throws IOException;
+  }
+
+  /**
+   * Reports an I/O error in the outcome, so that it does not stop the other VMs.
+   *
+   * @param progress also receives the warnings, after the VM's name
+   * @param log receives a line for each disk before it is read
+   */
+  public BackupOutcome run(
+      BackupTask task, Preparation preparation, Progress progress, Consumer<String> log) {
+    Vm vm = task.vm();
+    var warnings = new VmWarnings(vm.name(), progress, new CopyOnWriteArrayList<>());
+    String image = task.image() == null ? ImageName.plain(vm) : task.image();
+    BackupResult result = null;
+    List<Integer> removed = List.of();
+    String error = null;
+    boolean foundDamage = false;
+    try {
+      image = task.image() == null ? ImageName.of(library, vm) : image;
+      preparation.run();
+      result = host.backUp(library, request(task, image, log), warnings);
+      if (result != null) {
+        foundDamage = result.version().foundDamage() || result.version().lost() > 0;
+        removed = BackupRetention.apply(library, image, task.retention(), warnings);
+        error = result.error();
+      }
+    } catch (IOException | UncheckedIOException e) {
+      boolean isInterrupted = Thread.currentThread().isInterrupted();
+      foundDamage |= isDamage.test(e instanceof UncheckedIOException io ? io.getCause() : e);
+      if (result == null && !isInterrupted && !foundDamage && isGone(vm)) {
+        return BackupOutcome.gone(vm, hostname, image);
+      }
+      error =
+          (result == null ? "" : "old backups were not removed: ")
+              + (isInterrupted ? "stopped by a signal" : message(e));
+    }
+    Kind kind = error != null ? Kind.FAILED : result == null ? Kind.SKIPPED : Kind.BACKED_UP;
+    return new BackupOutcome(
+        vm, hostname, image, kind, result, removed, error, warnings.all(), foundDamage);
+  }
+
+  private BackupRequest request(BackupTask task, String image, Consumer<String> log) {
+    return new BackupRequest(
+        task.vm(),
+        hostname,
+        image,
+        Set.copyOf(task.excluded()),
+        task.scratch() == null ? null : Path.of(task.scratch()),
+        task.tracking(),
+        task.freeze(),
+        new RateLimit(task.limitBytesPerSecond()),
+        line -> log.accept(task.vm().name() + ": " + line),
+        task.adopt());
+  }
+
+  private boolean isGone(Vm vm) {
+    try {
+      return host.vms().stream().noneMatch(each -> each.is(vm.uuid()));
+    } catch (IOException e) {
+      return false; // the first error says more
+    }
+  }
+
+  /** The message of a file system error may be just the file name. */
+  static String message(Exception e) {
+    return e instanceof FileSystemException || e.getMessage() == null
+        ? e.toString()
+        : e.getMessage();
+  }
+}
