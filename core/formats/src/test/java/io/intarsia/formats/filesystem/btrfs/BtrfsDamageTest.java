@@ -168,20 +168,27 @@ class BtrfsDamageTest {
     assertThatThrownBy(() -> HostileWalk.walk(fileSystem)).isInstanceOf(MalformedException.class);
   }
 
-  /** An entry of a subvolume's directory that names the top level. */
+  /** An entry of a subvolume's directory that names that subvolume. */
   @Test
   void subvolumesThatHoldThemselves() throws IOException {
     byte[] image = BtrfsImage.small();
-    for (int block : BtrfsImage.treeBlocks(image, -1)) {
+    assertThat(Tree.read(BtrfsImage.open(image)).keySet())
+        .anyMatch(path -> path.startsWith("/sub/nested/"));
+    int patched = 0;
+    for (int block : BtrfsImage.treeBlocks(image, 256)) {
       for (int at = block + 101; at < block + BtrfsImage.NODE - 9; at++) {
-        boolean location = image[at + 8] == (byte) 132 && LittleEndian.i64(image, at) == 257;
-        if (location && LittleEndian.i64(image, at + 9) == -1) {
+        if (image[at + 8] == (byte) 132 && LittleEndian.i64(image, at) == 257) {
           LittleEndian.put64(image, at, 256);
+          patched++;
         }
       }
       BtrfsImage.sealAround(image, block);
     }
+    assertThat(patched).isPositive();
     HostileWalk.walk(BtrfsImage.open(image));
+    assertThat(Tree.read(BtrfsImage.open(image)).keySet())
+        .contains("/sub/nested")
+        .noneMatch(path -> path.startsWith("/sub/nested/"));
   }
 
   @Test
