@@ -159,6 +159,7 @@ class ClusterFailuresTest {
       }
       assertThat(done.status()).as(done.text()).isZero();
       assertThat(done.text()).doesNotContain("\n0 confirmed versions");
+      Kernel.required(); // otherwise the hosts have shared one network
     }
   }
 }

@@ -39,17 +39,10 @@ class FullDiskTest {
     Stored.assertComesBack(store, large, "large");
   }
 
-  /**
-   * A file system of its own, where root can mount one; else the shell's bound once more, for
-   * check-out.
-   */
   @Test
   @Tag("root")
   void fileSystemThatIsFull() throws IOException {
-    if (!Kernel.mounts()) {
-      assertCheckOutRefused();
-      return;
-    }
+    Kernel.required();
     Path disk = directory.resolve("disk");
     Tool.run("mke2fs", "-q", "-F", "-t", "ext4", "-m", "0", disk, "40M");
     Path small = Images.random(directory.resolve("small"), SEED, 1_000_000);
@@ -127,10 +120,6 @@ class FullDiskTest {
 
   @Test
   void checkOutWithoutRoom() throws IOException {
-    assertCheckOutRefused();
-  }
-
-  private void assertCheckOutRefused() throws IOException {
     Path store = directory.resolve("store");
     Stored.create(store);
     Path image = Images.random(directory.resolve("image"), SEED, 3_000_000);

@@ -30,34 +30,28 @@ class BtrfsFreeSpaceTest {
         "-m single -R ^free-space-tree --csum xxhash | space_cache=v1",
       })
   void onlyUnusedBytesBecomeZeros(String make, String mount) throws IOException {
+    Kernel.required();
     Path image = withDeletedFile(make, mount);
     Cli cli = Cli.create(directory.resolve("store"));
     JsonNode result = cli.json("checkin", image, "image", "--free-space", "drop");
-    if (Kernel.mounts()) {
-      assertThat(result.get("droppedBytes").longValue())
-          .isGreaterThanOrEqualTo(DELETED_BYTES * 9 / 10);
-    }
+    assertThat(result.get("droppedBytes").longValue())
+        .isGreaterThanOrEqualTo(DELETED_BYTES * 9 / 10);
     Path out = directory.resolve("out");
     cli.good("checkout", "image", out);
     assertThat(Files.size(out)).isEqualTo(Files.size(image));
     Tool.run("btrfs", "check", "--readonly", "--check-data-csum", out);
-    if (Kernel.mounts()) {
-      Map<String, Entry> before = Kernel.list(image, TOP_LEVEL);
-      Tool.run("btrfs", "device", "scan", "--forget");
-      assertThat(Entry.differences(Kernel.list(out, TOP_LEVEL), before)).isEmpty();
-    }
+    Map<String, Entry> before = Kernel.list(image, TOP_LEVEL);
+    Tool.run("btrfs", "device", "scan", "--forget");
+    assertThat(Entry.differences(Kernel.list(out, TOP_LEVEL), before)).isEmpty();
     assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
   }
 
   private Path withDeletedFile(String make, String mount) throws IOException {
     Path tree = Images.tree(directory.resolve("tree"), 5);
     Path image = directory.resolve("image");
-    String how = Kernel.mounts() ? make : "-r " + tree;
-    Tool.script(directory, "truncate -s 160M " + image + "; mkfs.btrfs -q " + how + " " + image);
+    Tool.script(directory, "truncate -s 160M " + image + "; mkfs.btrfs -q " + make + " " + image);
     Path content = Images.random(directory.resolve("content"), SEED, DELETED_BYTES);
-    if (Kernel.mounts()) {
-      Kernel.mounted(image, "loop," + mount, point -> change(point, tree, content));
-    }
+    Kernel.mounted(image, "loop," + mount, point -> change(point, tree, content));
     return image;
   }
 

@@ -44,11 +44,8 @@ class BtrfsListingTest {
         "-O ^skinny-metadata,^no-holes --csum blake2 -R ^free-space-tree | nodatacow,space_cache=v1",
       })
   void listsWhatTheKernelSees(String make, String mount) throws IOException {
+    Kernel.required();
     Path image = make(make);
-    if (!Kernel.mounts()) {
-      assertFilesOfTheTree(listed(image));
-      return;
-    }
     Kernel.mounted(image, "loop," + mount, BtrfsListingTest::work);
     Map<String, Entry> listed = listed(image);
     Map<String, Entry> expected = Kernel.list(image, TOP_LEVEL);
@@ -57,11 +54,10 @@ class BtrfsListingTest {
     Files.delete(image);
   }
 
-  /** A file system, filled with the tree where no kernel will do that. */
   private static Path make(String options) throws IOException {
     Path image = Files.createTempFile(directory, "btrfs", ".img");
-    String how = Kernel.mounts() ? options : "-r " + tree;
-    Tool.script(directory, "truncate -s 256M " + image + "; mkfs.btrfs -q " + how + " " + image);
+    Tool.script(
+        directory, "truncate -s 256M " + image + "; mkfs.btrfs -q " + options + " " + image);
     return image;
   }
 
@@ -81,7 +77,7 @@ class BtrfsListingTest {
         mknod new-char c 300 70000; mknod new-block b 8 1
         touch -d '2042-01-01 UTC' late; touch -d '1901-12-14 UTC' early
         printf newline > "$(printf 'two\\nlines')"
-        setfattr -n user.comment -v much size-1 || :
+        setfattr -n user.comment -v much size-1
         mkdir snapshots
         btrfs -q subvolume create sub; seq 1 20000 > sub/file; ln sub/file sub/link
         btrfs -q subvolume create sub/nested; cp lines sub/nested/lines
@@ -121,7 +117,9 @@ class BtrfsListingTest {
     return Entry.ofListing(cli.json("ls", "-R", name + ":/"));
   }
 
-  private static void assertFilesOfTheTree(Map<String, Entry> listed) {
+  @Test
+  void listsTheFilesThatMkfsWasGiven() throws IOException {
+    Map<String, Entry> listed = listed(make("-r " + tree));
     Kernel.list(tree)
         .forEach((path, expected) -> {
           if (expected.type().equals("file")) {
@@ -134,24 +132,21 @@ class BtrfsListingTest {
   /** A file that was synced and whose machine then lost power is only in the log. */
   @Test
   void aLogThatWasNotReplayed() throws IOException {
+    Kernel.required();
     Path image = make("-m single");
     Path crashed = directory.resolve("crashed.img");
-    if (Kernel.mounts()) {
-      Kernel.mounted(
-          image,
-          "loop,commit=300",
-          point -> {
-            Tool.script(point, "seq 1 1000 > old; sync -f .");
-            Tool.script(
-                point, "seq 1 2000 > new; sync new; cp --sparse=always " + image + " " + crashed);
-          });
-      Map<String, Entry> listed = listed(crashed);
-      assertThat(listed).containsKey("/old").doesNotContainKey("/new");
-      assertThat(Entry.differences(listed, Kernel.list(crashed, TOP_LEVEL + ",rescue=nologreplay")))
-          .isEmpty();
-      assertThat(cli.json("show", "crashed.img").toString()).contains("The log was not replayed");
-    } else {
-      assertFilesOfTheTree(listed(image));
-    }
+    Kernel.mounted(
+        image,
+        "loop,commit=300",
+        point -> {
+          Tool.script(point, "seq 1 1000 > old; sync -f .");
+          Tool.script(
+              point, "seq 1 2000 > new; sync new; cp --sparse=always " + image + " " + crashed);
+        });
+    Map<String, Entry> listed = listed(crashed);
+    assertThat(listed).containsKey("/old").doesNotContainKey("/new");
+    assertThat(Entry.differences(listed, Kernel.list(crashed, TOP_LEVEL + ",rescue=nologreplay")))
+        .isEmpty();
+    assertThat(cli.json("show", "crashed.img").toString()).contains("The log was not replayed");
   }
 }

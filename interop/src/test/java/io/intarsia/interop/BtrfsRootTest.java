@@ -37,7 +37,6 @@ class BtrfsRootTest {
   /** What a rollback of openSUSE leaves. */
   @Test
   void theDefaultSubvolumeMakesTheRoot() throws IOException {
-    Kernel.required();
     String subvolume = "@/.snapshots/7/snapshot";
     JsonNode partitions = show(disk(subvolume));
     assertThat(partitions.get(1).get("rootDirectory").asString()).isEqualTo("/" + subvolume);
@@ -57,29 +56,25 @@ class BtrfsRootTest {
 
   /** A disk with /boot on ext4 and a system on btrfs, whose release file is a link as usual. */
   private Path disk(String subvolume) throws IOException {
-    String make = Kernel.mounts() ? "" : " -r system";
+    Kernel.required();
     Tool.script(
         directory,
         """
-        mkdir -p boot tree/usr/lib tree/etc system/%1$s
+        mkdir -p boot tree/usr/lib tree/etc
         echo kernel > boot/vmlinuz; echo ID=test > tree/usr/lib/os-release
         ln -s ../usr/lib/os-release tree/etc/os-release
-        cp -a tree/. system/%1$s
-        truncate -s 112M btrfs; mkfs.btrfs -q -m single%2$s btrfs
-        """
-            .formatted(subvolume, make));
+        truncate -s 112M btrfs; mkfs.btrfs -q -m single btrfs
+        """);
     Path btrfs = directory.resolve("btrfs");
-    if (Kernel.mounts()) {
-      String fill =
-          """
-          path=; for name in $(echo '%s' | tr / ' '); do
-            path=$path$name; btrfs -q subvolume create "$path"; path=$path/; done
-          cp -a '%s/.' "$path"
-          case $path in *7*) btrfs subvolume set-default "$path";; esac
-          """
-              .formatted(subvolume, directory.resolve("tree"));
-      Kernel.mounted(btrfs, "loop", point -> Tool.script(point, fill));
-    }
+    String fill =
+        """
+        path=; for name in $(echo '%s' | tr / ' '); do
+          path=$path$name; btrfs -q subvolume create "$path"; path=$path/; done
+        cp -a '%s/.' "$path"
+        case $path in *7*) btrfs subvolume set-default "$path";; esac
+        """
+            .formatted(subvolume, directory.resolve("tree"));
+    Kernel.mounted(btrfs, "loop", point -> Tool.script(point, fill));
     Path boot = Images.ext(directory.resolve("ext"), "-t ext4", directory.resolve("boot"), "16M");
     Path disk =
         Images.disk(

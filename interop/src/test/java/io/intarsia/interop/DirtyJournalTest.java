@@ -23,16 +23,13 @@ class DirtyJournalTest {
   @ValueSource(
       strings = {
         "-t ext4 -b 1024",
+        "-t ext4 -b 2048 -J size=4",
         "-t ext4 -b 4096",
         "-t ext3 -b 1024",
         "-t ext4 -b 1024 -O ^64bit,^metadata_csum",
       })
   @Tag("variants")
   void journalWrittenByTools(String options) throws IOException {
-    assertReplayed(options);
-  }
-
-  private void assertReplayed(String options) throws IOException {
     Path tree = Images.tree(directory.resolve("tree"), 6);
     Path before = Images.ext(directory.resolve("before"), options, tree, "24M");
     Path after = Files.copy(before, directory.resolve("after"));
@@ -85,18 +82,12 @@ class DirtyJournalTest {
     Stored.assertIs(store, "image", image);
   }
 
-  /**
-   * An image copied while the kernel writes to it, as of a machine that lost its power. Without
-   * root e2fsprogs make the journal, once more with its checksums of the other kind.
-   */
+  /** An image copied while the kernel writes to it, as after a power failure. */
   @ParameterizedTest
   @ValueSource(strings = {"data=ordered", "data=journal", "data=writeback,journal_async_commit"})
   @Tag("root")
   void journalOfRunningMachine(String options) throws IOException {
-    if (!Kernel.mounts()) {
-      assertReplayed("-t ext4 -b 2048 -J size=4");
-      return;
-    }
+    Kernel.required();
     Path tree = Images.tree(directory.resolve("tree"), 7);
     Path image = Images.ext(directory.resolve("image"), "-t ext4 -J size=8", tree, "64M");
     Path copy = directory.resolve("copy");

@@ -61,13 +61,12 @@ class ExfatListingTest {
         "-c 4096 | 20",
         "-c 131072 --pack-bitmap | 64",
       })
-  void listsWhatTheMountShows(String options, int mebibytes) throws IOException {
+  void listsWhatExfatFuseShows(String options, int mebibytes) throws IOException {
+    Kernel.required();
     Path image = Images.random(directory.resolve("volume"), mebibytes, mebibytes << 20);
     Tool.script(Path.of("/"), "mkfs.exfat " + options + " " + image);
-    if (Kernel.mounts()) {
-      Kernel.mounted(image, TYPE, "loop", point -> Tool.script(point, TREE));
-      Tool.run("fsck.exfat", "-n", image);
-    }
+    Kernel.mounted(image, TYPE, "loop", point -> Tool.script(point, TREE));
+    Tool.run("fsck.exfat", "-n", image);
     String name = "volume" + mebibytes;
     JsonNode result = cli.json("checkin", image, name, "--free-space", "drop");
     JsonNode understood = result.get("understood").get(0);
@@ -78,12 +77,8 @@ class ExfatListingTest {
     cli.good("checkout", name, out);
     Tool.run("fsck.exfat", "-n", out);
     Map<String, Entry> listed = Entry.ofListing(cli.json("ls", "-R", name + ":/"));
-    if (Kernel.mounts()) {
-      assertThat(Entry.differences(listed, list(image))).isEmpty();
-      assertThat(Entry.differences(list(out), list(image))).isEmpty();
-    } else {
-      assertThat(listed).containsOnlyKeys("/");
-    }
+    assertThat(Entry.differences(listed, list(image))).isEmpty();
+    assertThat(Entry.differences(list(out), list(image))).isEmpty();
     assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
     Files.delete(out);
     Files.delete(image);

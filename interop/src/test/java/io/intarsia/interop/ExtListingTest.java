@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** {@code ls -R --json} of ext2, ext3 and ext4 of many kinds says what the judges say. */
+/** {@code ls -R --json} of ext2, ext3 and ext4 of many kinds agrees with debugfs and the kernel. */
 class ExtListingTest {
   @TempDir static Path directory = Path.of("");
   private static Path tree = Path.of("");
@@ -32,45 +32,83 @@ class ExtListingTest {
     cli = Cli.create(directory.resolve("store"));
   }
 
-  /** Options of mke2fs. */
-  static List<String> kinds() {
-    return List.of(
-        "-t ext2 -b 1024",
-        "-t ext2 -b 4096 -I 128",
-        "-t ext2 -b 1024 -r 0",
-        "-t ext2 -b 1024 -O ^sparse_super,^resize_inode,^filetype -g 2048",
-        "-t ext3 -b 2048",
-        "-t ext3 -b 1024 -I 128 -O ^resize_inode,^dir_index",
-        "-t ext4 -b 1024",
-        "-t ext4 -b 2048 -O ^64bit -g 4096",
-        "-t ext4 -b 4096",
-        "-t ext4 -b 4096 -I 128 -O ^metadata_csum",
-        "-t ext4 -b 4096 -E lazy_itable_init=0,lazy_journal_init=0",
-        "-t ext4 -b 4096 -O ^has_journal -E stride=4,stripe_width=16",
-        "-t ext4 -b 8192 -J size=16",
-        "-t ext4 -b 16384 -J size=20",
-        "-t ext4 -b 65536 -O ^has_journal",
-        "-t ext4 -b 1024 -O ^metadata_csum,uninit_bg,64bit -g 1024",
-        "-t ext4 -b 4096 -O meta_bg,^resize_inode,^flex_bg -g 1024",
-        "-t ext4 -b 1024 -O sparse_super2,^resize_inode -g 2048",
-        "-t ext4 -b 4096 -O bigalloc -C 16384",
-        "-t ext4 -b 1024 -O bigalloc -C 8192",
-        "-t ext4 -b 4096 -O bigalloc,^metadata_csum,uninit_bg -C 65536",
-        "-t ext4 -b 1024 -I 256 -O inline_data",
-        "-t ext4 -b 4096 -I 1024 -O inline_data",
-        "-t ext4 -b 1024 -O metadata_csum_seed",
-        "-t ext4 -b 1024 -O ^extent,^64bit,^flex_bg",
-        "-t ext4 -b 4096 -O quota,project,large_dir,ea_inode,verity,encrypt",
-        "-t ext4 -b 4096 -O casefold -E encoding=utf8",
-        "-t ext4 -b 1024 -O fast_commit,orphan_file -E packed_meta_blocks=1",
-        "-t ext4 -b 4096 -O mmp,^dir_nlink,^huge_file,^extra_isize");
+  /** Options of mke2fs that need large block sizes, quotas or Unicode support in the kernel. */
+  private static final List<String> MAY_NOT_MOUNT =
+      List.of(
+          "-t ext4 -b 8192 -J size=16",
+          "-t ext4 -b 16384 -J size=20",
+          "-t ext4 -b 65536 -O ^has_journal",
+          "-t ext4 -b 4096 -O quota,project,large_dir,ea_inode,verity,encrypt",
+          "-t ext4 -b 4096 -O casefold -E encoding=utf8");
+
+  /** Options of mke2fs that every kernel mounts. */
+  private static final List<String> MUST_MOUNT =
+      List.of(
+          "-t ext2 -b 1024",
+          "-t ext2 -b 4096 -I 128",
+          "-t ext2 -b 1024 -r 0",
+          "-t ext2 -b 1024 -O ^sparse_super,^resize_inode,^filetype -g 2048",
+          "-t ext3 -b 2048",
+          "-t ext3 -b 1024 -I 128 -O ^resize_inode,^dir_index",
+          "-t ext4 -b 1024",
+          "-t ext4 -b 2048 -O ^64bit -g 4096",
+          "-t ext4 -b 4096",
+          "-t ext4 -b 4096 -I 128 -O ^metadata_csum",
+          "-t ext4 -b 4096 -E lazy_itable_init=0,lazy_journal_init=0",
+          "-t ext4 -b 4096 -O ^has_journal -E stride=4,stripe_width=16",
+          "-t ext4 -b 1024 -O ^metadata_csum,uninit_bg,64bit -g 1024",
+          "-t ext4 -b 4096 -O meta_bg,^resize_inode,^flex_bg -g 1024",
+          "-t ext4 -b 1024 -O sparse_super2,^resize_inode -g 2048",
+          "-t ext4 -b 4096 -O bigalloc -C 16384",
+          "-t ext4 -b 1024 -O bigalloc -C 8192",
+          "-t ext4 -b 4096 -O bigalloc,^metadata_csum,uninit_bg -C 65536",
+          "-t ext4 -b 1024 -I 256 -O inline_data",
+          "-t ext4 -b 4096 -I 1024 -O inline_data",
+          "-t ext4 -b 1024 -O metadata_csum_seed",
+          "-t ext4 -b 1024 -O ^extent,^64bit,^flex_bg",
+          "-t ext4 -b 4096 -O large_dir,ea_inode,verity,encrypt",
+          "-t ext4 -b 1024 -O fast_commit,orphan_file -E packed_meta_blocks=1",
+          "-t ext4 -b 4096 -O mmp,^dir_nlink,^huge_file,^extra_isize");
+
+  static Stream<String> mountable() {
+    return Stream.concat(
+        MUST_MOUNT.stream(), MAY_NOT_MOUNT.stream().filter(ExtListingTest::mounts));
+  }
+
+  static Stream<String> unmountable() {
+    return MAY_NOT_MOUNT.stream().filter(options -> !mounts(options));
+  }
+
+  private static boolean mounts(String options) {
+    Tool.script(directory, "rm -f probe.img; mke2fs -q -F " + options + " probe.img 256M");
+    return Kernel.takes(directory.resolve("probe.img"), "loop");
   }
 
   @ParameterizedTest
-  @MethodSource("kinds")
+  @MethodSource("mountable")
   @Tag("root")
-  void listsWhatTheJudgesSee(String options) throws IOException {
+  void listsWhatDebugfsAndTheKernelSee(String options) throws IOException {
     Path image = make(options);
+    Map<String, Entry> listed = listed(image);
+    assertThat(Entry.differences(listed, Debugfs.list(image))).isEmpty();
+    Kernel.required();
+    assertThat(Entry.differences(listed, Kernel.list(image, "ro,loop"))).isEmpty();
+    Kernel.mounted(image, "loop", ExtListingTest::work);
+    assertThat(Entry.differences(listed(image), Kernel.list(image, "ro,loop"))).isEmpty();
+    Files.delete(image);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("unmountable")
+  @Tag("root")
+  void listsWhatDebugfsSees(String options) throws IOException {
+    Path image = make(options);
+    assertThat(Entry.differences(listed(image), Debugfs.list(image))).isEmpty();
+    Files.delete(image);
+  }
+
+  /** Adds what mke2fs cannot copy without root. */
+  private static void addSpecialFiles(Path image) {
     Debugfs.change(
         image,
         "mknod char-device c 5 1",
@@ -83,19 +121,6 @@ class ExtListingTest {
         "ea_set size-60 user.comment " + "much".repeat(40),
         "ea_set many security.selinux system_u:object_r:etc_t:s0");
     Tool.upTo(1, "e2fsck", "-fy", image);
-    Map<String, Entry> listed = listed(image);
-    assertThat(Entry.differences(listed, Debugfs.list(image))).isEmpty();
-    if (Kernel.mounts()) {
-      String readOnly = readOnly(image);
-      Map<String, Entry> expected = new TreeMap<>();
-      if (Kernel.mountedIfTaken(image, readOnly, point -> expected.putAll(Kernel.list(point)))) {
-        assertThat(Entry.differences(listed, expected)).isEmpty();
-      }
-      if (Kernel.mountedIfTaken(image, "loop", ExtListingTest::work)) {
-        assertThat(Entry.differences(listed(image), Kernel.list(image, readOnly))).isEmpty();
-      }
-    }
-    Files.delete(image);
   }
 
   /** A file system that its tree fits into, named by its options. */
@@ -105,6 +130,7 @@ class ExtListingTest {
     command.addAll(List.of(options.split(" ", -1)));
     command.addAll(List.of("-d", tree, image, options.contains("65536") ? "256M" : "64M"));
     Tool.run(command.toArray());
+    addSpecialFiles(image);
     return image;
   }
 
@@ -130,11 +156,6 @@ class ExtListingTest {
         """);
   }
 
-  /** Without replay where there is a journal; ext2, which has none, refuses to be told so. */
-  private static String readOnly(Path image) {
-    return Kernel.takes(image, "ro,loop,noload") ? "ro,loop,noload" : "ro,loop";
-  }
-
   private static Map<String, Entry> listed(Path image) {
     String name = image.getFileName().toString();
     JsonNode result = cli.json("checkin", image, name);
@@ -150,28 +171,25 @@ class ExtListingTest {
     assertThat(Debugfs.list(makeEmpty())).containsKey("/lost+found");
   }
 
-  /** Made by mke2fs and, where the kernel may, by truncate: sizes beyond what is kept inline. */
+  /** Made by mke2fs and by truncate: sizes beyond what is kept inline. */
   @ParameterizedTest
   @ValueSource(strings = {"-b 1024", "-b 4096 -I 1024"})
   @Tag("root")
   void inlineDataMayBeShorterThanTheFile(String options) throws IOException {
+    Kernel.required();
     Path holes = Files.createTempDirectory(directory, "holes");
     Tool.script(holes, "truncate -s 100 h100; truncate -s 1M hole; printf short > short");
     Path image = directory.resolve("inline" + options.replace(" ", "") + ".img");
     Images.ext(image, "-t ext4 -O inline_data " + options, holes, "8M");
-    if (Kernel.mounts()) {
-      Kernel.mounted(
-          image,
-          "loop",
-          point ->
-              Tool.script(point, "printf abc > abc; truncate -s 70000 abc; truncate -s 90 short"));
-    }
+    Kernel.mounted(
+        image,
+        "loop",
+        point ->
+            Tool.script(point, "printf abc > abc; truncate -s 70000 abc; truncate -s 90 short"));
     Tool.run("e2fsck", "-fn", image);
     Map<String, Entry> listed = listed(image);
     assertThat(listed).containsKeys("/h100", "/hole", "/short");
-    if (Kernel.mounts()) {
-      assertThat(Entry.differences(listed, Kernel.list(image, readOnly(image)))).isEmpty();
-    }
+    assertThat(Entry.differences(listed, Kernel.list(image, "ro,loop"))).isEmpty();
     String name = image.getFileName().toString();
     Path out = directory.resolve(name + ".d");
     cli.good("extract", name + ":/", out);

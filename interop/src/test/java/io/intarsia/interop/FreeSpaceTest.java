@@ -44,13 +44,10 @@ class FreeSpaceTest {
     assertThat(Files.size(out)).isEqualTo(Files.size(image));
     Tool.run("e2fsck", "-fn", out);
     assertThat(Entry.differences(Debugfs.list(out), Debugfs.list(image))).isEmpty();
-    if (Kernel.mounts() && Kernel.takes(image, "ro,loop,noload")) {
-      assertThat(
-              Entry.differences(
-                  Kernel.list(out, "ro,loop,noload"), Kernel.list(image, "ro,loop,noload")))
-          .isEmpty();
-    }
     assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
+    Kernel.required();
+    assertThat(Entry.differences(Kernel.list(out, "ro,loop"), Kernel.list(image, "ro,loop")))
+        .isEmpty();
   }
 
   private Path withDeletedFile(String options) throws IOException {

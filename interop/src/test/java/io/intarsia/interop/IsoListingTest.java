@@ -101,6 +101,7 @@ class IsoListingTest {
     extracted.keySet().remove("/");
     assertThat(Entry.differences(withoutLinkTimes(listed), withoutLinkTimes(extracted))).isEmpty();
     Files.delete(image);
+    Kernel.required(); // otherwise the tree has no devices or other owners
   }
 
   /** Genisoimage moves deep directories below one of its own; boot catalogs are files. */

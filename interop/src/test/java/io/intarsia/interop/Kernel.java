@@ -35,12 +35,18 @@ public final class Kernel {
 
   private Kernel() {}
 
-  /** Whether this process can mount images. */
+  /**
+   * Whether this process can mount images. A test that does less without must call {@link
+   * #required}.
+   */
   public static boolean mounts() {
     return MOUNTS;
   }
 
-  /** Skips a test where this process cannot mount images; {@code ./check} refuses such a root. */
+  /**
+   * Skips the rest of a test if this process cannot mount images; {@code ./check} refuses such a
+   * root.
+   */
   public static void required() {
     assumeTrue(MOUNTS, "needs root and loop devices");
   }
@@ -102,11 +108,6 @@ public final class Kernel {
     }
   }
 
-  /** Likewise where this kernel can mount it so: not every block size, not every feature. */
-  public static boolean mountedIfTaken(Path image, String options, Consumer<Path> work) {
-    return mountAnd(image, "auto", options, work).status() == 0;
-  }
-
   private static Tool mountAnd(Path image, String type, String options, Consumer<Path> work) {
     try {
       Path point = Files.createTempDirectory("mounted");
@@ -138,9 +139,12 @@ public final class Kernel {
     }
   }
 
-  /** Whether this kernel can mount the image so. */
+  /**
+   * Whether this kernel can mount the image. Use it to choose cases, never to leave out an
+   * assertion.
+   */
   static boolean takes(Path image, String options) {
-    return mountedIfTaken(image, options, _ -> {});
+    return mountAnd(image, "auto", options, _ -> {}).status() == 0;
   }
 
   /** Everything in the image, by path. */

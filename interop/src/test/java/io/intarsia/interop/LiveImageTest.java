@@ -21,7 +21,6 @@ import tools.jackson.databind.JsonNode;
 class LiveImageTest {
   private static final String NESTED = "/live/filesystem.squashfs";
 
-  /** Only root can unpack them. */
   private static final String DEVICES = "-p 'console c 600 0 5 5 1' -p 'disk b 660 0 6 8 0'";
 
   private static final int PARTITION_SECTOR = 2048;
@@ -41,7 +40,7 @@ class LiveImageTest {
         echo kernel > cd/boot/vmlinuz
         mksquashfs tree cd/live/filesystem.squashfs -noappend -no-progress -quiet -comp xz \
         """
-            + (Kernel.mounts() ? DEVICES : ""));
+            + DEVICES);
     cli = Cli.create(directory.resolve("store"));
   }
 
@@ -64,12 +63,13 @@ class LiveImageTest {
       assertThat(each.get("problem").asString("")).matches("|same file system as p0");
     }
     String nested = name + ":" + place + NESTED;
-    assertThat(Entry.differences(listed(nested + ":/"), judged())).isEmpty();
     assertThat(cli.good("cat", nested + ":/etc/os-release"))
         .isEqualTo(Files.readAllBytes(directory.resolve("tree/etc/os-release")));
     assertThat(cli.good("cat", name + ":" + NESTED)).isEqualTo(Files.readAllBytes(squash));
     assertFound(name, place + NESTED);
     assertThat(cli.json("digest", name).get("sha256").asString()).isEqualTo(Tool.sha256(image));
+    Kernel.required();
+    assertThat(Entry.differences(listed(nested + ":/"), Kernel.list(squash, "ro,loop"))).isEmpty();
   }
 
   /** The ISO in the first partition of a disk. */
@@ -91,16 +91,6 @@ class LiveImageTest {
 
   private static Map<String, Entry> listed(String path) {
     return Entry.ofListing(cli.json("ls", "-R", path));
-  }
-
-  /** Who unpacks without root changes owners and makes no devices. */
-  private static Map<String, Entry> judged() throws IOException {
-    if (Kernel.mounts()) {
-      return Kernel.list(squash, "ro,loop");
-    }
-    Path unpacked = Files.createTempDirectory(directory, "unpacked").resolve("root");
-    Tool.run("unsquashfs", "-no-progress", "-quiet", "-dest", unpacked, squash);
-    return Kernel.list(unpacked);
   }
 
   private static void assertFound(String name, String place) {

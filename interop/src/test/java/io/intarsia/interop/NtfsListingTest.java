@@ -94,23 +94,25 @@ class NtfsListingTest {
   @MethodSource("kinds")
   @Tag("root")
   void listsWhatNtfs3gShows(String options) throws IOException {
+    Kernel.required();
     Path image = Ntfs.make(directory.resolve("volume" + options.replace(' ', '_')), options, "64M");
     String name = image.getFileName().toString();
-    if (Kernel.mounts()) {
-      Ntfs.work(image, "", TREE);
-      if (options.startsWith("-c 4096") || options.startsWith("-c 512")) {
-        Ntfs.work(image, ",compression", COMPRESSED);
-      }
-      Ntfs.work(
-          image, ",special_files=wsl", "mkdir wsl; cd wsl; ln -s a b; mkfifo f; mknod c c 1 3");
-      assertThat(Entry.differences(listed(image, name), Ntfs.list(image))).isEmpty();
-      assertSameAttributes(image, name);
-    } else {
-      Tool.run("ntfscp", image, Images.random(directory.resolve("random"), 7, 700_000), "file");
-      assertThat(listed(image, name)).hasSize(2);
-      assertThat(cli.good("cat", name + ":/file")).isEqualTo(Tool.output("ntfscat", image, "file"));
+    Ntfs.work(image, "", TREE);
+    if (options.startsWith("-c 4096") || options.startsWith("-c 512")) {
+      Ntfs.work(image, ",compression", COMPRESSED);
     }
+    Ntfs.work(image, ",special_files=wsl", "mkdir wsl; cd wsl; ln -s a b; mkfifo f; mknod c c 1 3");
+    assertThat(Entry.differences(listed(image, name), Ntfs.list(image))).isEmpty();
+    assertSameAttributes(image, name);
     Files.delete(image);
+  }
+
+  @Test
+  void readsWhatNtfscpWrote() throws IOException {
+    Path image = Ntfs.make(directory.resolve("copied"), "-c 4096", "8M");
+    Tool.run("ntfscp", image, Images.random(directory.resolve("random"), 7, 700_000), "file");
+    assertThat(listed(image, "copied")).hasSize(2);
+    assertThat(cli.good("cat", "copied:/file")).isEqualTo(Tool.output("ntfscat", image, "file"));
   }
 
   private static Map<String, Entry> listed(Path image, String name) {
@@ -146,28 +148,21 @@ class NtfsListingTest {
   @ValueSource(strings = {"-c 512", "-c 4096"})
   @Tag("root")
   void dropsOnlyFreeSpace(String options) throws IOException {
+    Kernel.required();
     Path image = Ntfs.make(directory.resolve("dropped"), options, "32M");
     Path deleted = Images.random(directory.resolve("deleted"), 11, DELETED_BYTES);
-    if (Kernel.mounts()) {
-      Ntfs.work(
-          image,
-          "",
-          "cp "
-              + deleted
-              + " deleted; mkdir d; cp "
-              + deleted
-              + " d/kept; sync deleted; rm deleted");
-    }
+    Ntfs.work(
+        image,
+        "",
+        "cp " + deleted + " deleted; mkdir d; cp " + deleted + " d/kept; sync deleted; rm deleted");
     String name = "dropped" + options.replace(' ', '_');
     JsonNode result = cli.json("checkin", image, name, "--free-space", "drop");
     Path out = directory.resolve("out");
     cli.good("checkout", name, out);
     assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
     Tool.run("ntfsresize", "--info", "--force", out);
-    if (Kernel.mounts()) {
-      assertThat(result.get("droppedBytes").longValue()).isGreaterThan(DELETED_BYTES * 9L / 10);
-      assertThat(Entry.differences(Ntfs.list(out), Ntfs.list(image))).isEmpty();
-    }
+    assertThat(result.get("droppedBytes").longValue()).isGreaterThan(DELETED_BYTES * 9L / 10);
+    assertThat(Entry.differences(Ntfs.list(out), Ntfs.list(image))).isEmpty();
     Files.delete(out);
   }
 

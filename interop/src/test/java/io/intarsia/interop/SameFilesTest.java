@@ -112,18 +112,16 @@ class SameFilesTest {
     switch (kind) {
       case XFS -> {
         Path empty = Files.createDirectories(directory.resolve("empty"));
-        Kernel.required(); // mkfs.xfs takes no names with spaces
         XfsImages.make(image, "-b size=4096", empty, 100L << 20);
-        copy(image, kind, "");
+        copy(image, kind);
       }
       case BTRFS, BTRFS_COMPRESSED -> {
-        String fill = Kernel.mounts() ? "" : " -r " + tree;
-        script("truncate -s 128M $0; mkfs.btrfs -q " + kind.options + fill + " $0", image);
-        copy(image, kind, "");
+        script("truncate -s 128M $0; mkfs.btrfs -q " + kind.options + " $0", image);
+        copy(image, kind);
       }
       case NTFS -> {
         Ntfs.make(image, kind.options, "32M");
-        copy(image, kind, "for f; do ntfscp -q $0 \"tree/$f\" \"${f##*/}\"; done");
+        copy(image, kind);
       }
       case FAT32 ->
           script(
@@ -143,15 +141,12 @@ class SameFilesTest {
     }
   }
 
-  /** Copies the tree's files in their order: in a mount, or else with a script. */
-  private static void copy(Path image, Kind kind, String otherwise) {
-    if (Kernel.mounts()) {
-      String copy = "cd \"$TREE\"; cp --parents -t \"$0\" \"$@\"";
-      String options = kind.mount.isEmpty() ? "loop" : "loop," + kind.mount;
-      Kernel.mounted(image, options, point -> script(copy.replace("$TREE", tree + ""), point));
-    } else if (!otherwise.isEmpty()) {
-      script(otherwise, image);
-    }
+  /** Copies the tree's files in their order. */
+  private static void copy(Path image, Kind kind) {
+    Kernel.required();
+    String copy = "cd \"$TREE\"; cp --parents -t \"$0\" \"$@\"";
+    String options = kind.mount.isEmpty() ? "loop" : "loop," + kind.mount;
+    Kernel.mounted(image, options, point -> script(copy.replace("$TREE", tree + ""), point));
   }
 
   /** A script in the tests' directory; its words are an image and the paths in their order. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** {@code ls -R --json} of squashfs of all kinds says what the kernel says, or else unsquashfs. */
+/** {@code ls -R --json} of squashfs of all kinds agrees with the kernel or unsquashfs. */
 class SquashfsListingTest {
   @TempDir static Path directory = Path.of("");
   private static Cli cli = Cli.at(Path.of(""));
@@ -30,7 +30,6 @@ class SquashfsListingTest {
       strings = {
         "-comp gzip",
         "-comp gzip -b 4K -no-fragments",
-        "-comp lzma -b 64K",
         "-comp lzo -b 1M",
         "-comp xz -b 256K",
         "-comp lz4 -b 16K -Xhc",
@@ -38,12 +37,26 @@ class SquashfsListingTest {
         "-noI -noD -noF -noX -no-duplicates",
       })
   @Tag("root")
-  void listsWhatTheJudgesSee(String options) throws IOException {
+  void listsWhatTheKernelSees(String options) throws IOException {
     Path image = make(options);
     Map<String, Entry> listed = listed(image);
     assertThat(listed).hasSizeGreaterThan(700).containsKeys("/char-device", "/block-device");
-    assertThat(Entry.differences(listed, judged(image))).isEmpty();
+    Kernel.required();
+    assertThat(Entry.differences(listed, Kernel.list(image, "ro,loop"))).isEmpty();
     Files.delete(image);
+  }
+
+  /** Linux does not support LZMA in squashfs. */
+  @Test
+  @Tag("root")
+  void listsWhatUnsquashfsUnpacksFromLzma() throws IOException {
+    Path image = make("-comp lzma -b 64K");
+    Map<String, Entry> listed = listed(image);
+    assertThat(listed).hasSizeGreaterThan(700).containsKeys("/char-device", "/block-device");
+    Kernel.required(); // without root, unsquashfs changes owners and creates no devices
+    Path unpacked = directory.resolve("unpacked");
+    Tool.run("unsquashfs", "-no-progress", "-quiet", "-dest", unpacked, image);
+    assertThat(Entry.differences(listed, Kernel.list(unpacked))).isEmpty();
   }
 
   private static Path make(String options) throws IOException {
@@ -56,17 +69,6 @@ class SquashfsListingTest {
             + " -p 'char-device c 644 0 70000 5 1' -p 'block-device b 600 70000 0 8 300' "
             + options);
     return image;
-  }
-
-  /** Without root, unsquashfs changes owners and makes no devices. */
-  private static Map<String, Entry> judged(Path image) throws IOException {
-    Kernel.required();
-    if (Kernel.takes(image, "ro,loop")) {
-      return Kernel.list(image, "ro,loop");
-    }
-    Path unpacked = Files.createTempDirectory(directory, "unpacked").resolve("root");
-    Tool.run("unsquashfs", "-no-progress", "-quiet", "-dest", unpacked, image);
-    return Kernel.list(unpacked);
   }
 
   private static Map<String, Entry> listed(Path image) {

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,44 +42,71 @@ class XfsListingTest {
     cli = Cli.create(directory.resolve("store"));
   }
 
-  /** Options of mkfs.xfs. */
-  static List<String> kinds() {
-    return List.of(
-        "-m crc=0 -b size=512 -i size=256 -n ftype=0",
-        "-m crc=0 -b size=4096 -n size=65536",
-        "-b size=1024 -n size=8192",
-        "-b size=2048 -n version=ci -i size=1024",
-        "-b size=4096 -d agcount=4 -m rmapbt=1",
-        "-b size=4096 -n size=65536 -s size=4096 -i size=2048",
-        "-b size=4096 -i sparse=0 -m finobt=0,reflink=0,bigtime=0,inobtcount=0",
-        "-b size=4096 -i nrext64=1 -l su=32768 -d su=64k,sw=2",
-        "-b size=16384",
-        "-b size=65536");
+  /** Options of mkfs.xfs that every kernel mounts. */
+  private static final List<String> MUST_MOUNT =
+      List.of(
+          "-b size=1024 -n size=8192",
+          "-b size=4096 -d agcount=4 -m rmapbt=1",
+          "-b size=4096 -n size=65536 -s size=4096 -i size=2048",
+          "-b size=4096 -i sparse=0 -m finobt=0,reflink=0,bigtime=0,inobtcount=0");
+
+  /** Those that newer kernels have dropped, or that older ones lack. */
+  private static final List<String> MAY_NOT_MOUNT =
+      List.of(
+          "-m crc=0 -b size=512 -i size=256 -n ftype=0",
+          "-m crc=0 -b size=4096 -n size=65536",
+          "-b size=2048 -n version=ci -i size=1024",
+          "-b size=4096 -i nrext64=1 -l su=32768 -d su=64k,sw=2",
+          "-b size=16384",
+          "-b size=65536");
+
+  static List<String> mountable() throws IOException {
+    List<String> kinds = new ArrayList<>(MUST_MOUNT);
+    for (String options : MAY_NOT_MOUNT) {
+      Path image = make(options);
+      if (Kernel.takes(image, READ_ONLY)) {
+        kinds.add(options);
+      }
+      Files.delete(image);
+    }
+    return kinds;
+  }
+
+  static Stream<String> unmountable() throws IOException {
+    List<String> mountable = mountable();
+    return MAY_NOT_MOUNT.stream().filter(options -> !mountable.contains(options));
+  }
+
+  private static Path make(String options) throws IOException {
+    long size = options.contains("65536") || options.contains("16384") ? 600 : 100;
+    Path image = Files.createTempFile(directory, "xfs", ".img");
+    return XfsImages.make(image, options, plain, size * MEBIBYTE);
   }
 
   @ParameterizedTest
-  @MethodSource("kinds")
-  void listsWhatTheJudgesSee(String options) throws IOException {
-    long size = options.contains("65536") || options.contains("16384") ? 600 : 100;
-    Path image = Files.createTempFile(directory, "xfs", ".img");
-    XfsImages.make(image, options, plain, size * MEBIBYTE);
+  @MethodSource("mountable")
+  void listsWhatTheKernelSees(String options) throws IOException {
+    Kernel.required();
+    Path image = make(options);
     TreeSet<String> attributes = new TreeSet<>();
-    boolean taken =
-        Kernel.mounts()
-            && Kernel.mountedIfTaken(
-                image,
-                "loop",
-                point -> {
-                  work(point);
-                  attributes.addAll(XfsAttributes.ofKernel(point.resolve("attributes")));
-                });
-    if (taken) {
-      assertThat(Entry.differences(listed(image), Kernel.list(image, READ_ONLY))).isEmpty();
-      assertThat(XfsAttributes.ofReader(image)).isEqualTo(attributes).hasSizeGreaterThan(100);
-      Tool.run("xfs_repair", "-n", "-o", "force_geometry", image);
-    } else {
-      assertThat(Entry.differences(anyTime(listed(image)), anyTime(Kernel.list(plain)))).isEmpty();
-    }
+    Kernel.mounted(
+        image,
+        "loop",
+        point -> {
+          work(point);
+          attributes.addAll(XfsAttributes.ofKernel(point.resolve("attributes")));
+        });
+    assertThat(Entry.differences(listed(image), Kernel.list(image, READ_ONLY))).isEmpty();
+    assertThat(XfsAttributes.ofReader(image)).isEqualTo(attributes).hasSizeGreaterThan(100);
+    Tool.run("xfs_repair", "-n", "-o", "force_geometry", image);
+    Files.delete(image);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("unmountable")
+  void listsTheFilesThatMkfsWasGiven(String options) throws IOException {
+    Path image = make(options);
+    assertThat(Entry.differences(anyTime(listed(image)), anyTime(Kernel.list(plain)))).isEmpty();
     Files.delete(image);
   }
 
@@ -157,13 +186,26 @@ class XfsListingTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "-m crc=0 -b size=512 -i size=256",
         "-b size=1024 -d agcount=2",
         "-b size=4096 -m rmapbt=1",
       })
-  void onlyUnusedBlocksBecomeZeros(String options) throws IOException {
+  void theKernelSeesTheSameFilesWithoutFreeSpace(String options) throws IOException {
+    Path image = directory.resolve("full" + options.length());
+    Path out = withoutFreeSpace(image, options);
+    Kernel.required();
+    assertThat(Entry.differences(Kernel.list(out, READ_ONLY), Kernel.list(image, READ_ONLY)))
+        .isEmpty();
+  }
+
+  @Test
+  void xfsRepairAcceptsVersion4WithoutFreeSpace() throws IOException {
+    Path out = withoutFreeSpace(directory.resolve("version4"), "-m crc=0 -b size=512 -i size=256");
+    assertThat(Entry.differences(anyTime(listed(out)), anyTime(Kernel.list(plain)))).isEmpty();
+  }
+
+  private static Path withoutFreeSpace(Path image, String options) throws IOException {
     int size = 48 << 20;
-    Path image = Images.random(directory.resolve("full" + options.length()), 9, size);
+    Images.random(image, 9, size);
     XfsImages.make(image, options, plain, size);
     String name = image.getFileName().toString();
     JsonNode result = cli.json("checkin", image, name, "--free-space", "drop");
@@ -172,9 +214,6 @@ class XfsListingTest {
     cli.good("checkout", name, out);
     Tool.run("xfs_repair", "-n", "-o", "force_geometry", out);
     assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
-    if (Kernel.mounts() && Kernel.takes(image, READ_ONLY)) {
-      assertThat(Entry.differences(Kernel.list(out, READ_ONLY), Kernel.list(image, READ_ONLY)))
-          .isEmpty();
-    }
+    return out;
   }
 }
