@@ -55,6 +55,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
   List<String> mirror(String destination) {
     List<String> words = new ArrayList<>(List.of("mirror", destination));
     option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE);
+    option(words, "--verify", Key.MIRROR_VERIFY);
     return words;
   }
 

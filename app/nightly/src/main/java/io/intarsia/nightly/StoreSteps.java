@@ -4,7 +4,9 @@ import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.mirror.KnownMirrors;
+import io.intarsia.mirror.Remote;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
@@ -119,9 +121,22 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   private void mirror(Step step, String destination, boolean isPrepared) throws IOException {
     KnownMirrors known = new KnownMirrors(Path.of(settings.get(Key.STORE)));
     if (isPrepared || store.bounded(() -> known.contains(destination))) {
-      commands.require(step, commands.mirror(destination));
+      if (commands.require(step, commands.mirror(destination)) == ExitStatus.DONE) {
+        reportRepair(step, destination);
+      }
     } else {
       step.skip("a new mirror is not started after before-job has failed");
+    }
+  }
+
+  /** Without verification, {@code mirror} only warns about the damaged files that it replaces. */
+  private void reportRepair(Step step, String destination) throws IOException {
+    String name = Remote.statusName(destination);
+    for (MirrorStatus mirror : store.call(library -> library.backups().mirrors())) {
+      MirrorStatus.Run update = mirror.lastUpdate();
+      if (mirror.destination().equals(name) && update.result() == MirrorStatus.Result.REPAIRED) {
+        step.failQuietly(update.message(), ExitStatus.DAMAGE_FOUND);
+      }
     }
   }
 

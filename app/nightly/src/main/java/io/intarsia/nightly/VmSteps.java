@@ -4,8 +4,10 @@ import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.policy.BackupRecorder;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.Budget;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.BackupHooks;
 import io.intarsia.nightly.settings.Key;
@@ -19,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -61,10 +65,37 @@ final class VmSteps {
     }
     Queue<List<Vm>> waiting = new ConcurrentLinkedQueue<>(queues.values());
     int jobs = Integer.parseInt(settings.get(Key.JOBS));
-    try (ExecutorService pool = Threads.start("vm", jobs)) {
+    CountDownLatch allStarted = new CountDownLatch(1);
+    try (ExecutorService pool = Threads.start("vm", jobs + 1)) {
       for (int i = 0; i < jobs; i++) {
-        pool.execute(() -> work(waiting));
+        pool.execute(() -> {
+          try {
+            work(waiting);
+          } finally {
+            allStarted.countDown();
+          }
+        });
       }
+      pool.execute(() -> relieve(waiting, allStarted, jobs));
+    }
+  }
+
+  /** Adds a worker once a single VM has taken a quarter of the job's time. */
+  private void relieve(Queue<List<Vm>> waiting, CountDownLatch allStarted, int jobs) {
+    long quarterMillis = settings.duration(Key.TIMEOUT, null).toMillis() / 4;
+    try {
+      while (!allStarted.await(quarterMillis / 16 + 1, TimeUnit.MILLISECONDS)) {
+        if (recorder.snapshot().steps().stream()
+            .filter(step -> step.vm() != null && step.outcome() == NightlyStep.Outcome.RUNNING)
+            .anyMatch(step -> step.millis() > quarterMillis)) {
+          if (jobs < Budget.maxProcesses()) {
+            work(waiting);
+          }
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      // The job is stopping.
     }
   }
 

@@ -1,8 +1,10 @@
 package io.intarsia.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.Budget;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
@@ -153,13 +155,13 @@ class NightlyOutcomeTest {
     String push = "push = '%s'\n".formatted(create("far"));
     night(host, "yearly.toml", push + "keep-yearly = 2\npush-keep-yearly = 2");
     now = now.plus(Duration.ofDays(365));
-    String toml = push + "keep-last = 1\npush-keep-last = 1\ntime-zone = 'Asia/Tokyo'";
+    String toml = push + "keep-last = 1\npush-keep-last = 1";
     for (int i = 0; i < 3; i++) {
       now = now.plus(Duration.ofDays(40)); // retention distrusts the dates just after a long pause
       night(toml);
     }
-    assertThat(versions("store")).contains(1);
-    assertThat(versions("far")).contains(1);
+    assertThat(versions("store")).containsExactly(1, 4);
+    assertThat(versions("far")).containsExactly(1, 4);
     run("backups");
     assertThat(printed).anyMatch(line -> line.contains("1 last, 2 yearly"));
 
@@ -196,7 +198,8 @@ class NightlyOutcomeTest {
 
   @Test
   void pushesTheFinishedBackupsWhileASlowOneUsesUpTheTime() throws IOException {
-    Vm slow = SimulatedHost.vm("zoo");
+    assumeTrue(Budget.maxProcesses() > 1, "there is memory for only one backup at a time");
+    Vm slow = SimulatedHost.vm("archive"); // it goes first
     host.guests.put(slow, RUNNING);
     Thread job = Thread.currentThread();
     host.interceptor =
@@ -212,9 +215,9 @@ class NightlyOutcomeTest {
             throw new InterruptedIOException("interrupted");
           }
         };
-    Result result = night("timeout = '40s'\npush = '%s'".formatted(create("far")));
+    Result result = night("timeout = '60s'\npush = '%s'".formatted(create("far")));
 
-    assertThat(failures(result)).contains("backup zoo", "push");
+    assertThat(failures(result)).contains("backup archive", "push");
     assertThat(versions("far")).containsExactly(1);
   }
 
@@ -222,6 +225,21 @@ class NightlyOutcomeTest {
     while (!Thread.currentThread().isInterrupted()) {
       LockSupport.park();
     }
+  }
+
+  @Test
+  void findsDamageInAMirrorAndShowsIt() throws IOException {
+    Path mirror = home.resolve("mirror");
+    String toml = "mirror = '%s'\nmirror-verify = '100%%'".formatted(mirror);
+    assertThat(night(toml).status()).as("%s", host.log).isZero();
+    try (Stream<Path> files = Files.walk(mirror.resolve("packs"))) {
+      Path pack = files.filter(Files::isRegularFile).findFirst().orElseThrow();
+      Files.write(pack, new byte[(int) Files.size(pack)]);
+    }
+
+    assertThat(night(toml).status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    run("backups");
+    assertThat(printed).anyMatch(line -> line.matches("mirror .* old; .*verification repaired.*"));
   }
 
   @Test

@@ -280,7 +280,8 @@ public final class NightlySettings {
     if (kept.equals(Retention.NOTHING)) {
       return problems.isEmpty() ? "all" : "all (wrong setting)";
     }
-    return kept.counts().entrySet().stream()
+    return Stream.concat(Stream.of(kept), kept.otherZones().stream())
+        .flatMap(each -> each.counts().entrySet().stream())
         .map(rule -> rule.getValue() + " " + rule.getKey())
         .collect(Collectors.joining(", "));
   }

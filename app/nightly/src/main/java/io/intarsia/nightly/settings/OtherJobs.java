@@ -7,9 +7,6 @@ import io.intarsia.library.history.Retention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Widens a job's policies, so that it removes nothing that another job would keep. As in the
@@ -34,29 +31,21 @@ record OtherJobs(List<OtherJob> jobs) {
         .reduce(own, OtherJobs::union);
   }
 
+  /** {@code push} takes one time zone, so it removes nothing while the jobs differ in that. */
   Retention widen(Retention own, String destination) {
-    return jobs.stream()
-        .filter(job -> job.pushesTo(destination))
-        .map(job -> job.pushRetention(destination))
-        .reduce(own, OtherJobs::union);
+    Retention all =
+        jobs.stream()
+            .filter(job -> job.pushesTo(destination))
+            .map(job -> job.pushRetention(destination))
+            .reduce(own, OtherJobs::union);
+    return all.otherZones().isEmpty() ? all : Retention.NOTHING;
   }
 
-  /** A step takes one time zone, so nothing is removed while two jobs count days differently. */
   private static Retention union(Retention one, Retention other) {
     if (one.equals(Retention.NOTHING) || other.equals(Retention.NOTHING)) {
       return Retention.NOTHING;
     }
-    List<String> zones =
-        Stream.of(one, other)
-            .filter(each -> !each.counts().keySet().equals(Set.of("last")))
-            .map(each -> Objects.requireNonNullElse(each.timeZone(), "UTC"))
-            .distinct()
-            .toList();
-    if (zones.size() > 1) {
-      return Retention.NOTHING;
-    }
-    var zone = Retention.zone(zones.isEmpty() ? "UTC" : zones.getFirst());
-    return one.in(zone).union(other.in(zone));
+    return one.union(other);
   }
 
   /**
@@ -75,7 +64,7 @@ record OtherJobs(List<OtherJob> jobs) {
         String what =
             wider.contains(Retention.NOTHING)
                 ? "retention is suspended, because the job %s keeps all backups, has a wrong"
-                    + " setting or uses another time zone"
+                    + " setting or pushes with another time zone"
                 : "retention also keeps what the job %s keeps";
         warnings.add(
             what.replace("%s", job.name())
@@ -88,7 +77,7 @@ record OtherJobs(List<OtherJob> jobs) {
   }
 
   private static void addIfWider(List<Retention> wider, Retention own, Retention widened) {
-    if (!widened.counts().equals(own.counts())) {
+    if (!widened.equals(own)) {
       wider.add(widened);
     }
   }
