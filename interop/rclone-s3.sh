@@ -24,7 +24,7 @@ exits() { # STATUS MESSAGE ARGUMENT...
   [ $status = "$1" ] && grep -q -- "$2" output || fail "${*:3}: status $status: $(cat output)"
 }
 damage() { # FILE: changes one byte of it in the bucket
-  { head -c 20 "store/$1"; tail -c +21 "store/$1" | head -c 1 | tr '\0-\377' '\1-\377\0'; tail -c +22 "store/$1"; } >damaged
+  python3 -c 'import sys; b = bytearray(sys.stdin.buffer.read()); b[20] ^= 1; sys.stdout.buffer.write(b)' <"store/$1" >damaged
   rclone -q copyto --s3-no-check-bucket --ignore-times damaged "$mirror/$1"
 }
 is_intact() { rclone -q cat "$mirror/$1" | cmp - "store/$1"; }
@@ -50,7 +50,7 @@ echo "== an update finds a damaged record by the listing's checksums"
 record=records/0000000000000002.rec
 : >requests
 exits 0 "uploaded 0 B" mirror $mirror
-! grep -E "$record|\.idx|\.pack" requests || fail "an update looked at single old files"
+! grep -E "^GET [^?]*($record|\.idx|\.pack)" requests || fail "an update downloaded old files"
 damage $record
 exits 0 "replaced 1 damaged or missing file in the mirror ($record)" mirror $mirror
 is_intact $record
@@ -63,7 +63,12 @@ is_intact "$pack"
 
 echo "== packs may be archived, and the other files may not"
 echo 'images/(packs|heal)/' >archived
-exits 0 "were not verified" mirror --verify 100 $mirror
+i mirror $mirror
+if [[ $(rclone -q lsf --format T "$mirror/$pack") = GLACIER ]]; then
+  exits 0 "were not verified" mirror --verify 100 $mirror
+else # later releases of rclone list the class only for providers that they know to have classes
+  exits 1 "thaw them first" mirror --verify 100 $mirror
+fi
 exits 1 "thaw them first" --store thawed mirror --restore $mirror
 echo . >archived
 exits 1 "Only packs/ and heal/ may be archived" mirror $mirror

@@ -241,5 +241,11 @@ class MirrorRepairTest {
     }
     run(0, "checkout", "disk", home.resolve("back.raw").toString());
     assertThat(home.resolve("back.raw")).hasSameBinaryContentAs(home.resolve("disk.raw"));
+
+    flip(store().resolve("store"), 20);
+    flip(store().resolve("store.copy"), 20);
+    Run hopeless = Run.at(home, "repair");
+    assertThat(hopeless.err() + new String(hopeless.out(), UTF_8))
+        .contains("mirror --restore " + mirror());
   }
 }

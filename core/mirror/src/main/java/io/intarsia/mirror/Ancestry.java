@@ -17,6 +17,7 @@ import io.intarsia.store.record.RecordFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -132,7 +133,7 @@ final class Ancestry {
     for (int at = 0; at < numbers.size(); at++) {
       if (at == sampled) {
         sampled = Math.min(numbers.size(), Math.max(1, 8 * sampled));
-        mirror.sample(numbers.subList(at, sampled).stream().map(RecordFile::key).toList());
+        sampleWithCopies(numbers.subList(at, sampled));
       }
       if (agrees(numbers.get(at))) {
         return true;
@@ -142,6 +143,18 @@ final class Ancestry {
       }
     }
     return false;
+  }
+
+  private void sampleWithCopies(List<Long> numbers) throws IOException {
+    List<String> records = numbers.stream().map(RecordFile::key).toList();
+    mirror.sample(records);
+    List<String> copies = new ArrayList<>();
+    for (String record : records) {
+      if (!mirror.hasSame(record)) {
+        copies.add(record.replace(".rec", "-copy"));
+      }
+    }
+    mirror.sample(copies);
   }
 
   /** Throws if one of these sampled files is an intact record with another change than ours. */
@@ -164,9 +177,6 @@ final class Ancestry {
   /** Returns false if the mirror's record is unreadable, and throws if it has another change. */
   private boolean agrees(long number) throws IOException {
     String record = RecordFile.key(number);
-    if (!mirror.hasSame(record)) {
-      mirror.sample(List.of(record.replace(".rec", "-copy")));
-    }
     byte[] expected = ownLog.read(number);
     try {
       if (Arrays.equals(expected, theirLog.read(number))) {

@@ -28,7 +28,8 @@ final class LocalDisks {
 
   LocalDisks(List<Path> directories) throws IOException {
     for (Path directory : directories) {
-      devices.put(Remote.realPath(directory.toString()), device(directory));
+      Path real = Remote.realPath(directory.toString());
+      devices.put(real, device(real));
     }
   }
 

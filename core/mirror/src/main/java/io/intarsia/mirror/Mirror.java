@@ -72,7 +72,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       store.requireIntact();
       Snapshot snapshot = Snapshot.take(store, scratch().resolve("own"));
       try {
-        MirrorResult result = update(snapshot, List.of());
+        MirrorResult result = update(snapshot, List.of(), status);
         status.updated(result);
         return percent == 0 ? result : verify(snapshot, result, percent, status);
       } catch (MirrorUpdate.PackReplacedException e) {
@@ -89,7 +89,8 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
   /**
    * @param suspects files that were found to differ from the store's
    */
-  private MirrorResult update(Snapshot snapshot, List<String> suspects) throws IOException {
+  private MirrorResult update(Snapshot snapshot, List<String> suspects, StatusKeeper status)
+      throws IOException {
     Path samples = scratch().resolve("theirs");
     FileTrees.delete(samples);
     DirectoryOwner.createDirectories(samples);
@@ -97,7 +98,9 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     Ancestry ancestry = new Ancestry(workspace.store(), before);
     ancestry.require();
     checkDisk(before.isMirror());
-    MirrorResult result = new MirrorUpdate(workspace, before, progress).run(ancestry, suspects);
+    MirrorDamage damage = new MirrorDamage(workspace.store(), before, status.wasComplete());
+    MirrorResult result =
+        new MirrorUpdate(workspace, before, damage, progress).run(ancestry, suspects);
     known().add(remote.path());
     return result;
   }
@@ -139,7 +142,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     MirrorResult result =
         updated.plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
     if (!found.different().isEmpty()) {
-      result = result.plus(update(snapshot, found.different()));
+      result = result.plus(update(snapshot, found.different(), status));
     }
     status.checked(sample, result);
     return result;

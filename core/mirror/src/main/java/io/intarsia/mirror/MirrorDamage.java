@@ -13,6 +13,7 @@ import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.SegmentPack;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.Condemned;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,13 @@ final class MirrorDamage {
   private final Store store;
   private final MirrorState mirror;
   private final BlobStore raw;
+  private final boolean wasComplete;
 
-  MirrorDamage(Store store, MirrorState mirror) {
+  /**
+   * @param wasComplete false if the previous update may have left out damaged packs
+   */
+  MirrorDamage(Store store, MirrorState mirror, boolean wasComplete) {
+    this.wasComplete = wasComplete;
     this.store = store;
     this.mirror = mirror;
     this.raw = StoreLocation.of(mirror.samples()).blobs();
@@ -53,7 +59,7 @@ final class MirrorDamage {
 
   List<String> among(Collection<String> uploaded) throws IOException {
     long finished = mirror.finishedRecord();
-    Set<PackId> indexed = indexedPacks();
+    Set<PackId> indexed = wasComplete ? indexedPacks() : Set.of();
     List<String> damaged = new ArrayList<>();
     for (String file : uploaded) {
       if (mirror.has(file) ? isDamaged(file) : finished >= 0 && isLost(file, finished, indexed)) {
@@ -113,6 +119,12 @@ final class MirrorDamage {
     Layout.select(mirror.files().keySet(), Layout::isPack).stream()
         .filter(file -> !mirror.snapshot().packs().containsKey(file))
         .forEach(file -> packs.remove(StoreParity.pack(file)));
+    try {
+      // gc may have changed its mind about a pack that an update has deleted.
+      packs.removeAll(Condemned.read(store.parts().keys().blobs(raw)).packs().keySet());
+    } catch (StoreException | KeyException | EOFException e) {
+      return Set.of();
+    }
     return packs;
   }
 

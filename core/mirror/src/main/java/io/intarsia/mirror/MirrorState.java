@@ -83,7 +83,9 @@ final class MirrorState {
         added.add(file);
       }
     }
-    remote.downloadReadable(added, samples, List.copyOf(sampled));
+    if (!added.isEmpty()) {
+      remote.downloadReadable(added, samples, sampled);
+    }
   }
 
   Remote remote() {

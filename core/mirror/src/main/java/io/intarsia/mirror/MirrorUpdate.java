@@ -64,12 +64,13 @@ final class MirrorUpdate {
     }
   }
 
-  MirrorUpdate(Workspace workspace, MirrorState before, Progress progress) throws IOException {
+  MirrorUpdate(Workspace workspace, MirrorState before, MirrorDamage damage, Progress progress)
+      throws IOException {
     this.workspace = workspace;
     this.snapshot = before.snapshot();
     this.before = before;
     this.writer = new RemoteWriter(before.remote(), before.has(Layout.INCOMING + "/"));
-    this.damage = new MirrorDamage(workspace.store(), before);
+    this.damage = damage;
     this.progress = progress;
     needed.addAll(snapshot.metadata().keySet());
     snapshot.packs().keySet().forEach(pack -> needed.addAll(List.of(pack, Layout.parityOf(pack))));

@@ -168,12 +168,13 @@ public final class Remote {
   /**
    * Like {@link #download}, but leaves out the files that damage has made unreadable.
    *
-   * @param readable a file in {@code to} proves that the remote can be read at all
+   * @param witnesses files of which one must be in {@code to} afterwards, to prove that the remote
+   *     can be read at all
    */
-  void downloadReadable(List<String> files, Path to, List<String> readable) throws IOException {
+  void downloadReadable(List<String> files, Path to, Set<String> witnesses) throws IOException {
     Rclone.Outcome outcome = copy(files, to, 16, Progress.none());
     if (outcome.error() != null) {
-      requireDamage(outcome, readable.stream().map(to::resolve).anyMatch(Files::exists));
+      requireDamage(outcome, witnesses.stream().map(to::resolve).anyMatch(Files::exists));
     }
   }
 

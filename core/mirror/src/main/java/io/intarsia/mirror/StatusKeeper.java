@@ -31,6 +31,11 @@ final class StatusKeeper {
     }
   }
 
+  /** False if the latest update left out damaged files. */
+  boolean wasComplete() {
+    return lastUpdate == null || lastUpdate.result() != Result.DAMAGED;
+  }
+
   void updated(MirrorResult result) {
     lastUpdate = run(result);
     if (!result.isDamaged()) {

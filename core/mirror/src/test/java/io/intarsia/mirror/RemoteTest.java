@@ -37,6 +37,18 @@ class RemoteTest {
   }
 
   @Test
+  void raisesTransfersOnlyForBucketsWithoutAUsersLimit() throws Exception {
+    String bucket = "echo '{\"Features\":{\"BucketBased\":true}}'";
+    assertThat(remote("sftp:dir", Rclone.STALL, "echo {}").parallel(16)).isEmpty();
+    assertThat(remote("s3:bucket", Rclone.STALL, bucket).parallel(16))
+        .containsExactly("--transfers=16");
+
+    Map<String, String> limited = Map.of("PATH", directory.toString(), "RCLONE_TRANSFERS", "1");
+    assertThat(new Remote(new Rclone(limited, Rclone.STALL), "s3:", RateLimit.NONE).parallel(16))
+        .isEmpty();
+  }
+
+  @Test
   void onlyAMissingDirectoryCountsAsEmpty() throws Exception {
     assertThat(remote("s3:bucket", Rclone.STALL, "exit 3").list(1)).isEmpty();
 

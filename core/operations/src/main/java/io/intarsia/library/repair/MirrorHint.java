@@ -4,6 +4,7 @@ import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -16,15 +17,15 @@ final class MirrorHint {
   private MirrorHint() {}
 
   /** The lines to show if damage remains; none if the store was never mirrored. */
-  static List<String> lines(Workspace workspace) throws IOException {
-    if (!Files.isDirectory(workspace.directory().resolve("mirrors"))) {
+  static List<String> lines(Workspace workspace) {
+    if (!hasMirror(workspace)) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
     lines.add(
         "this store has a mirror, which may still have the lost data. Do not remove the damaged versions yet, or the"
             + " next update deletes that data. Restore the mirror into a new directory SCRATCH, and repair from it:");
-    List<MirrorStatus> mirrors = new MirrorStatuses(workspace).list();
+    List<MirrorStatus> mirrors = mirrors(workspace);
     for (MirrorStatus mirror : mirrors) {
       Instant updated = mirror.updated();
       lines.add(
@@ -37,6 +38,34 @@ final class MirrorHint {
     String store = ShellQuoting.of(workspace.directory().toAbsolutePath().toString());
     lines.add("  intarsia --store " + store + " repair --from SCRATCH");
     return lines;
+  }
+
+  /** For damage that keeps the repair from running at all. */
+  static DamagedException addTo(DamagedException damage, Workspace workspace) {
+    if (!hasMirror(workspace)) {
+      return damage;
+    }
+    String remote =
+        mirrors(workspace).stream()
+            .map(mirror -> ShellQuoting.of(mirror.destination()))
+            .findFirst()
+            .orElse("REMOTE");
+    return new DamagedException(
+        damage.file(),
+        "%s; this store has a mirror: restore it with 'intarsia --store SCRATCH mirror --restore %s', and use that store or copy the file from it"
+            .formatted(damage.what(), remote));
+  }
+
+  private static boolean hasMirror(Workspace workspace) {
+    return Files.isDirectory(workspace.directory().resolve("mirrors"));
+  }
+
+  private static List<MirrorStatus> mirrors(Workspace workspace) {
+    try {
+      return new MirrorStatuses(workspace).list();
+    } catch (IOException e) {
+      return List.of(); // the keys may be what is damaged
+    }
   }
 
   private static String restore(String remote) {

@@ -75,6 +75,14 @@ public final class Repair {
 
   /** Repairs as much as possible. An unusable source fails before anything is changed. */
   public RepairResult run() throws IOException {
+    try {
+      return repair();
+    } catch (DamagedException e) {
+      throw MirrorHint.addTo(e, workspace);
+    }
+  }
+
+  private RepairResult repair() throws IOException {
     requireStore();
     try (RepairSources sources = RepairSources.open(workspace.directory(), from, fromKeys)) {
       var found = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
