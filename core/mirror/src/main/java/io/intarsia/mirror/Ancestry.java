@@ -151,7 +151,7 @@ final class Ancestry {
     List<String> copies = new ArrayList<>();
     for (String record : records) {
       if (!mirror.hasSame(record)) {
-        copies.add(record.replace(".rec", "-copy"));
+        copies.add(RecordFile.copyKey(RecordFile.number(record)));
       }
     }
     mirror.sample(copies);

@@ -181,7 +181,13 @@ public final class Remote {
   private Rclone.Outcome copy(List<String> files, Path to, int transfers, Progress progress)
       throws IOException {
     String root = to.toAbsolutePath().toString();
-    return run("copy", parallel(transfers), files, progress, path, root);
+    Rclone.Outcome outcome = run("copy", parallel(transfers), files, progress, path, root);
+    if (outcome.error() != null || files.size() > MAX_LOOKUPS) {
+      return outcome;
+    }
+    // With version_at, rclone 1.60 lists files that it cannot look up.
+    List<String> rest = Layout.select(files, file -> !Files.exists(to.resolve(file)));
+    return run("copy", List.of("--no-traverse=false"), rest, progress, path, root);
   }
 
   /** Throws unless damaged files explain a failed read, rather than the connection or the class. */
@@ -256,7 +262,7 @@ public final class Remote {
     return path + (path.endsWith(":") || path.endsWith("/") ? "" : "/") + file;
   }
 
-  /** Runs a command on some files of a directory. */
+  /** Runs a command on some files of a directory. The options override the defaults. */
   private Rclone.Outcome run(
       String verb, List<String> options, List<String> files, Progress progress, String... paths)
       throws IOException {
@@ -266,9 +272,10 @@ public final class Remote {
     Path list = Files.createTempFile("intarsia-mirror-", ".txt");
     try {
       Files.write(list, files);
-      List<String> all = new ArrayList<>(options);
+      List<String> all = new ArrayList<>();
       all.add("--files-from-raw=" + list);
       all.add("--no-traverse=" + (files.size() <= MAX_LOOKUPS));
+      all.addAll(options);
       return rclone.run(command(verb, all, paths), progress);
     } finally {
       Files.delete(list);
