@@ -303,9 +303,12 @@ public final class Remote {
     return outcome.lines();
   }
 
-  /** Whether rclone takes a path for a local directory: it has no colon before its first slash. */
+  /**
+   * Whether rclone takes a path for a local directory. A remote's name has no slash, and ends at a
+   * colon, or at a comma before its parameters.
+   */
   public static boolean isLocal(String path) {
-    return !path.matches("(?s)[^/]*:.*");
+    return !path.matches("(?s)[^/,:]*+(,[^:]*+)?:.*");
   }
 
   /** A local directory without symbolic links, as far as it exists. */
