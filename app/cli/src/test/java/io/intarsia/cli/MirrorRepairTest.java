@@ -148,10 +148,9 @@ class MirrorRepairTest {
   @Test
   void laterReleasesFilesAreNotTakenForDamage() throws IOException {
     createMirror(false);
-    Map<String, byte[]> good = mirrored();
     for (var checksum :
         Map.of("store", 56, RecordFile.key(12), 24, RecordFile.key(2), 24).entrySet()) {
-      byte[] own = good.get(checksum.getKey());
+      byte[] own = Files.readAllBytes(mirror().resolve(checksum.getKey()));
       byte[] newer = own.clone();
       newer[8] = 99;
       LittleEndian.put64(newer, checksum.getValue(), TwinCrc.of(newer, 0, checksum.getValue()));
@@ -190,7 +189,7 @@ class MirrorRepairTest {
     good.keySet().forEach(name -> oneOfEachKind.put(name.replaceAll("[0-9a-f/]", ""), name));
     oneOfEachKind.values().remove("last-record");
     for (String name : oneOfEachKind.values()) {
-      byte[] own = good.get(name);
+      byte[] own = Files.readAllBytes(mirror().resolve(name));
       flip(store().resolve(name), own.length / 2);
 
       Run.at(home, "mirror", mirror().toString(), "--verify=100");
