@@ -12,24 +12,25 @@ tags='slow variants root daemon browser kill'
 limit_seconds=6
 work=$PWD/target/quick/tests
 
-# The classes of all modules, then the libraries. Where their versions differ, the whole program's come first.
+# class_path MODULE: the classes of all modules, then their libraries. Where versions differ, those of this module come first.
 class_path() {
   for module in $modules; do printf '%s\n' "$PWD/$module/target/quick/test-classes" "$PWD/$module/target/quick/classes"; done
-  for module in app/cli $modules; do cat "$module/target/quick/class-path" && echo; done | tr : '\n' | grep '\.jar$' | awk '!seen[$0]++'
+  for module in "$1" $modules; do cat "$module/target/quick/class-path" && echo; done | tr : '\n' | grep '\.jar$' | awk '!seen[$0]++'
 }
 
-# run_classes DIRECTORY PATTERN: runs the test classes whose paths match, in that working directory.
+# run_classes MODULES [JVM_OPTION]: runs the test classes of the modules, in the directory of the first.
 run_classes() {
-  queue=$work/${1##*/}
+  first=$(echo "$1" | head -n 1)
+  queue=$work/${first##*/}
   mkdir "$queue"
-  java_sources -path '*/src/test/java/*Test.java' | grep -E "$2" | sed 's|.*/src/test/java/||; s|\.java$||; s|/|.|g' >"$queue/classes"
-  # Each JVM reserves up to 1 GB.
+  (modules=$1 && java_sources -path '*/src/test/java/*Test.java') | sed 's|.*/src/test/java/||; s|\.java$||; s|/|.|g' >"$queue/classes"
+  # Each JVM may take over 1 GB.
   jvms=$(nproc | awk '{ print ($1 < 8 ? $1 : 8) }')
-  seq "$jvms" | xargs -P "$jvms" -I NUMBER env -C "$1" "MISSING_PROGRAMS=$queue/NUMBER.missing" \
+  seq "$jvms" | xargs -P "$jvms" -I NUMBER env -C "$first" "MISSING_PROGRAMS=$queue/NUMBER.missing" \
     MALLOC_TRIM_THRESHOLD_=268435456 MALLOC_MMAP_THRESHOLD_=67108864 INTARSIA_HOST_CONFIG=/dev/null \
-    timeout --foreground -k 10 30m java "@$PWD/app/cli/src/launch/compiler.options" "@$PWD/build/test-jvm.options" ${tmpfs_option:+"$tmpfs_option"} \
-    -Dintarsia.quick=true "-Dintarsia.sourceSeed=$seed" -cp "$(class_path | paste -s -d :)" \
-    io.intarsia.build.QuickRunner "$queue" NUMBER "$tags" || echo "check: a test JVM has died; its log is in $queue" >&2
+    timeout --foreground -k 10 1h java "@$PWD/app/cli/src/launch/compiler.options" "@$PWD/build/test-jvm.options" ${2:+"$2"} \
+    -Dintarsia.quick=true "-Dintarsia.sourceSeed=$seed" -cp "$(class_path "$first" | paste -s -d :)" \
+    io.intarsia.build.QuickRunner "$queue" NUMBER "$tags" 2>&1 | tee "$queue/output.log" | grep --line-buffered '^check: ' || true
   # A JVM that dies leaves a class without a result.
   cut -f 2 "$queue"/*.results | grep -vxFf - "$queue/classes" | sed 's/.*/failed\t&\tit did not finish/' >"$queue/unfinished"
   mv "$queue/unfinished" "$queue/unfinished.results"
@@ -60,9 +61,12 @@ seed=$(source_seed)
 rm -rf "$work"
 mkdir -p "$work" interop/target
 echo "check: testing with the seed $seed"
-# Tests find the source tree relative to their module, and all modules but interop are two levels down.
-run_classes app/cli '^[^/]*/[^/]*/src/'
-run_classes interop '^[^/]*/src/'
+# The modules in a group have the same kind of temporary directory, and the same path to the root of the source tree.
+# shellcheck disable=SC2046,SC2086
+in_memory=$(grep -l 'test-jvm.tmpfs' $(printf '%s/pom.xml ' $modules) | sed 's|/pom.xml||')
+run_classes "$in_memory" "$tmpfs_option"
+run_classes "$(echo app/cli && echo "$modules" | grep / | grep -vxF -e app/cli -e "$in_memory")"
+run_classes "$(echo "$modules" | grep -v /)"
 
 print_left_out
 cat "$work"/*/*.results | awk -F '\t' -v limit=$limit_seconds '$1 == "time" && $3 > limit { sub(/.*\./, "", $2); print $2 }' |

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * INTARSIA_CORPUS} names a directory of real images (see interop/README.md); the default is a
  * generated corpus with one small disk.
  */
+@Tag("slow")
 class CorpusTest {
   private static final @Nullable String CORPUS = System.getenv("INTARSIA_CORPUS");
 

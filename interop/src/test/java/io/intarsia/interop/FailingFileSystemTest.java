@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** A disk of many file systems of which one fails: it costs only itself. */
+@Tag("slow")
 class FailingFileSystemTest {
   private static final List<String> TYPES = List.of("ext4", "xfs", "btrfs", "ntfs", "vfat");
   private static final long MEBIBYTE = 1 << 20;

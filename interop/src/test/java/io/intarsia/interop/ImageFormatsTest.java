@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** VMDK, VDI, VHD, VHDX and OVA: what QEMU made, and QEMU's word on what we make. */
+@Tag("slow")
 class ImageFormatsTest {
   private static final long MAX_NEW_BYTES = 1 << 20;
 

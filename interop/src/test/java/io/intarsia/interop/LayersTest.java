@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Chains of qcow2 images, each a version that was derived from the one below; QEMU is the judge.
  */
+@Tag("slow")
 class LayersTest {
   @TempDir Path directory = Path.of("");
   private Path base = Path.of("");

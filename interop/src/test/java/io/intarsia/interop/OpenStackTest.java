@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * OpenStack's own client against the image service. {@code interop/openstack/tempest.sh} runs its
  * whole conformance suite.
  */
+@Tag("slow")
 class OpenStackTest {
   @TempDir Path directory = Path.of("");
 

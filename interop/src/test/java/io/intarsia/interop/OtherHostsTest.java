@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The everyday commands work with 384 processors and a C library that speaks German. They run
  * without the launcher, like a program that uses the Java API.
  */
+@Tag("slow")
 class OtherHostsTest {
   private static final int BLOCK_BYTES = 64 << 10;
 

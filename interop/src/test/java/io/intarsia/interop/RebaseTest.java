@@ -75,7 +75,7 @@ class RebaseTest {
       programs=$(for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
           dpkg dpkg-deb dpkg-query dpkg-split dpkg-trigger dpkg-statoverride dpkg-divert \
           apt-get apt-mark apt-cache apt-config /usr/lib/apt/methods/file /usr/lib/apt/methods/copy \
-          /usr/lib/apt/methods/store; do command -v $each; done)
+          /usr/lib/apt/methods/store; do PATH=/usr/sbin:/usr/bin command -v $each; done)
       libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
       cp -L --parents $programs $libraries system
       echo NAME=test > system/etc/os-release
@@ -114,12 +114,12 @@ class RebaseTest {
         echo "Size: $(stat -c %s needy-2.0.deb)"
         echo "SHA256: $(sha256sum needy-2.0.deb | cut -d ' ' -f 1)"
       } > needing/srv/Packages
-      chroot choosing sh -c 'echo held hold | dpkg --set-selections &&
+      chroot choosing /bin/sh -c 'export PATH=/usr/bin; echo held hold | dpkg --set-selections &&
         dpkg-statoverride --update --add "#0" "#0" 0700 /usr/bin/strict &&
         dpkg-divert --local --rename --divert /usr/bin/moved.real --add /usr/bin/moved'
       echo wrapper > choosing/usr/bin/moved
       dpkg --root=$PWD/chosen --purge dropped old
-      chroot chosen dpkg-divert --local --rename --divert /usr/bin/tool.real --add /usr/bin/tool
+      chroot chosen /usr/bin/dpkg-divert --local --rename --divert /usr/bin/tool.real --add /usr/bin/tool
       echo wrapper of the base > chosen/usr/bin/tool
       with chosen held-2.0.deb strict-2.0.deb moved-2.0.deb renamed-2.0.deb
 

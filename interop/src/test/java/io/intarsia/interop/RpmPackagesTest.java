@@ -19,10 +19,12 @@ import java.util.Random;
 import java.util.stream.StreamSupport;
 import java.util.zip.Adler32;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packages of an image are those that rpm lists, in each format of its database. */
+@Tag("slow")
 class RpmPackagesTest {
   private static final int PACKAGES = 40;
   private static final String SQLITE = "rpmdb.sqlite";

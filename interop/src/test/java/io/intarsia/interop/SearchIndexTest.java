@@ -21,10 +21,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of the search index as versions come and go, and as its files are lost. */
+@Tag("slow")
 class SearchIndexTest {
   @TempDir Path tmp;
   private Cli cli = Cli.at(Path.of(""));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The words of stored files, with grep on the kernel's mount as the judge. */
+@Tag("slow")
 class TextSearchTest {
   private static final String[] WORDS = {
     "needle", "NEEDLE", "straße", "ÄPFEL", "яблоко", "foo_bar", "foo", "bar", "x86", "42", "naïve",

@@ -26,12 +26,14 @@ import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Boxes made by GNU tar and QEMU go in, and come out with the same members. */
+@Tag("slow")
 class VagrantBoxTest {
   private static final String ONE_DISK =
       "\uFEFF{\r\n \"provider\" : \"libvirt\", \"format\": \"qcow2\", \"virtual_size\": 1\r\n}";

@@ -35,6 +35,7 @@ import tools.jackson.databind.JsonNode;
  * Three disks of noise share their first part, and two of them their second one. Each has a third
  * part of its own.
  */
+@Tag("slow")
 class CacheTest {
   private static final int PART = 2 << 20;
 

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** What the commands do with a store that is encrypted. */
+@Tag("slow")
 class EncryptionTest {
   private static final int CHUNK = 64 << 10;
   private static final String MARKER = "The quick brown marker jumps over the lazy plain text.";

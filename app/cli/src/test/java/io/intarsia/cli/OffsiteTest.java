@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code push --backups}, with backups that share no data. */
+@Tag("slow")
 class OffsiteTest {
   private static final int DISK_BYTES = 1 << 18;
 

@@ -53,12 +53,14 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code publish} makes readable without a login, and for how long. */
+@Tag("slow")
 class PublishTest {
   @TempDir Path home;
   private final HttpClient client = HttpClient.newHttpClient();

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * an ext4 disk before and after a file was deleted. The plain one has a removed version, a changed
  * setting and a locked image too.
  */
+@Tag("slow")
 class ReleasedStoreTest {
   private static final String FIRST =
       "946eac9657f7a41720d6804e73e5206d6c1d35a4970afd8e8d494acd4b2036d3";

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import tools.jackson.databind.JsonNode;
 
 /** What the command line itself answers, without a store. */
+@Tag("slow")
 class UsageTest {
   private static final List<String> COMMANDS =
       List.of(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Programs that were compiled against a release keep working with later ones. */
 class ReleasedApiTest {
-  private static final Path LISTS = Path.of("src/test/resources");
+  private static final Path LISTS = Path.of("../../core/library/src/test/resources");
 
   /** The release at which {@link Library} and {@link Libraries} were frozen. */
   private static final Path FROZEN = LISTS.resolve("released-api-f07e40c0.txt");

@@ -37,10 +37,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chunks that are compressed after others that they resemble. */
+@Tag("slow")
 class DependentFramesTest {
   private static final int COUNT = 40;
   private static final long RUN = 1 << 20;

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Random;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How much gc leaves, how much it says it will free, and what is left when it is killed. */
+@Tag("slow")
 class GcSizeTest {
   @TempDir Path temporary;
   private Path directory = Path.of("");

@@ -19,10 +19,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A chain of versions, each made from the one before, whose newest is brought together. */
+@Tag("slow")
 class OptimizeTest {
   private static final long SEED = 20_261_121;
   private static final int VERSIONS = 25;

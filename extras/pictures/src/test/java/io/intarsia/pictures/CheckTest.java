@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The owner takes right answers and refuses false ones. 4 keys are tried, and 1,000 with {@code
  * -Dintarsia.long=true}.
  */
+@Tag("slow")
 class CheckTest {
   private static final int KEYS = Boolean.getBoolean("intarsia.long") ? 1000 : 20;
   private static final int SAMPLES = 50;

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How near recovered pictures come, in how many bytes. */
+@Tag("slow")
 class QualityTest {
   private static final Picture LEAVES = Leaves.picture(1024, 768);
 

@@ -26,9 +26,11 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LiveImagesTest {
   private static final int STORES =
       Integer.getInteger("intarsia.stores", Boolean.getBoolean("intarsia.long") ? 10 : 2);

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 class SchemasTest {
   private static final Path SCHEMAS =
-      Path.of("src/main/resources/io/intarsia/server/api/schemas.json");
+      Path.of("../../app/server/src/main/resources/io/intarsia/server/api/schemas.json");
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");

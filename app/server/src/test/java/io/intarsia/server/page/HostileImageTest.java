@@ -38,10 +38,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages about an image whose names and texts would all like to be something else. */
+@Tag("slow")
 class HostileImageTest {
   private static final String MARKUP = "\"'></pre></textarea><script>alert(1)</script>";
 

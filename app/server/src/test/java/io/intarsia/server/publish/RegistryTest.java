@@ -35,12 +35,14 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The OCI registry's protocol. {@code PublishedClientsTest} pulls with a real client. */
+@Tag("slow")
 class RegistryTest {
   private static final String ANONYMOUS = "Bearer anonymous";
 

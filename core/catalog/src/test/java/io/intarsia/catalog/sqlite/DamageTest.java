@@ -23,10 +23,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A damaged catalog says so when it is checked, or it is the same as before. */
+@Tag("slow")
 class DamageTest {
   private static final long SEED = 20260102;
   private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 800 : 160;

@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes, and several connections of one, that apply the same records at once. */
+@Tag("slow")
 class ManyProcessesTest {
   private static final int RECORDS = 200;
   private static final long SEED = 7;

@@ -20,10 +20,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.sqlite.ProgressHandler;
 
 /** The queries of check-ins and lists take no more steps in a catalog with more versions. */
+@Tag("slow")
 class QueryCostTest {
   private final Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
   private final Database database = new Database(connection, "test", CatalogCipher.none(), null);

@@ -29,12 +29,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written must be clean and equal by QEMU's judgement, and by our own readers'. */
+@Tag("slow")
 class ContainersWriteTest {
   private static final int[] SIZES = {0, 1, 512, 65_537, 2_097_152, 9_000_001};
 

@@ -6,8 +6,10 @@ import io.intarsia.library.fixture.Seeded;
 import java.util.BitSet;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LineDifferenceTest {
   /** Compares, checks that what is left of both is the same, and returns how many lines differ. */
   private static int compare(int[] a, int[] b) {

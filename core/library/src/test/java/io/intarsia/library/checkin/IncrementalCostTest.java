@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the work of incremental check-ins with many small changes. */
+@Tag("slow")
 class IncrementalCostTest {
   private static final int BLOCK = 4096;
   private static final int CHUNK = 64 << 10;

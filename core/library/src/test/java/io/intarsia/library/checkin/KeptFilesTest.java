@@ -23,10 +23,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of a disk with few changes only these are listed, and the version is that of the whole disk. */
+@Tag("slow")
 class KeptFilesTest {
   private static final int ROUNDS = 3;
   private static final int DIRECTORIES = 30;

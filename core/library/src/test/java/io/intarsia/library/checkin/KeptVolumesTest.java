@@ -35,10 +35,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unchanged file systems are not listed again, on any disk and in any volume. */
+@Tag("slow")
 class KeptVolumesTest {
   private static final int MIB = 1 << 20;
   private static final int STRIPE = 16 << 10;

@@ -41,10 +41,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An image that is stored is recognised, and one that differs in a byte is not. */
+@Tag("slow")
 class SameVersionTest {
   private static final int CHUNK = 16 << 10;
   private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 10 : 3;

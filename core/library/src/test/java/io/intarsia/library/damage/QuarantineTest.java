@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No new version silently depends on data that is known to be damaged. */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
+@Tag("slow")
 class QuarantineTest {
   private static final int MIB = 1 << 20;
   private static final int FRAME = MIB / 2;

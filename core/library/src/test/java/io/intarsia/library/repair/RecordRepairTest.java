@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Records that are damaged or missing are restored from their copies or the catalog. */
 @ParameterizedClass(name = "encrypted: {0}")
 @ValueSource(booleans = {false, true})
+@Tag("slow")
 class RecordRepairTest {
   private static final int RECORDS = 5;
   private static final StoreOptions OPTIONS = StoreOptions.ofChunkSize(4096);

@@ -10,10 +10,12 @@ import io.intarsia.store.crypt.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores with keys, whose names say nothing to others, send and receive differences too. */
+@Tag("slow")
 class EncryptedPushTest {
   private static final long DIFFERENCE = 160_000;
 

@@ -27,12 +27,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks stay open for long while others change the store. */
+@Tag("slow")
 class DiskSessionTest {
   private static final Duration MINUTE = Duration.ofMillis(20);
   private static final long TIMEOUT_NANOS = 20_000_000_000L;

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys come and go, and the data stays readable for those that are there. */
+@Tag("slow")
 class KeyChangesTest {
   @TempDir Path directory;
 

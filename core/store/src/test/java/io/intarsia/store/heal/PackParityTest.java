@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The parity of packs, and the damage that it repairs. */
+@Tag("slow")
 class PackParityTest {
   private static final String PACK = "packs/00/1.pack";
   private static final String HEAL = "heal/00/1.heal";

@@ -23,12 +23,14 @@ import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One process crashes between a rename and its sync, and a second one depends on the renamed file.
  * The power fails before each operation of the second process in turn, and loses only that rename.
  */
+@Tag("slow")
 class UnsyncedRenameTest {
   private static final StoreOptions SMALL = new StoreOptions(4 << 10, 4 << 10, 8 << 10, 1);
   private static final StoredObject LEAF = StoredObject.of('I', new ReferenceTable(), new byte[1]);

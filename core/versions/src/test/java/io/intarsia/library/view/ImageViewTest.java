@@ -15,8 +15,10 @@ import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ImageViewTest {
   private static final int CHUNK = 4096;
 

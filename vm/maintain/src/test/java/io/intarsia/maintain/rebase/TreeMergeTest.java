@@ -7,12 +7,14 @@ import io.intarsia.library.error.LibraryException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The three-way merge of file trees that a rebase plans. */
+@Tag("slow")
 class TreeMergeTest {
   @TempDir Path directory = Path.of("");
 

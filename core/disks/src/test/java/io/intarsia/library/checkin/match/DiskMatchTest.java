@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DiskMatchTest {
   private static final int CHUNK = 64 << 10;
   private static final int SEGMENT = (int) BlockMap.SEGMENT_BYTES;
