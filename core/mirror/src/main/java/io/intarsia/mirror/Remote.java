@@ -135,7 +135,7 @@ public final class Remote {
   Map<String, String> checksums(
       List<String> files, String hash, boolean downloads, Progress progress) throws IOException {
     List<String> options = new ArrayList<>(List.of(hash, "--download=" + downloads));
-    options.addAll(parallel(16));
+    options.addAll(moreTransfers(16));
     Map<String, String> checksums = new HashMap<>();
     List<String> rest = files;
     // Unlike copy, hashsum does not try again by itself.
@@ -181,7 +181,7 @@ public final class Remote {
   private Rclone.Outcome copy(List<String> files, Path to, int transfers, Progress progress)
       throws IOException {
     String root = to.toAbsolutePath().toString();
-    Rclone.Outcome outcome = run("copy", parallel(transfers), files, progress, path, root);
+    Rclone.Outcome outcome = run("copy", moreTransfers(transfers), files, progress, path, root);
     if (outcome.error() != null || files.size() > MAX_LOOKUPS) {
       return outcome;
     }
@@ -220,7 +220,7 @@ public final class Remote {
    * The option for more transfers at once than rclone's default. Servers other than object stores
    * often limit connections, and the user's own limit always applies.
    */
-  List<String> parallel(int transfers) throws IOException {
+  List<String> moreTransfers(int transfers) throws IOException {
     return backend().isBucket() && !rclone.variables().containsKey("RCLONE_TRANSFERS")
         ? List.of("--transfers=" + transfers)
         : List.of();

@@ -77,7 +77,7 @@ final class RemoteWriter {
       options.addAll(
           mode == Mode.IN_ORDER
               ? List.of("--check-first", "--order-by=name", "--transfers=1")
-              : remote.parallel(SMALL_TRANSFERS));
+              : remote.moreTransfers(SMALL_TRANSFERS));
     }
     return options;
   }

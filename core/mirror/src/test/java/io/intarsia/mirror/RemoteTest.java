@@ -39,12 +39,13 @@ class RemoteTest {
   @Test
   void raisesTransfersOnlyForBucketsWithoutAUsersLimit() throws Exception {
     String bucket = "echo '{\"Features\":{\"BucketBased\":true}}'";
-    assertThat(remote("sftp:dir", Rclone.STALL, "echo {}").parallel(16)).isEmpty();
-    assertThat(remote("s3:bucket", Rclone.STALL, bucket).parallel(16))
+    assertThat(remote("sftp:dir", Rclone.STALL, "echo {}").moreTransfers(16)).isEmpty();
+    assertThat(remote("s3:bucket", Rclone.STALL, bucket).moreTransfers(16))
         .containsExactly("--transfers=16");
 
     Map<String, String> limited = Map.of("PATH", directory.toString(), "RCLONE_TRANSFERS", "1");
-    assertThat(new Remote(new Rclone(limited, Rclone.STALL), "s3:", RateLimit.NONE).parallel(16))
+    assertThat(
+            new Remote(new Rclone(limited, Rclone.STALL), "s3:", RateLimit.NONE).moreTransfers(16))
         .isEmpty();
   }
 
