@@ -78,16 +78,15 @@ public final class VerifyReport {
     if (kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
       advice.add(
           "run 'intarsia repair --from STORE|FILE' to restore the lost data from another copy");
+    } else if (kinds.contains(Kind.RECORD)) {
+      advice.add(
+          "run 'intarsia repair' to rebuild the damaged files, with '--from BACKUP' if you have a backup of this store");
     } else if (!kinds.isEmpty()) {
       advice.add("run 'intarsia repair' to rebuild the damaged files (no other copy is needed)");
     }
     if (kinds.contains(Kind.HEADER)) {
       advice.add(
           "if the header's spare copy, 'store.copy', is damaged too, restore the header from a backup of this store");
-    }
-    if (kinds.contains(Kind.RECORD)) {
-      advice.add(
-          "if you have a backup of this store, add '--from BACKUP' in case a record has no copy left");
     }
     if (damaged.stream().anyMatch(VerifyReport::isHold)) {
       advice.add(Hold.ADVICE);

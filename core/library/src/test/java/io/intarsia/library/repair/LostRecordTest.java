@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records whose file, spare copy and catalog are all gone. */
+/** The loss of records and other small files, with and without their spare copies. */
 @Tag("slow")
 class LostRecordTest {
   @TempDir Path directory = Path.of("");
@@ -206,6 +206,24 @@ class LostRecordTest {
   }
 
   @Test
+  void theStateBeforeAGapNeverPassesForTheCurrentOne() throws IOException {
+    run(library -> {
+      for (int seed = 1; seed <= 3; seed++) {
+        checkIn(library, "a", seed);
+      }
+    });
+    lose(2);
+    Files.delete(store.resolve(RecordFile.key(2)));
+
+    for (int process = 0; process < 2; process++) {
+      run(library -> {
+        assertThatThrownBy(library::list).hasMessageContaining(RecordFile.key(2));
+        assertThatThrownBy(library::list).hasMessageContaining(RecordFile.key(2));
+      });
+    }
+  }
+
+  @Test
   void aCopyOfTheStoreSuppliesTheRecord() throws IOException {
     run(library -> checkIn(library, "a", 1));
     Shell.run(directory, "cp -a store backup");
@@ -226,6 +244,23 @@ class LostRecordTest {
       assertThat(checkIn(library, "a", 2)).isEqualTo(2);
       assertThat(library.damages()).anyMatch(damage -> damage.contains(RecordFile.key(1)));
     });
+  }
+
+  @Test
+  void essentialServiceFilesAreRestoredAndOthersDiscarded() throws IOException {
+    run(library -> {
+      for (String name : List.of("accounts", "tokens", "sessions")) {
+        Libraries.serviceFiles(library).change(name, _ -> "old");
+        Libraries.serviceFiles(library).change(name, _ -> "new");
+      }
+    });
+    Shell.run(store.resolve("service"), "rm accounts.json; : >tokens.json; : >sessions.json");
+
+    assertThat(repair().damagedFiles()).isEqualTo(3);
+
+    assertThat(store.resolve("service/accounts.json")).content().startsWith("new");
+    assertThat(store.resolve("service/tokens.json")).content().startsWith("new");
+    assertThat(store.resolve("service/sessions.json")).doesNotExist();
   }
 
   @Test

@@ -77,11 +77,14 @@ final class RecoveringCatalog {
         if (writable.getAsBoolean()) {
           RecordBackfill.complete(opened, records);
         }
-        CatchUp.run(opened, records);
         if (isNew) {
-          records.requireNoGap(opened.lastRecord());
+          requireNoGap(records);
         }
+        CatchUp.run(opened, records);
         mayBeBehind = false;
+      } catch (DamagedException e) {
+        close(); // or the next call would take the state before the damage for the current one
+        throw e;
       } catch (CatalogFullException | CatalogReadOnlyException | CatalogTooOldException e) {
         return rebuildInMemory(records());
       } catch (CatalogDamagedException | CatalogTooNewException e) {
@@ -98,6 +101,15 @@ final class RecoveringCatalog {
       }
     }
     return catalog;
+  }
+
+  /** Comes before filling a new catalog: a partly filled one would later pass for complete. */
+  private static void requireNoGap(RecordLog records) throws IOException {
+    long last = 0;
+    while (records.exists(last + 1)) {
+      last++;
+    }
+    records.requireNoGap(last);
   }
 
   void beginCall() {
