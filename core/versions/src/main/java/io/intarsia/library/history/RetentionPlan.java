@@ -120,7 +120,8 @@ public final class RetentionPlan {
         });
     int next = history.getLast().number() + 1;
     history.add(new Entry(next, now, State.INTACT, false));
-    Set<String> defined = disks.defined(versions.getLast().version());
+    Set<String> defined = new HashSet<>(disks.defined(versions.getLast().version()));
+    defined.addAll(disks.stored(versions.getLast().version()));
     Set<String> included = new HashSet<>(defined);
     included.removeAll(excluded);
     return new RetentionPlan(history, policy, now)
