@@ -221,6 +221,48 @@ class MirrorRepairTest {
     assertThat(update(ExitStatus.DAMAGE_FOUND, "--verify=1").err()).contains(pack);
   }
 
+  private void loseRecord(long number) throws IOException {
+    Files.delete(store().resolve(RecordFile.key(number)));
+    Files.delete(store().resolve(RecordFile.copyKey(number)));
+    Files.delete(store().resolve("catalog.db"));
+  }
+
+  private String failedRepair(String... more) {
+    String[] words = Stream.concat(Stream.of("repair"), Stream.of(more)).toArray(String[]::new);
+    Run run = run(ExitStatus.DAMAGE_FOUND, words);
+    return new String(run.out(), UTF_8) + run.err();
+  }
+
+  @Test
+  void repairGivesUpNoRecordBeforeTheMirrorWasTried() throws IOException {
+    String scratch = home.resolve("scratch").toString();
+    String disk = home.resolve("disk.raw").toString();
+    createMirror(false);
+    run(0, "checkin", disk, "disk");
+    run(0, "describe", "disk", "mirrored");
+    update(0);
+    run(0, "describe", "disk", "not mirrored");
+    run(0, "describe", "disk", "newest");
+
+    loseRecord(13);
+    assertThat(failedRepair()).contains("mirror --restore " + mirror(), "repair --from SCRATCH");
+    assertThat(failedRepair("--from", disk)).contains("has given up nothing");
+    run(0, "--store", scratch, "mirror", "--restore", mirror().toString());
+    run(0, "repair", "--from", scratch);
+    run(0, "show", "disk@2");
+
+    loseRecord(15);
+    assertThat(failedRepair("--from", scratch)).contains("on hold").doesNotContain("SCRATCH");
+    run(0, "repair", "--accept-lost-records");
+
+    loseRecord(2);
+    assertThat(failedRepair("--accept-lost-records")).contains("has now been given up");
+    assertThat(failedRepair()).contains("on hold").doesNotContain("SCRATCH");
+    run(0, "repair", "--accept-lost-records");
+    run(0, "verify");
+    assertThat(update(ExitStatus.FAILED).err()).contains("diverged");
+  }
+
   @Test
   void repairNamesCommandsThatRecoverDataFromTheMirror() throws IOException {
     createMirror(false);

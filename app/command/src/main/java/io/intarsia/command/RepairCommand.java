@@ -38,8 +38,10 @@ final class RepairCommand extends LibraryCommand {
   private final Argument<Boolean> acceptLostRecords =
       flag(
           "--accept-lost-records",
-          "Instead of repairing, end the hold that follows the loss of a record. First check the"
-              + " owners, permissions, locks and protected versions.");
+          "End the hold that follows the loss of a record. First check the owners, permissions,"
+              + " locks and protected versions.",
+          "If the lost record has not been given up yet, give it up without trying the mirror, and"
+              + " start the hold. This cannot be undone.");
 
   RepairCommand(Intarsia program) {
     super(
@@ -51,8 +53,12 @@ final class RepairCommand extends LibraryCommand {
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog"
             + " and the list of packs that gc is about to delete. The header, keys, settings, accounts and records are"
             + " restored from their spare copies, and records also from the catalog or a copy of the store in --from.",
-        "If a record has no copy left, only its own change is lost. The store is then on hold: only administrators can"
-            + " use the older images, and nothing is removed or freed, until you accept the loss.",
+        "If a record has no copy left, 'intarsia repair' itself gives it up, which cannot be undone. If you have a copy"
+            + " of the store, use --from on the first run. A store with a mirror stops instead and shows how to"
+            + " recover the record. It gives the record up only if a copy of the store in --from lacks it too, or"
+            + " with --accept-lost-records.",
+        "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
+            + " images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");
     modifiesStore();
     examples(
@@ -74,7 +80,7 @@ final class RepairCommand extends LibraryCommand {
     String note =
         lost == 0
             ? "the store is not on hold"
-            : "accepted the loss of %s; the store is no longer on hold"
+            : "accepted the loss of %s; the store is no longer on hold. If a mirror has a lost record, it has diverged; start a new mirror elsewhere"
                 .formatted(Counts.text(lost, "record", "records"));
     RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), List.of(note), List.of(), 0);
     printReport(true, json -> json(json, result), text -> text.line(note));
@@ -140,6 +146,7 @@ final class RepairCommand extends LibraryCommand {
     }
     long held = result.damaged().stream().filter(VerifyReport::isHold).count();
     if (held > 0) {
+      text.line("a record that has been given up cannot be restored, even with --from");
       text.line(Hold.ADVICE);
     }
     if (held > 0 && held == result.damaged().size()) {

@@ -373,7 +373,7 @@ final class LocalLibrary
 
   @Override
   public RecoveryService recovery() {
-    return new StoredRecovery(workspaces);
+    return new StoredRecovery(workspaces, Repair::giveUpRecords);
   }
 
   @Override

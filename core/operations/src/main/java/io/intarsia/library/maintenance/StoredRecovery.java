@@ -10,12 +10,19 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 
-/** The {@link RecoveryService} of a store that this process accesses directly. */
-public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
+/**
+ * The {@link RecoveryService} of a store that this process accesses directly.
+ *
+ * @param giveUpRecords repairs a store that lacks records, and throws if that puts it on hold
+ */
+public record StoredRecovery(Workspaces workspaces, Workspaces.Action giveUpRecords)
+    implements RecoveryService {
   @Override
   public Verified verify(ImageReference version, Progress progress) throws IOException {
     Verified done = workspaces.call(each -> new VerifyVersion(each, progress).run(version));
@@ -51,6 +58,14 @@ public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
 
   @Override
   public long acceptLostRecords() throws IOException {
-    return workspaces.call(Hold::end);
+    try {
+      return workspaces.call(Hold::end);
+    } catch (DamagedException e) {
+      if (!e.file().startsWith(RecordFile.PREFIX)) {
+        throw e;
+      }
+      workspaces.runAlone(giveUpRecords);
+      return workspaces.call(Hold::end);
+    }
   }
 }

@@ -21,10 +21,28 @@ final class MirrorHint {
     if (!hasMirror(workspace)) {
       return List.of();
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    return commands(
+        workspace,
         "this store has a mirror, which may still have the lost data. Do not remove the damaged versions yet, or the"
-            + " next update deletes that data. Restore the mirror into a new directory SCRATCH, and repair from it:");
+            + " next update deletes that data.");
+  }
+
+  /** The lines to show if the repair has stopped rather than give up a record. */
+  static List<String> forRecords(Workspace workspace) {
+    List<String> lines =
+        commands(
+            workspace,
+            "the repair has stopped, and has given up nothing: a record has no intact copy in this store, but the"
+                + " mirror may have one.");
+    lines.add(
+        "if the restored mirror lacks the record too, that repair gives it up. If the mirror is gone, 'intarsia repair"
+            + " --accept-lost-records' gives it up. A record that has been given up cannot be restored");
+    return lines;
+  }
+
+  private static List<String> commands(Workspace workspace, String reason) {
+    List<String> lines = new ArrayList<>();
+    lines.add(reason + " Restore the mirror into a new directory SCRATCH, and repair from it:");
     List<MirrorStatus> mirrors = mirrors(workspace);
     for (MirrorStatus mirror : mirrors) {
       Instant updated = mirror.updated();
@@ -56,7 +74,8 @@ final class MirrorHint {
             .formatted(damage.what(), remote));
   }
 
-  private static boolean hasMirror(Workspace workspace) {
+  /** A restored store does not know the mirror that it came from. */
+  static boolean hasMirror(Workspace workspace) {
     return Files.isDirectory(workspace.directory().resolve("mirrors"));
   }
 

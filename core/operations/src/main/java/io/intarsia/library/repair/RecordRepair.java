@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores damaged or missing records from their spare copies, from the catalog, or from other
  * copies of the store. What none of them has is declared lost, which puts the store on {@link
- * Hold}. Readable records, and records in another format version, are left unchanged.
+ * Hold}, unless a mirror may still have it. Readable records, and records in another format
+ * version, are left unchanged.
  */
 final class RecordRepair {
   /** More than this suggests a stray file or an incomplete copy, not a loss to be accepted. */
@@ -39,6 +40,8 @@ final class RecordRepair {
   private final RepairSources sources;
   private final List<String> notes;
   private final List<String> written = new ArrayList<>();
+  private boolean sparesForMirror;
+  private boolean needsMirror;
 
   /** Another place that has records. */
   private record Source(String name, Reader reader) {}
@@ -49,8 +52,14 @@ final class RecordRepair {
     byte @Nullable [] read(long number) throws IOException;
   }
 
-  /** Reports restored records and failures to {@code notes}. */
-  RecordRepair(Workspace workspace, RepairSources sources, List<String> notes) {
+  /**
+   * Reports restored records and failures to {@code notes}.
+   *
+   * @param sparesForMirror whether to give up no record unless a copy of the store lacks it too
+   */
+  RecordRepair(
+      Workspace workspace, RepairSources sources, boolean sparesForMirror, List<String> notes) {
+    this.sparesForMirror = sparesForMirror;
     this.workspace = workspace;
     this.sources = sources;
     this.notes = notes;
@@ -77,6 +86,11 @@ final class RecordRepair {
       notes.add("cannot restore the damaged records: " + e.getMessage());
     }
     return written;
+  }
+
+  /** Whether {@link #run} has left records missing, to be recovered from a mirror. */
+  boolean needsMirror() {
+    return needsMirror;
   }
 
   /** An empty catalog stands in for one that is too damaged to open. */
@@ -125,7 +139,8 @@ final class RecordRepair {
   private void restoreOrGiveUp(
       Workspace opened, Catalog catalog, RecordLog records, List<Long> lost) throws IOException {
     Store store = opened.store();
-    List<Source> others = new ArrayList<>(List.of(new Source("the catalog", catalog::record)));
+    Source own = new Source("the catalog", catalog::record);
+    List<Source> others = new ArrayList<>(List.of(own));
     for (RepairSource source : sources.list()) {
       if (source instanceof StoreRepairSource(String name, Store other)
           && other.header().id().equals(store.header().id())) {
@@ -141,6 +156,7 @@ final class RecordRepair {
     long last = Math.min(records.last(), lost.getLast() + MAX_LOST);
     for (Source source : others) {
       if (!left.isEmpty() && agrees(source, records, last)) {
+        sparesForMirror &= source.equals(own);
         for (long number : List.copyOf(left)) {
           byte[] payload = intact(source.reader(), number);
           if (payload != null) {
@@ -184,6 +200,10 @@ final class RecordRepair {
     }
     if (obstacle != null) {
       notes.add("cannot restore " + RecordFile.key(lost.getFirst()) + ": " + obstacle);
+      return;
+    }
+    if (sparesForMirror) {
+      needsMirror = true;
       return;
     }
     RecordAuthor author = new RecordAuthor(opened.rights().principal().name(), opened.now());

@@ -12,6 +12,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.library.workspace.CatchUp;
+import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
@@ -63,6 +64,7 @@ public final class Repair {
   private final List<String> reindexed = new ArrayList<>();
   private long lost;
   private long restored;
+  private boolean ignoresMirror;
 
   /** Repairs from these stores and image files; {@code fromKeys} unlocks encrypted stores. */
   public Repair(Workspace workspace, List<Path> from, KeySource fromKeys, Progress progress) {
@@ -80,6 +82,31 @@ public final class Repair {
     } catch (DamagedException e) {
       throw MirrorHint.addTo(e, workspace);
     }
+  }
+
+  /**
+   * Repairs, and gives up the records that have no copy even if a mirror may have them.
+   *
+   * @throws DamagedException if the store is then on hold, because nobody could check it yet
+   */
+  public static void giveUpRecords(Workspace workspace) throws IOException {
+    workspace.requireWritable();
+    workspace.close();
+    Repair repair = new Repair(workspace, List.of(), KeySource.NONE, Progress.none());
+    repair.ignoresMirror = true;
+    for (VerifyResult.Damage damage : repair.run().damaged()) {
+      if (isHold(damage)) {
+        throw new DamagedException(
+            damage.file(),
+            "the record has now been given up, and the store is on hold until you run this command"
+                + " a second time: "
+                + Hold.ADVICE);
+      }
+    }
+  }
+
+  private static boolean isHold(VerifyResult.Damage damage) {
+    return damage.what().equals(Hold.DAMAGE);
   }
 
   private RepairResult repair() throws IOException {
@@ -103,8 +130,14 @@ public final class Repair {
         var afterRebuild = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
         collectDamage(afterRebuild, files, packs);
       }
-      List<String> records = new RecordRepair(workspace, sources, notes).run();
+      boolean sparesForMirror = !ignoresMirror && MirrorHint.hasMirror(workspace);
+      RecordRepair recordRepair = new RecordRepair(workspace, sources, sparesForMirror, notes);
+      List<String> records = recordRepair.run();
       files.addAll(records);
+      if (recordRepair.needsMirror()) {
+        notes.addAll(MirrorHint.forRecords(workspace));
+        return result(files, verifyQuickly());
+      }
       rebuildCatalog(files);
       if (!records.isEmpty()) {
         rebuildIndex(new HashSet<>()); // only the versions known now may need a lost segment
@@ -125,20 +158,28 @@ public final class Repair {
           writeParity(unprotected);
         }
       }
-      VerifyResult after = new VerifyLibrary(workspace, progress).run(new VerifyRequest(0, false));
-      if (!after.damaged().isEmpty()) {
+      VerifyResult after = verifyQuickly();
+      if (!after.damaged().stream().allMatch(Repair::isHold)) {
         notes.addAll(MirrorHint.lines(workspace));
       }
-      return new RepairResult(
-          files.size(),
-          lost,
-          restored,
-          (System.nanoTime() - startNanos) / 1e9,
-          reindexed,
-          notes,
-          after.damaged(),
-          after.damagedLeftOut());
+      return result(files, after);
     }
+  }
+
+  private VerifyResult verifyQuickly() throws IOException {
+    return new VerifyLibrary(workspace, progress).run(new VerifyRequest(0, false));
+  }
+
+  private RepairResult result(Set<String> files, VerifyResult after) {
+    return new RepairResult(
+        files.size(),
+        lost,
+        restored,
+        (System.nanoTime() - startNanos) / 1e9,
+        reindexed,
+        notes,
+        after.damaged(),
+        after.damagedLeftOut());
   }
 
   /** Requires a store of a supported version. A damaged header can be restored from its copy. */
