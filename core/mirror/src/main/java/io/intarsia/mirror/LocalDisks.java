@@ -6,6 +6,7 @@ import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The file systems of this host that hold a destination. There are none for a server or bucket. */
@@ -23,10 +26,16 @@ final class LocalDisks {
   /** Generous, because a slow disk may have gigabytes of cached writes to catch up on. */
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(30);
 
+  /** rclone's quote character, and the symbols that it turns into control characters. */
+  private static final Pattern REENCODED = Pattern.compile("[‛␁-␟␡]");
+
+  private final List<Path> directories;
+
   /** The device that each directory was on at first. */
   private final Map<Path, Object> devices = new HashMap<>();
 
   LocalDisks(List<Path> directories) throws IOException {
+    this.directories = directories;
     for (Path directory : directories) {
       Path real = Remote.realPath(directory.toString());
       devices.put(real, device(real));
@@ -39,6 +48,49 @@ final class LocalDisks {
 
   boolean isEmpty() {
     return devices.isEmpty();
+  }
+
+  void requireUnchangedNames() throws LibraryException {
+    for (Path directory : directories) {
+      requireUnchangedName(directory);
+    }
+  }
+
+  /** Throws if rclone would use a directory of another name, as it does with any local encoding. */
+  static void requireUnchangedName(Path directory) throws LibraryException {
+    Path path = directory.toAbsolutePath().normalize();
+    Matcher found = REENCODED.matcher(path.toString());
+    if (found.find()) {
+      throw new LibraryException(
+          "cannot use %s, because rclone changes the character '%s' in a path; use a path without it"
+              .formatted(path, found.group()));
+    }
+  }
+
+  /** rclone writes through a symbolic link to a directory, but does not list what is behind it. */
+  void requireNoLinks() throws IOException {
+    for (Path directory : directories) {
+      requireNoLinks(directory.resolve("packs"), 1);
+      requireNoLinks(directory.resolve("heal"), 1);
+      requireNoLinks(directory.resolve("index"), 0);
+      requireNoLinks(directory.resolve("records"), 0);
+      requireNoLinks(directory.resolve("service"), 1);
+    }
+  }
+
+  private static void requireNoLinks(Path path, int depth) throws IOException {
+    if (Files.isSymbolicLink(path) && !Files.isRegularFile(path)) {
+      throw new LibraryException(
+          "%s is a symbolic link, which rclone does not follow inside a mirror; replace it with a directory or a bind mount that is not shared with the store"
+              .formatted(path));
+    }
+    if (depth > 0 && Files.isDirectory(path)) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
+        for (Path entry : entries) {
+          requireNoLinks(entry, depth - 1);
+        }
+      }
+    }
   }
 
   /** Whether another directory is on one of these file systems. */

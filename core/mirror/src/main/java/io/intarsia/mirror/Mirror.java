@@ -33,6 +33,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
    */
   public MirrorResult updateAndVerify(double percent) throws IOException {
     workspace.requireWritable();
+    LocalDisks.requireUnchangedName(workspace.directory());
     Path lock = workspace.directory().resolve("locks/mirror");
     try (FileChannel held =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -44,8 +45,10 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       try {
         return run(percent, status);
       } catch (IOException e) {
-        status.failed(e instanceof DamagedException ? needsRepair(e) : e);
-        throw e;
+        IOException failure =
+            status.withDamage(e instanceof DamagedException damage ? needsRepair(damage) : e);
+        status.failed(failure);
+        throw failure;
       } finally {
         // A mistyped destination is not worth remembering.
         if (known().contains(remote.path())) {
@@ -58,8 +61,8 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     }
   }
 
-  private static LibraryException needsRepair(IOException damage) {
-    return MirrorUpdate.needsRepair(String.valueOf(damage.getMessage()));
+  private static LibraryException needsRepair(DamagedException damage) {
+    return MirrorUpdate.needsRepair(damage.file(), String.valueOf(damage.getMessage()));
   }
 
   private MirrorResult run(double percent, StatusKeeper status) throws IOException {
@@ -72,7 +75,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       store.requireIntact();
       Snapshot snapshot = Snapshot.take(store, scratch().resolve("own"));
       try {
-        MirrorResult result = update(snapshot, List.of(), status);
+        MirrorResult result = update(snapshot, status);
         status.updated(result);
         return percent == 0 ? result : verify(snapshot, result, percent, status);
       } catch (MirrorUpdate.PackReplacedException e) {
@@ -86,21 +89,20 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     }
   }
 
-  /**
-   * @param suspects files that were found to differ from the store's
-   */
-  private MirrorResult update(Snapshot snapshot, List<String> suspects, StatusKeeper status)
-      throws IOException {
+  private MirrorResult update(Snapshot snapshot, StatusKeeper status) throws IOException {
     Path samples = scratch().resolve("theirs");
     FileTrees.delete(samples);
     DirectoryOwner.createDirectories(samples);
     MirrorState before = new MirrorState(remote, snapshot, samples);
+    remote.disks().requireUnchangedNames();
+    remote.disks().requireNoLinks();
     Ancestry ancestry = new Ancestry(workspace.store(), before);
     ancestry.require();
     checkDisk(before.isMirror());
     MirrorDamage damage = new MirrorDamage(workspace.store(), before, status.wasComplete());
     MirrorResult result =
-        new MirrorUpdate(workspace, before, damage, progress).run(ancestry, suspects);
+        new MirrorUpdate(workspace, before, damage, progress).run(ancestry, status.damaged());
+    status.forgetReplaced(result);
     known().add(remote.path());
     return result;
   }
@@ -142,7 +144,9 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     MirrorResult result =
         updated.plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
     if (!found.different().isEmpty()) {
-      result = result.plus(update(snapshot, found.different(), status));
+      status.foundDamage(found.different());
+      status.save(progress); // in case the process is killed
+      result = result.plus(update(snapshot, status));
     }
     status.checked(sample, result);
     return result;

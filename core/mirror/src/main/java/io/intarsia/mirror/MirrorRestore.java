@@ -37,7 +37,7 @@ public final class MirrorRestore {
   /** Marks an unfinished restore, and holds the header until the end. */
   private static final String PENDING = "restoring";
 
-  private static final int MAX_DEPTH = 8;
+  static final int MAX_DEPTH = 8;
   private static final int MAX_LAST_RECORD_BYTES = 64;
 
   /** If {@code last-record} is further ahead of the records, it is more likely damaged itself. */
@@ -59,7 +59,9 @@ public final class MirrorRestore {
   private record RemoteSource(Remote remote) implements Source {
     @Override
     public Map<String, Long> list(int depth) throws IOException {
-      return remote.list(depth);
+      Map<String, Long> files = remote.list(depth);
+      remote.disks().requireNoLinks();
+      return files;
     }
 
     @Override
@@ -93,6 +95,7 @@ public final class MirrorRestore {
     Path pending = directory.resolve(PENDING);
     boolean isResumed = Files.exists(pending.resolve("lock"));
     requireUnused(isResumed);
+    LocalDisks.requireUnchangedName(directory);
     Map<String, Long> top = remote.list(1);
     List<String> headers = Layout.select(top.keySet(), Layout.HEADERS::contains);
     if (headers.isEmpty()) {
@@ -261,7 +264,7 @@ public final class MirrorRestore {
     }
     if (missing > 0) {
       progress.note(
-          "the mirror is incomplete: it lacks %d of %d records; run 'intarsia repair' to use the others"
+          "the mirror is incomplete: it lacks %d of %d records. If you have another mirror, restore it into a scratch directory and run 'intarsia repair --from SCRATCH'; otherwise run 'intarsia repair' to use the other records"
               .formatted(missing, last));
     }
     if (!isFinished && (lastRecord != null || last == 0)) {

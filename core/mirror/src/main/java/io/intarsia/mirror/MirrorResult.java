@@ -37,12 +37,14 @@ public record MirrorResult(
 
   /** Says which files were replaced. */
   public String repairText() {
-    int more = repaired.size() - MAX_NAMED;
-    return "replaced %d damaged or missing %s in the mirror (%s%s)"
-        .formatted(
-            repaired.size(),
-            repaired.size() == 1 ? "file" : "files",
-            String.join(", ", repaired.stream().limit(MAX_NAMED).toList()),
-            more > 0 ? " and " + more + " more" : "");
+    return "replaced %d damaged or missing %s in the mirror (%s)"
+        .formatted(repaired.size(), repaired.size() == 1 ? "file" : "files", names(repaired));
+  }
+
+  /** The first few names, for a message. */
+  static String names(List<String> files) {
+    int more = files.size() - MAX_NAMED;
+    return String.join(", ", files.stream().limit(MAX_NAMED).toList())
+        + (more > 0 ? " and " + more + " more" : "");
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,10 +41,15 @@ record MirrorSample(double start, double percent) {
   }
 
   boolean takes(String file) {
+    return distance(file) < width();
+  }
+
+  /** From the start of the range to a file's position. */
+  private double distance(String file) {
     // The high bits of such a UUID are those of the name's MD5.
     long hash =
         UUID.nameUUIDFromBytes(file.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
-    return ((hash >>> 32) / 0x1p32 - start + 1) % 1 < width();
+    return ((hash >>> 32) / 0x1p32 - start + 1) % 1;
   }
 
   /** Downloads the sample from a mirror that has just been updated to the snapshot. */
@@ -58,8 +64,14 @@ record MirrorSample(double start, double percent) {
           sizes.put(parity, store.resolve(parity).toFile().length());
         });
     sizes.entrySet().removeIf(file -> file.getValue() == 0 || Layout.isMutable(file.getKey()));
-    sizes.keySet().removeIf(file -> !takes(file));
     Set<String> archived = remote.archived(MirrorState.DEPTH);
+    // The range may be empty, but a verification must read something.
+    String nearest =
+        sizes.keySet().stream()
+            .filter(file -> !archived.contains(file))
+            .min(Comparator.comparingDouble(this::distance))
+            .orElse("");
+    sizes.keySet().removeIf(file -> !takes(file) && !file.equals(nearest));
     if (sizes.keySet().removeAll(archived)) {
       progress.note("files in an archive storage class cannot be read, and were not verified");
     }

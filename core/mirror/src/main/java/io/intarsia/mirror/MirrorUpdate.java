@@ -14,6 +14,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.heal.PackParity;
 import io.intarsia.store.heal.StoreParity;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,17 +181,22 @@ final class MirrorUpdate {
       VerifyLibrary.Findings found = new VerifyLibrary(own, progress).quickWith(ids);
       for (VerifyResult.Damage each : found.result().damaged()) {
         if (!DATA.contains(each.kind())) {
-          throw needsRepair(each.file() + ": " + each.what());
+          throw needsRepair(each.file(), each.file() + ": " + each.what());
         }
       }
       return found;
     }
   }
 
-  static LibraryException needsRepair(String damage) {
+  static LibraryException needsRepair(String file, String damage) {
+    String advice =
+        file.startsWith(RecordFile.PREFIX)
+            ? "if you have a mirror, restore it with 'intarsia --store SCRATCH mirror --restore REMOTE' and run"
+                + " 'intarsia repair --from SCRATCH'; otherwise run 'intarsia repair'"
+            : "run 'intarsia repair'";
     return new LibraryException(
-        "the store is damaged (%s), so the mirror was left unchanged; run 'intarsia repair'"
-            .formatted(damage));
+        "the store is damaged (%s), so the mirror was left unchanged; %s"
+            .formatted(damage, advice));
   }
 
   private void uploadPacks(List<String> packs) throws IOException {

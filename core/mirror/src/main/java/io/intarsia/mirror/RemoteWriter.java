@@ -108,19 +108,23 @@ final class RemoteWriter {
 
   /** rclone reports success even if its configuration made it skip files. */
   void requireArrived(Map<String, Long> sizes) throws IOException {
+    // A restore relies on the listing. Only that of a server or bucket may lag behind the uploads.
+    boolean mayLag = disks.isEmpty();
     Map<String, Long> listed =
-        sizes.size() > Remote.MAX_LOOKUPS ? remote.list(MirrorState.DEPTH) : Map.of();
-    // A listing may lag behind the uploads.
+        sizes.size() > (mayLag ? Remote.MAX_LOOKUPS : 0)
+            ? remote.list(MirrorRestore.MAX_DEPTH)
+            : Map.of();
     List<String> unlisted =
         Layout.select(
             sizes.keySet(), file -> !sizes.getOrDefault(file, 0L).equals(listed.get(file)));
     for (int at = 0; at < unlisted.size(); at += Remote.MAX_LOOKUPS) {
       List<String> some = unlisted.subList(at, Math.min(unlisted.size(), at + Remote.MAX_LOOKUPS));
-      Map<String, Long> found = remote.lookUp(some);
+      Map<String, Long> found = mayLag ? remote.lookUp(some) : Map.of();
       for (String file : some) {
         if (!sizes.getOrDefault(file, 0L).equals(found.get(file))) {
           throw new LibraryException(
-              "%s did not arrive in %s; check rclone's configuration".formatted(file, remote));
+              "%s did not arrive in %s, or rclone does not list it; check rclone's configuration"
+                  .formatted(file, remote));
         }
       }
     }

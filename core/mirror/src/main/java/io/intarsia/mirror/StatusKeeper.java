@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Result;
 import io.intarsia.library.mirror.MirrorStatus.Run;
@@ -7,12 +8,16 @@ import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one run, and saves its outcome as the destination's status. */
 final class StatusKeeper {
   private final MirrorStatuses statuses;
   private final String destination;
+  private final Set<String> damaged = new TreeSet<>();
   private @Nullable Instant updated;
   private @Nullable Run lastUpdate;
   private @Nullable Run lastCheck;
@@ -27,6 +32,7 @@ final class StatusKeeper {
       updated = before.updated();
       lastUpdate = before.lastUpdate();
       lastCheck = before.lastCheck();
+      damaged.addAll(before.damaged());
       nextSample = before.nextSample() >= 0 && before.nextSample() < 1 ? before.nextSample() : 0;
     }
   }
@@ -34,6 +40,39 @@ final class StatusKeeper {
   /** False if the latest update left out damaged files. */
   boolean wasComplete() {
     return lastUpdate == null || lastUpdate.result() != Result.DAMAGED;
+  }
+
+  /** The files that this or an earlier verification found to differ, until they are replaced. */
+  List<String> damaged() {
+    return List.copyOf(damaged);
+  }
+
+  /** The verification counts as failed until {@link #checked} is called. */
+  void foundDamage(List<String> files) {
+    damaged.addAll(files);
+    lastCheck = new Run(Instant.now(), Result.FAILED, damageText());
+  }
+
+  /** An update of an undamaged store has replaced or deleted all the damaged files. */
+  void forgetReplaced(MirrorResult result) {
+    if (result.isDamaged()) {
+      result.repaired().forEach(damaged::remove);
+    } else {
+      damaged.clear();
+    }
+  }
+
+  /** Adds the names of the damaged files to the reason why they were not replaced. */
+  IOException withDamage(IOException failure) {
+    return damaged.isEmpty() || !(failure instanceof LibraryException)
+        ? failure
+        : new LibraryException(damageText() + ": " + failure.getMessage(), failure);
+  }
+
+  private String damageText() {
+    return "the mirror has %d damaged %s (%s), which the next update will try to replace"
+        .formatted(
+            damaged.size(), damaged.size() == 1 ? "file" : "files", MirrorResult.names(damaged()));
   }
 
   void updated(MirrorResult result) {
@@ -76,7 +115,8 @@ final class StatusKeeper {
   void save(Progress progress) {
     try {
       if (lastUpdate != null) {
-        statuses.save(new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample));
+        statuses.save(
+            new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample, damaged()));
       }
     } catch (IOException e) {
       progress.note("cannot save the mirror's status: " + e.getMessage());

@@ -1,6 +1,7 @@
 package io.intarsia.library.mirror;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,24 @@ import org.jspecify.annotations.Nullable;
  * @param lastUpdate the latest attempt, successful or not
  * @param lastCheck the latest verification of a sample; null if there was none
  * @param nextSample where the next sample begins, from 0 to 1
+ * @param damaged the files that a verification found to differ, and no update has replaced yet
  */
 public record MirrorStatus(
     String destination,
     @Nullable Instant updated,
     Run lastUpdate,
     @Nullable Run lastCheck,
-    double nextSample) {
+    double nextSample,
+    List<String> damaged) {
+
+  public MirrorStatus(
+      String destination,
+      @Nullable Instant updated,
+      Run lastUpdate,
+      @Nullable Run lastCheck,
+      double nextSample) {
+    this(destination, updated, lastUpdate, lastCheck, nextSample, List.of());
+  }
 
   /** How an update or a check ended. */
   public enum Result {

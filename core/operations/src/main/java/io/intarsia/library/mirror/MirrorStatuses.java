@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record MirrorStatuses(Workspace workspace) {
   private static final String FOLDER = "mirrors/";
   private static final String SUFFIX = ".status";
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   /** Sorted by destination. Checks no permissions, and does not contact the mirrors. */
   public List<MirrorStatus> list() throws IOException {
@@ -55,6 +55,9 @@ public record MirrorStatuses(Workspace workspace) {
     if (updated != null) {
       values.setProperty("updated", updated.toString());
     }
+    if (!status.damaged().isEmpty()) {
+      values.setProperty("damaged", String.join(" ", status.damaged()));
+    }
     put(values, "update", status.lastUpdate());
     put(values, "check", status.lastCheck());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -75,6 +78,7 @@ public record MirrorStatuses(Workspace workspace) {
       values.load(new ByteArrayInputStream(Blobs.readAll(blobs, key, MAX_BYTES)));
       String destination = values.getProperty("destination", "");
       String updated = values.getProperty("updated");
+      String damaged = values.getProperty("damaged", "");
       Run update = run(values.getProperty("update"));
       return update == null || !key.equals(key(destination))
           ? null
@@ -83,7 +87,8 @@ public record MirrorStatuses(Workspace workspace) {
               updated == null ? null : Instant.parse(updated),
               update,
               run(values.getProperty("check")),
-              Double.parseDouble(values.getProperty("next-sample", "0")));
+              Double.parseDouble(values.getProperty("next-sample", "0")),
+              damaged.isEmpty() ? List.of() : List.of(damaged.split(" ", -1)));
     } catch (NoSuchFileException
         | DamagedException
         | IllegalArgumentException
