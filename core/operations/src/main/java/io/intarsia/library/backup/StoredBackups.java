@@ -182,7 +182,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
 
   private static void forget(Workspace workspace, String vm) throws IOException {
     workspace.requireWritable();
-    if (vm.contains("/")) { // libvirt allows no slash in a VM's name
+    if (vm.contains(":/")) { // HOST:FILE; libvirt allows no slash in a VM's name
       if (!new NightlyFiles(workspace).forget(vm)) {
         throw new NoSuchVersionException(
             "there is no nightly job '"
