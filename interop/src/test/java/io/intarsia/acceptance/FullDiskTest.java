@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk without room: a clear error, a sound store, and garbage collection that makes room. */
+@Tag("slow")
 class FullDiskTest {
   private static final long SEED = 20260108;
   private static final int LARGE = 42_000_000;

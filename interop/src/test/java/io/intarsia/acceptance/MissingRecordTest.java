@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A record that is gone, or another store's catalog, makes no version vanish, and no garbage of
  * what versions need. Repair writes the record again.
  */
+@Tag("slow")
 class MissingRecordTest {
   private static final int DAMAGED = 3;
 

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that check in, remove and collect garbage in one store at once lose nothing. */
+@Tag("slow")
 class TogetherTest {
   private static final long SEED = 20260107;
   private static final int ROUNDS = Sample.count(1, 3);

@@ -55,7 +55,8 @@ class RebaseTest {
       with() {
         tree=$1
         shift
-        dpkg --root=$PWD/$tree --force-confold --force-unsafe-io -i "$@"
+        # dpkg passes PATH on to the scripts in the tree
+        PATH=/usr/sbin:/usr/bin:/sbin:/bin dpkg --root=$PWD/$tree --force-confold --force-unsafe-io -i "$@"
       }
       """;
 

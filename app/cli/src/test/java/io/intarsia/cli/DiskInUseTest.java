@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No command replaces or overwrites a file that another process uses as a disk. */
+@Tag("slow")
 class DiskInUseTest {
   private static final byte[] OLD = new byte[8192];
 

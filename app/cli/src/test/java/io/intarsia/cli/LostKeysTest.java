@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An encrypted store without {@code keys} and {@code keys.copy}: nothing is written into it, by no
  * command, so that it is whole again once they are put back.
  */
+@Tag("slow")
 class LostKeysTest {
   @TempDir Path home;
   private Path store;

@@ -27,11 +27,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** {@code restore} with the test driver of libvirt, which forgets each VM at once. */
+@Tag("slow")
 class RestoreCommandTest {
   static final String LIBVIRT = "--connect=test:///default";
 

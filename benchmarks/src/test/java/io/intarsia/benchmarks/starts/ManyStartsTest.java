@@ -3,8 +3,10 @@ package io.intarsia.benchmarks.starts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ManyStartsTest {
   private static final int NODES = 1000;
   private static final double FAILING = 0.02;

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./check --full} resumes and reports truthfully, shown with stand-in parts. */
+@Tag("slow")
 class FullCheckTest {
   private static final Path SOURCES = Path.of("../..");
   private static final String BUILD = "build/";
