@@ -167,6 +167,8 @@ for suite in interop/directory/judges/*; do
   part "directory/${suite##*/}" "mount $needs" 'program interop/directory interop/openstack' "program interop/directory/live.sh ${suite##*/}"
 done
 
+part read-cache 'root python3-libnbd:nbdsh' 'program interop/read-cache.py' 'program interop/read-cache.py 300 $seed'
+
 part backup/busy-guest 'root libvirtd debian tools busybox-static:/usr/share/doc/busybox-static cpio:cpio jq:jq' \
   'program interop/backup/busy-guest.sh' 'program interop/backup/busy-guest.sh'
 part backup/recovery 'root libvirtd tools binutils:as iproute2:ip openssh-server:/usr/sbin/sshd swtpm-tools:swtpm_setup tpm2-tools:tpm2_unseal' \

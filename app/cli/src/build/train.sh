@@ -82,6 +82,7 @@ completion bash
 --store $stage/store provenance training
 --store $stage/store clone training live
 --store $stage/store live
+training-vm $stage/store live
 --store $stage/store commit live
 --store $stage/store discard live
 --store $stage/store edit training -- touch etc/trained

@@ -32,11 +32,14 @@ start() {
   # Most of that code runs only briefly, so inlining less saves a fifth of C1's time and costs nothing measurable.
   # Its peak memory is 17 MB lower if full collections leave no garbage in place.
   # The frames and buffers of a backup or a transfer outlive a young collection, so allocating them in the old generation saves copying them.
+  # A disk server repeats one short path for hours, and a VM waits for each pass, so it leaves the interpreter soon.
   case " $* " in
   *" backup "*) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
     -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:C1MaxInlineSize=10
     -XX:MarkSweepDeadRatio=0 -XX:PretenureSizeThreshold=256k" ;;
   *" push "* | *" pull "*) tuning=-XX:PretenureSizeThreshold=256k ;;
+  *" nbd "* | *" node "* | *" mount "* | *" run "* | *" test-boot "*) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
+    -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;
   *) tuning= ;;
   esac
   jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" $tuning \

@@ -18,6 +18,9 @@ public final class TrainingRun {
   /** Starts a line that names that store and the mock worker for {@link TrainingNight}. */
   private static final String NIGHT = "training-night";
 
+  /** Starts a line that names the store and the live image for {@link TrainingVm}. */
+  private static final String VM = "training-vm";
+
   private TrainingRun() {}
 
   /** Takes the path of the command file as its only argument. */
@@ -38,6 +41,10 @@ public final class TrainingRun {
     try {
       if (words[0].equals(BACKUP)) {
         TrainingBackup.run(Path.of(words[1]), Path.of(words[2]), streams);
+        return "0";
+      }
+      if (words[0].equals(VM)) {
+        TrainingVm.run(Path.of(words[1]), words[2]);
         return "0";
       }
       return Integer.toString(

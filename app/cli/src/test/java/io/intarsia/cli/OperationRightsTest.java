@@ -728,6 +728,19 @@ class OperationRightsTest {
     of(OWNER, Barrier.SILENCE, "LiveImages.listHere()", user -> user.images().listHere());
     of(OWNER, Barrier.ABSENCE, "LiveImages.find(String)", user -> user.live.find("machine"));
     of(
+        OWNER,
+        Barrier.ABSENCE,
+        "LiveImages.baseOf(String)",
+        user -> user.images().baseOf("machine"));
+    of(
+        OWNER,
+        Barrier.ABSENCE,
+        "LiveImages.openBase(String)",
+        user -> {
+          user.images().openBase("machine").close();
+          return null;
+        });
+    of(
         READER,
         "LiveImages.create(String,ImageReference,Integer,Long)",
         user -> {

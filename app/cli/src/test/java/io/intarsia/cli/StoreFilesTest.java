@@ -43,9 +43,17 @@ class StoreFilesTest {
     }
     useImages();
     useServices(store);
+    readAsVm(store);
     if (isEncrypted) {
       run("key", "rotate", "--reencrypt");
+      assertThat(
+              Run.json(home, options.get(0), options.get(1), "stats")
+                  .get("readCacheBytes")
+                  .asLong())
+          .as("frames under the old key")
+          .isZero();
     }
+    readAsVm(store);
     run("reindex", "--text");
     run("search", "os-release");
     run("verify", "--sample", "50%");
@@ -81,6 +89,7 @@ class StoreFilesTest {
     run("packages", "--all");
     run("stats", "disk");
     run("clone", "disk", "vm");
+    run("config", "read-cache.size", "1GiB");
   }
 
   private void useServices(Path store) throws IOException {
@@ -98,6 +107,16 @@ class StoreFilesTest {
     run("token", "create", "--user", "anna.test");
     run("publish", "disk");
     run("notify", "--webhook", "http://127.0.0.1:9");
+  }
+
+  private static void readAsVm(Path store) throws IOException {
+    try (Library library =
+            Libraries.open(store, () -> Secret.of(KEY.getBytes(StandardCharsets.US_ASCII)));
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      disk.read(0, (int) disk.size());
+      assertThat(library.stats().readCacheBytes()).isPositive();
+    }
   }
 
   private String disk(String name) throws Exception {

@@ -99,7 +99,10 @@ final class ConfigCommand extends LibraryCommand {
       } else if (setting == null) {
         String line =
             each.key() + " ".repeat(KEY_WIDTH - each.key().length()) + each.text(settings);
-        text.line(line + " ".repeat(KEY_WIDTH + VALUE_WIDTH - line.length()) + each.meaning());
+        text.line(
+            line
+                + " ".repeat(Math.max(1, KEY_WIDTH + VALUE_WIDTH - line.length()))
+                + each.meaning());
       }
     }
   }

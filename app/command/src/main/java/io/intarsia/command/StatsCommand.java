@@ -31,7 +31,7 @@ final class StatsCommand extends LibraryCommand {
             + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"
             + " divided by the number of images that use it. The row '(other)' covers metadata and unused data that"
             + " 'gc' has not yet freed. All rows add up to the size of the store.",
-        "The output also shows the space saved, compared with storing every version as a separate sparse file.");
+        "The output also shows the space saved, compared with storing every version as a separate sparse file. The read cache, which speeds up running VMs, does not count as stored data.");
     withoutOtherStoreWarning();
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
@@ -109,6 +109,8 @@ final class StatsCommand extends LibraryCommand {
         .put("chunkBytes", stats.chunkBytes())
         .put("storedBytes", stats.storedBytes())
         .put("indexBytes", stats.indexBytes())
+        .put("readCacheBytes", stats.readCacheBytes())
+        .put("readCacheLimitBytes", stats.readCacheLimitBytes())
         .put("savedBytes", stats.savedBytes())
         .put("otherBytes", space.otherBytes(stats.storedBytes()))
         .array("byImage");
@@ -129,6 +131,14 @@ final class StatsCommand extends LibraryCommand {
     text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
     text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
     text.pair(WIDTH, "saved", saving(stats.savedBytes(), stats.dataBytes()));
+    if (stats.readCacheBytes() > 0) {
+      text.pair(
+          WIDTH,
+          "cache",
+          Sizes.text(stats.readCacheBytes())
+              + " of at most "
+              + Sizes.text(stats.readCacheLimitBytes()));
+    }
     if (!space.images().isEmpty()) {
       text.line();
       text.table(rows(space, space.otherBytes(stats.storedBytes())), "lrrr");

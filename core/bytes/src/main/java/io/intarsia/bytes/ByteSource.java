@@ -1,6 +1,7 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * A sequence of bytes that is read by position: a file, a disk inside an image file, a partition, a
@@ -24,6 +25,18 @@ public interface ByteSource extends AutoCloseable {
    * @throws IOException when the medium below fails
    */
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException;
+
+  /**
+   * Fills a buffer from its position to its limit, and changes neither. The disks that VMs run from
+   * fill a direct buffer without a copy on the heap.
+   */
+  default void read(long offset, ByteBuffer target) throws IOException {
+    if (target.hasArray()) {
+      read(offset, target.array(), target.arrayOffset() + target.position(), target.remaining());
+    } else {
+      target.put(target.position(), read(offset, target.remaining()));
+    }
+  }
 
   /** Whether each read is a round trip, so that small reads are best made many at a time. */
   default boolean isRemote() {

@@ -7,6 +7,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.ref.Reference;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -50,6 +51,9 @@ final class Linux {
 
   private static final int FALLOC_FL_KEEP_SIZE = 1;
   private static final int FALLOC_FL_PUNCH_HOLE = 2;
+  private static final int SYNC_FILE_RANGE_WRITE = 2;
+  private static final int POSIX_FADV_WILLNEED = 3;
+  private static final int PRIO_PROCESS = 0;
 
   private static final FunctionDescriptor SHAPE =
       FunctionDescriptor.of(
@@ -69,6 +73,9 @@ final class Linux {
   private static final MemorySegment PWRITE = symbol("pwrite");
   private static final MemorySegment FDATASYNC = symbol("fdatasync");
   private static final MemorySegment SYNCFS = symbol("syncfs");
+  private static final MemorySegment SYNC_FILE_RANGE = symbol("sync_file_range");
+  private static final MemorySegment FADVISE = symbol("posix_fadvise");
+  private static final MemorySegment SETPRIORITY = symbol("setpriority");
   private static final MemorySegment FALLOCATE = symbol("fallocate");
   private static final MemorySegment STRERROR = symbol("strerror");
 
@@ -107,12 +114,20 @@ final class Linux {
 
   /** Reads up to {@code length} bytes; 0 at the end of the file. */
   static long pread(int descriptor, MemorySegment target, long length, long offset) {
-    return call(PREAD, descriptor, target.address(), length, offset, false);
+    try {
+      return call(PREAD, descriptor, target.address(), length, offset, false);
+    } finally {
+      Reference.reachabilityFence(target);
+    }
   }
 
   /** Writes up to {@code length} bytes. */
   static long pwrite(int descriptor, MemorySegment source, long length, long offset) {
-    return call(PWRITE, descriptor, source.address(), length, offset, false);
+    try {
+      return call(PWRITE, descriptor, source.address(), length, offset, false);
+    } finally {
+      Reference.reachabilityFence(source);
+    }
   }
 
   static int fdatasync(int descriptor) {
@@ -121,6 +136,21 @@ final class Linux {
 
   static int syncfs(int descriptor) {
     return (int) call(SYNCFS, descriptor, 0, 0, 0, true);
+  }
+
+  /** Starts to write a range's dirty pages, and neither waits for them nor consumes an error. */
+  static void startWriteback(int descriptor, long offset, long length) {
+    call(SYNC_FILE_RANGE, descriptor, offset, length, SYNC_FILE_RANGE_WRITE, true);
+  }
+
+  /** Starts to read a whole file into the page cache. */
+  static void willNeed(int descriptor) {
+    call(FADVISE, descriptor, 0, 0, POSIX_FADV_WILLNEED, true);
+  }
+
+  /** Linux applies the value to the calling thread only. */
+  static void setNice(int value) {
+    call(SETPRIORITY, PRIO_PROCESS, 0, value, 0, true);
   }
 
   /** Makes a hole in a file, whose length stays. */

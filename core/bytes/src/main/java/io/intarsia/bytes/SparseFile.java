@@ -7,6 +7,7 @@ import java.io.SyncFailedException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +112,42 @@ public final class SparseFile implements Closeable {
         }
       }
     }
+  }
+
+  /** Fills a buffer from its position to its limit, and changes neither. */
+  public void read(long offset, ByteBuffer target) throws IOException {
+    if (!target.isDirect()) {
+      read(offset, target.array(), target.arrayOffset() + target.position(), target.remaining());
+      return;
+    }
+    MemorySegment buffer = MemorySegment.ofBuffer(target);
+    for (long done = 0; done < buffer.byteSize(); ) {
+      long left = buffer.byteSize() - done;
+      long count = Linux.pread(descriptor, buffer.asSlice(done), left, offset + done);
+      if (count == 0) {
+        throw new OutOfRangeException(path.toString(), offset, buffer.byteSize(), size);
+      }
+      done += succeeded(count) ? count : 0;
+    }
+  }
+
+  /** Writes a buffer from its position to its limit, and changes neither. */
+  public void write(long offset, ByteBuffer source) throws IOException {
+    if (!source.isDirect()) {
+      write(offset, source.array(), source.arrayOffset() + source.position(), source.remaining());
+      return;
+    }
+    MemorySegment buffer = MemorySegment.ofBuffer(source);
+    for (long done = 0; done < buffer.byteSize(); ) {
+      long left = buffer.byteSize() - done;
+      long count = Linux.pwrite(descriptor, buffer.asSlice(done), left, offset + done);
+      done += succeeded(count) ? count : 0;
+    }
+  }
+
+  /** Starts to write a range to the disk, which shortens a later {@link #sync}. */
+  public void startWriteback(long offset, long length) {
+    Linux.startWriteback(descriptor, offset, length);
   }
 
   /** Makes a range read as zeros, and gives its space back where the file system can do that. */

@@ -1,6 +1,7 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * A disk that is also written. Safe for use by several threads at once. A read that begins after a
@@ -13,6 +14,13 @@ public interface WritableDisk extends ByteSource {
 
   /** Writes nothing and throws {@link OutOfRangeException} if the range is not inside the disk. */
   void write(long offset, byte[] source, int sourceOffset, int length) throws IOException;
+
+  /** Writes a buffer from its position to its limit, and changes neither. */
+  default void write(long offset, ByteBuffer source) throws IOException {
+    byte[] bytes = new byte[source.remaining()];
+    source.get(source.position(), bytes);
+    write(offset, bytes, 0, bytes.length);
+  }
 
   /** Makes a range read as zeros, and frees its space on the host where that is possible. */
   void zero(long offset, long length) throws IOException;

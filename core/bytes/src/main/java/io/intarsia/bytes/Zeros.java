@@ -1,8 +1,9 @@
 package io.intarsia.bytes;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Finds runs of zeros. */
+/** Finds and writes runs of zeros. */
 public final class Zeros {
   /** Small enough to stay in the processor's first cache. */
   private static final byte[] ZEROS = new byte[4096];
@@ -19,5 +20,12 @@ public final class Zeros {
       }
     }
     return true;
+  }
+
+  /** Zeroes a range of a buffer, whose position stays. */
+  public static void fill(ByteBuffer buffer, int index, int length) {
+    for (int done = 0; done < length; done += ZEROS.length) {
+      buffer.put(index + done, ZEROS, 0, Math.min(ZEROS.length, length - done));
+    }
   }
 }

@@ -59,6 +59,7 @@ import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.live.StoredLiveRecords;
 import io.intarsia.library.maintenance.CatalogRebuild;
+import io.intarsia.library.maintenance.ChangeSettings;
 import io.intarsia.library.maintenance.CollectGarbage;
 import io.intarsia.library.maintenance.CountStats;
 import io.intarsia.library.maintenance.GcResult;
@@ -136,6 +137,8 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreSettings;
+import io.intarsia.store.cache.CacheDirectory;
+import io.intarsia.store.cache.SpaceWatch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.KeySource;
@@ -159,14 +162,19 @@ final class LocalLibrary
         StableFiles.Provider,
         LocalPublications.LocalProvider,
         RecoveryService.Provider,
+        Boots.Provider,
         NewestVersions,
         UsageHistory.Recorder,
         VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
   private final StableFiles stableFiles;
+  private final CacheDirectory readCache;
+  private final SpaceWatch spaceWatch;
 
   LocalLibrary(Workspace first) {
+    this.readCache = new CacheDirectory(first.directory());
+    this.spaceWatch = SpaceWatch.start(readCache);
     this.workspaces = new Workspaces(first);
     this.stableFiles = new StableFiles(workspaces, openDisks);
   }
@@ -185,7 +193,8 @@ final class LocalLibrary
     asAdministrator().run(user::run);
   }
 
-  Boots boots() {
+  @Override
+  public Boots boots() {
     return new Boots(workspaces, openDisks);
   }
 
@@ -744,17 +753,12 @@ final class LocalLibrary
 
   @Override
   public StoreSettings settings() throws IOException {
-    return asAdministrator().call(workspace -> workspace.store().settings());
+    return asAdministrator().call(ChangeSettings::read);
   }
 
   @Override
   public StoreSettings changeSettings(UnaryOperator<StoreSettings> change) throws IOException {
-    return asAdministrator()
-        .callAlone(workspace -> {
-          StoreSettings changed = workspace.store().change(change);
-          workspace.reopenStore();
-          return changed;
-        });
+    return asAdministrator().callAlone(workspace -> ChangeSettings.run(workspace, change));
   }
 
   @Override
@@ -859,7 +863,10 @@ final class LocalLibrary
     return asAdministrator()
         .callAlone(workspace -> {
           try (Position position = new Position(progress, "re-encrypting")) {
-            return new KeyManagement(workspace).change(keys -> keys.reencrypt(position));
+            ReencryptResult result =
+                new KeyManagement(workspace).change(keys -> keys.reencrypt(position));
+            readCache.discard(_ -> true); // older keys could open its files
+            return result;
           }
         });
   }
@@ -871,7 +878,8 @@ final class LocalLibrary
 
   @Override
   public void close() throws IOException {
-    try (workspaces) {
+    try (workspaces;
+        spaceWatch) {
       openDisks.stopLingering();
     }
   }

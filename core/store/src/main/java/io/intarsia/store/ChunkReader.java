@@ -6,6 +6,7 @@ import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,19 @@ public interface ChunkReader {
   void readChunk(Fingerprint fingerprint, int from, byte[] into, int offset, int length)
       throws IOException;
 
-  /** Prefetches a chunk, unless there is no cache or another thread is loading it. */
+  /** The same into the rest of a buffer, whose position stays. */
+  default void readChunk(Fingerprint fingerprint, int from, ByteBuffer into) throws IOException {
+    byte[] bytes = new byte[into.remaining()];
+    readChunk(fingerprint, from, bytes, 0, bytes.length);
+    into.put(into.position(), bytes);
+  }
+
+  /** Writes a chunk's frame to the store's read cache; false if the cache does not take it. */
+  default boolean prefetch(Fingerprint fingerprint) throws IOException {
+    return false;
+  }
+
+  /** Reads a chunk ahead, unless there is no cache or another thread is loading it. */
   default void expect(Fingerprint fingerprint) throws IOException {}
 
   /** Records that a frame has a valid checksum but the wrong contents. */

@@ -6,6 +6,7 @@ import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.DirectoryBlobs;
+import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.error.StoreExistsException;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.LocalCoordination;
@@ -155,8 +156,9 @@ record DirectoryLocation(Path root) implements StoreLocation {
               bytes[0] += SIZES.get(List.of(folder, changed), () -> walk(folder));
               return FileVisitResult.SKIP_SUBTREE;
             }
-            // it may hold uncommitted writes to live images
+            // uncommitted writes to live images and cached frames are not stored data
             return folder.equals(root.resolve("live"))
+                    || folder.equals(root.resolve(CacheDirectory.NAME))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }

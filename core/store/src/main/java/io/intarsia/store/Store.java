@@ -3,6 +3,8 @@ package io.intarsia.store;
 import io.intarsia.bytes.Budget;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Replacement;
+import io.intarsia.store.cache.CacheDirectory;
+import io.intarsia.store.cache.FrameFiles;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.KeyRing;
@@ -24,6 +26,7 @@ import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.heal.ParityBlobs;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.SegmentNames;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.FrameCache;
@@ -40,6 +43,7 @@ import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +67,7 @@ public final class Store implements AutoCloseable {
   private final @Nullable Session session;
   private final StoreParts parts;
   private final ParityBlobs files;
+  private final FrameFiles cachedFrames;
   private final StoreReader reader;
   private final AtomicBoolean committing = new AtomicBoolean();
   private final BlobRecordLog records;
@@ -114,6 +119,8 @@ public final class Store implements AutoCloseable {
             location.reserve(),
             location.workers(),
             keys);
+    this.cachedFrames =
+        new FrameFiles(new CacheDirectory(location.directory()), keys, access == Access.WRITE);
     this.reader = new StoreReader(places, parts.packs(), keys.fingerprints());
     this.merging = new IndexMerging(parts);
     this.records = new BlobRecordLog(blobs, new AtomicBoolean(), location.keepsCopies(), _ -> {});
@@ -326,7 +333,22 @@ public final class Store implements AutoCloseable {
 
   /** Returns a reader that uses a shared frame cache. */
   public ChunkReader reader(FrameCache cache) {
-    return reader.with(cache);
+    return reader.with(cache, cachedFrames);
+  }
+
+  /** Deletes the read cache's copies of packs that are gone or about to be deleted. */
+  public void pruneReadCache() throws IOException {
+    CacheDirectory cache = cachedFrames.directory();
+    if (access == Access.WRITE && cache.exists()) {
+      IndexView view = parts.index().refresh();
+      Set<String> kept = new HashSet<>();
+      for (PackId pack : Index.covered(view)) {
+        if (!view.isCondemned(pack)) {
+          kept.add(pack.toString());
+        }
+      }
+      cache.discard(pack -> !kept.contains(pack));
+    }
   }
 
   /**
@@ -488,6 +510,7 @@ public final class Store implements AutoCloseable {
   }
 
   private void end() throws IOException {
+    cachedFrames.close();
     parts.packs().close();
     parts.codec().close();
     files.await();

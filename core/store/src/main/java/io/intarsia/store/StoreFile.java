@@ -26,6 +26,8 @@ public enum StoreFile {
   FINDINGS(Role.DERIVED, "damage|verified|suspects(/NAME)+"),
   SEARCH(Role.DERIVED, "search(/NAME)+"),
 
+  READ_CACHE(Role.DERIVED, "read-cache/NAME"),
+  READ_CACHE_SIZE(Role.LOCAL, "read-cache-size(\\.new)?"),
   /** The writes to live images since their last commits. */
   LIVE_IMAGE(Role.LOCAL, "live(/NAME)+"),
   LIVE_DIRECTORY(Role.LOCAL, "directory(/NAME)+"),

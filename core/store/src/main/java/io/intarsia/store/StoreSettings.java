@@ -13,14 +13,35 @@ import java.io.IOException;
  * @param heals whether parity is written for packs
  * @param accessOfAll the permission of all users on new images: 0 none, 1 read, 2 write; not
  *     enforced by the store itself
+ * @param readCacheBytes the size of this host's read cache: 0 chooses it by the free space, and -1
+ *     turns the cache off; only {@code Library} reads and changes it
  */
 public record StoreSettings(
-    StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals, int accessOfAll) {
+    StoreOptions options,
+    GcPolicy gc,
+    boolean checksFrames,
+    boolean heals,
+    int accessOfAll,
+    long readCacheBytes) {
   public StoreSettings {
+    if (readCacheBytes < -1) {
+      throw new IllegalArgumentException("invalid size of the read cache: " + readCacheBytes);
+    }
     if (accessOfAll < 0 || accessOfAll > 2) {
       throw new IllegalArgumentException(
           "the default access level must be 0 to 2, not " + accessOfAll);
     }
+  }
+
+  /** Chooses the size of the read cache automatically. */
+  public StoreSettings(
+      StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals, int accessOfAll) {
+    this(options, gc, checksFrames, heals, accessOfAll, 0);
+  }
+
+  /** These settings with another {@link #readCacheBytes}. */
+  public StoreSettings withReadCacheBytes(long bytes) {
+    return new StoreSettings(options, gc, checksFrames, heals, accessOfAll, bytes);
   }
 
   /** Makes new images private to their owners. */

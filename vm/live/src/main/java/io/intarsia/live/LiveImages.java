@@ -1,5 +1,6 @@
 package io.intarsia.live;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
@@ -69,6 +70,16 @@ public final class LiveImages implements LiveService {
   @Override
   public LiveImage find(String name) throws IOException {
     return states.describe(records().find(name));
+  }
+
+  /** The backing disk of a live image; null if it started empty. */
+  public LiveRecord.@Nullable Base baseOf(String name) throws IOException {
+    return records().find(name).base();
+  }
+
+  /** Opens the backing disk of a live image, without its writes; empty if it has none. */
+  public ByteSource openBase(String name) throws IOException {
+    return OpenImage.base(library, records().find(name));
   }
 
   private LiveRecords records() {
@@ -150,7 +161,7 @@ public final class LiveImages implements LiveService {
     String unique = name + "-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     create(unique, base, disk, size);
     LiveRecord live = records().find(unique);
-    TemporaryImage temporary = new TemporaryImage(this, directory, live, open(unique));
+    TemporaryImage temporary = new TemporaryImage(this, directory, live, (SharedDisk) open(unique));
     directory.markTemporary(live);
     return temporary;
   }

@@ -2,11 +2,11 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.OpenDisk;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.Closeable;
@@ -71,7 +71,7 @@ final class OpenImage {
         LayeredDisk.open(
             directory.layers(live),
             live.firstLayer(),
-            base(library, live),
+            OpenDisk.forVm(base(library, live)),
             library.liveRecords().key(live));
     try {
       CommitSocket socket = CommitSocket.open(directory.of(live));
@@ -92,7 +92,7 @@ final class OpenImage {
         : library.openDisk(base.id(), base.disk());
   }
 
-  WritableDisk disk() {
+  LayeredDisk disk() {
     return disk;
   }
 
@@ -213,7 +213,7 @@ final class OpenImage {
 
     @Override
     public void rebase(ImageReference version) throws IOException {
-      ByteSource base = library.openDisk(version, 0);
+      ByteSource base = OpenDisk.forVm(library.openDisk(version, 0));
       try {
         live = library.liveRecords().rebase(before, version, stack.nextLayer());
       } catch (IOException | RuntimeException e) {

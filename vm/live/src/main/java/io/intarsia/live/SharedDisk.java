@@ -1,7 +1,9 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -13,7 +15,7 @@ final class SharedDisk implements WritableDisk {
     this.image = image;
   }
 
-  private WritableDisk disk() throws ClosedChannelException {
+  LayeredDisk disk() throws ClosedChannelException {
     if (closed.get()) {
       throw new ClosedChannelException();
     }
@@ -36,6 +38,11 @@ final class SharedDisk implements WritableDisk {
   }
 
   @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    disk().read(offset, target);
+  }
+
+  @Override
   public long nextData(long offset) throws IOException {
     return disk().nextData(offset);
   }
@@ -53,6 +60,11 @@ final class SharedDisk implements WritableDisk {
   @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
     disk().write(offset, source, sourceOffset, length);
+  }
+
+  @Override
+  public void write(long offset, ByteBuffer source) throws IOException {
+    disk().write(offset, source);
   }
 
   @Override

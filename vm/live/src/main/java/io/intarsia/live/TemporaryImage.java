@@ -1,6 +1,5 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.live.LiveRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,10 +9,10 @@ public final class TemporaryImage implements AutoCloseable {
   private final LiveImages images;
   private final LiveDirectory directory;
   private final LiveRecord live;
-  private final WritableDisk disk;
+  private final SharedDisk disk;
   private boolean kept;
 
-  TemporaryImage(LiveImages images, LiveDirectory directory, LiveRecord live, WritableDisk disk) {
+  TemporaryImage(LiveImages images, LiveDirectory directory, LiveRecord live, SharedDisk disk) {
     this.images = images;
     this.directory = directory;
     this.live = live;
@@ -29,8 +28,14 @@ public final class TemporaryImage implements AutoCloseable {
     return directory.of(live).resolve(CommitSocket.NAME);
   }
 
+  /** Lets flushes skip their syncs, until it is committed or kept. */
+  public void skipSyncs() throws IOException {
+    disk.disk().skipSyncs();
+  }
+
   /** Turns it into an ordinary live image, which outlasts this process. */
   public void keep() throws IOException {
+    disk.disk().makeDurable();
     directory.markPermanent(live);
     kept = true;
   }

@@ -1,10 +1,13 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ThreadPriority;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.boot.RecordedDisk;
+import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.OpenDisk;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +18,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Exports that prefetch what the last boot of a version read, using the store's boot traces. */
+/**
+ * Exports that prefetch what the last boot of a version read, using the store's boot traces, and
+ * then the rest of the disk.
+ */
 public final class BootedExports implements Exports, AutoCloseable {
   private static final String LIVE = "live/";
   private static final String FIRST_DISK = "[^/]*(/d?0+)?";
@@ -58,46 +64,71 @@ public final class BootedExports implements Exports, AutoCloseable {
 
   @Override
   public ByteSource open(String name) throws IOException {
-    ByteSource disk = exports.open(name);
-    if (!name.startsWith(LIVE) && !name.matches(FIRST_DISK)) {
-      return disk;
-    }
+    ByteSource disk = OpenDisk.forVm(exports.open(name));
     BootRecorder recorder = new BootRecorder(System.nanoTime(), disk.size());
-    synchronized (running) {
-      running.add(Thread.ofVirtual().name("boot").start(() -> boot(name, recorder)));
-    }
+    start(Thread.ofVirtual().name("boot"), () -> boot(name, recorder));
     return RecordedDisk.of(disk, recorder);
   }
 
-  /** Best effort: without a trace or the database, the boot is only slower. */
-  private void boot(String name, BootRecorder recorder) {
+  @FunctionalInterface
+  private interface Work {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Best effort: if the work fails, the VM is only slower. */
+  private void start(Thread.Builder thread, Work work) {
+    synchronized (running) {
+      running.add(
+          thread.start(() -> {
+            try {
+              work.run();
+            } catch (IOException | InterruptedException e) {
+              return;
+            } finally {
+              synchronized (running) {
+                running.remove(Thread.currentThread());
+              }
+            }
+          }));
+    }
+  }
+
+  private void boot(String name, BootRecorder recorder) throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOOT_SECONDS);
+    ImageReference version = tracedVersion(name);
     try {
-      ImageReference version = version(name);
       if (version != null) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOOT_SECONDS);
         boots.load(version, boots.trace(version));
-        closing.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-        boots.keep(version, recorder.trace());
-        if (fetchesAll && !closing.await(SETTLED_SECONDS - BOOT_SECONDS, TimeUnit.SECONDS)) {
-          boots.fetchAll(version, () -> recorder.isOpen() && closing.getCount() > 0);
-        }
       }
-    } catch (IOException | InterruptedException e) {
-      return;
     } finally {
-      synchronized (running) {
-        running.remove(Thread.currentThread());
+      start(Thread.ofPlatform().daemon().name("prefetch"), () -> prefetch(name, recorder));
+    }
+    if (version != null) {
+      closing.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      boots.keep(version, recorder.trace());
+      if (fetchesAll && !closing.await(SETTLED_SECONDS - BOOT_SECONDS, TimeUnit.SECONDS)) {
+        boots.fetchAll(version, () -> recorder.isRunning() && closing.getCount() > 0);
       }
     }
   }
 
-  /** The backing version of a disk; null if it started empty. */
-  private @Nullable ImageReference version(String name) throws IOException {
-    String base =
-        name.startsWith(LIVE)
-            ? live.find(name.substring(LIVE.length())).base()
-            : name.replaceFirst("/.*", "");
-    return base == null ? null : ImageReference.parse(base);
+  private void prefetch(String name, BootRecorder recorder) throws IOException {
+    try (ByteSource stored =
+        name.startsWith(LIVE) ? live.openBase(name.substring(LIVE.length())) : exports.open(name)) {
+      if (stored instanceof OpenDisk disk) {
+        ThreadPriority.lower();
+        disk.prefetch(recorder);
+      }
+    }
+  }
+
+  /** The version whose first disk an export reads; null if it is another disk or started empty. */
+  private @Nullable ImageReference tracedVersion(String name) throws IOException {
+    if (!name.startsWith(LIVE)) {
+      return name.matches(FIRST_DISK) ? ImageReference.parse(name.replaceFirst("/.*", "")) : null;
+    }
+    LiveRecord.Base base = live.baseOf(name.substring(LIVE.length()));
+    return base == null || base.disk() != 0 ? null : ImageReference.parse(base.name());
   }
 
   @Override

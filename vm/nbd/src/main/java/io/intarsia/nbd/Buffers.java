@@ -1,9 +1,12 @@
 package io.intarsia.nbd;
 
+import java.nio.ByteBuffer;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 
-/** A fixed pool of request buffers for all clients. Holding at most one prevents deadlock. */
+/**
+ * A fixed pool of direct request buffers for all clients. Holding at most one prevents deadlock.
+ */
 final class Buffers {
   /** Bytes reserved before the data for the reply header. */
   static final int HEAD = 28;
@@ -12,20 +15,25 @@ final class Buffers {
   static final int DATA = 256 << 10;
 
   private final Semaphore free;
-  private final ConcurrentLinkedDeque<byte[]> idle = new ConcurrentLinkedDeque<>();
+  private final ConcurrentLinkedDeque<ByteBuffer> idle = new ConcurrentLinkedDeque<>();
 
   Buffers(int count) {
     free = new Semaphore(count, true);
   }
 
   /** Waits for a buffer, which must be returned with {@link #release}. */
-  byte[] take() {
+  ByteBuffer take() {
     free.acquireUninterruptibly();
-    byte[] buffer = idle.pollFirst();
-    return buffer == null ? new byte[HEAD + DATA] : buffer;
+    ByteBuffer buffer = idle.pollFirst();
+    try {
+      return buffer == null ? ByteBuffer.allocateDirect(HEAD + DATA) : buffer;
+    } catch (OutOfMemoryError e) {
+      free.release();
+      throw e;
+    }
   }
 
-  void release(byte[] buffer) {
+  void release(ByteBuffer buffer) {
     idle.addFirst(buffer);
     free.release();
   }

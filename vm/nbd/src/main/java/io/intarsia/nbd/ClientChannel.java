@@ -3,11 +3,13 @@ package io.intarsia.nbd;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.locks.ReentrantLock;
@@ -20,23 +22,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientChannel implements Closeable {
   private static final int INPUT_BYTES = 16 << 10;
+  private static final int TLS_RECORD_BYTES = 16 << 10;
 
   private final SocketChannel channel;
   private final ReentrantLock sending = new ReentrantLock();
+  private Input input;
   private DataInputStream in;
-  private OutputStream out;
   private @Nullable Socket encrypted;
   private volatile long sendingSince;
   private volatile long receivingSince;
 
   ClientChannel(SocketChannel channel) {
     this.channel = channel;
-    this.in = input(Channels.newInputStream(channel));
-    this.out = Channels.newOutputStream(channel);
+    this.input = new Input(Channels.newInputStream(channel));
+    this.in = new DataInputStream(input);
   }
 
-  private static DataInputStream input(InputStream bytes) {
-    return new DataInputStream(new BufferedInputStream(bytes, INPUT_BYTES));
+  private static final class Input extends BufferedInputStream {
+    Input(InputStream bytes) {
+      super(bytes, INPUT_BYTES);
+    }
+
+    boolean hasBuffered() {
+      return pos < count;
+    }
+
+    /** Moves bytes that have already arrived into a buffer. */
+    void drainTo(ByteBuffer target) {
+      int length = Math.min(count - pos, target.remaining());
+      target.put(buf, pos, length);
+      pos += length;
+    }
   }
 
   /** Describes the client by its local user or remote address. */
@@ -51,30 +67,55 @@ final class ClientChannel implements Closeable {
   void encrypt(TlsIdentity identity) throws IOException {
     Socket socket = identity.accept(channel.socket());
     encrypted = socket;
-    in = input(socket.getInputStream());
-    out = socket.getOutputStream();
+    input = new Input(socket.getInputStream());
+    in = new DataInputStream(input);
   }
 
   DataInputStream in() {
     return in;
   }
 
+  /** Whether more input has already been read from the socket. Only for the reading thread. */
+  boolean hasBufferedInput() {
+    return input.hasBuffered();
+  }
+
   /** Reads data that the client has announced. */
-  void receive(byte[] target, int offset, int length) throws IOException {
+  void receive(ByteBuffer target) throws IOException {
     receivingSince = System.nanoTime();
-    in.readFully(target, offset, length);
+    for (input.drainTo(target); target.hasRemaining(); input.drainTo(target)) {
+      if (encrypted != null) {
+        target.put(in.readByte()); // refills the input
+      } else if (channel.read(target) < 0) {
+        throw new EOFException();
+      }
+    }
     receivingSince = 0;
   }
 
   /** Sends one message, or a part of one while the thread holds {@link #lockSending}. */
-  void send(byte[] bytes, int offset, int length) throws IOException {
+  void send(ByteBuffer bytes) throws IOException {
     sending.lock();
     try {
       sendingSince = System.nanoTime();
-      out.write(bytes, offset, length);
+      if (encrypted != null) {
+        sendEncrypted(encrypted.getOutputStream(), bytes);
+      }
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
       sendingSince = 0;
     } finally {
       sending.unlock();
+    }
+  }
+
+  private static void sendEncrypted(OutputStream out, ByteBuffer bytes) throws IOException {
+    byte[] piece = new byte[Math.min(bytes.remaining(), TLS_RECORD_BYTES)];
+    while (bytes.hasRemaining()) {
+      int length = Math.min(bytes.remaining(), piece.length);
+      bytes.get(piece, 0, length);
+      out.write(piece, 0, length);
     }
   }
 

@@ -3,6 +3,7 @@ package io.intarsia.nbd;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,13 +58,13 @@ final class Export {
                 | Protocol.EXPORT_SEND_FAST_ZERO);
   }
 
-  void read(long offset, byte[] buffer, int length) throws RequestException {
-    run(() -> source.read(offset, buffer, Buffers.HEAD, length));
+  void read(long offset, ByteBuffer buffer, int length) throws RequestException {
+    run(() -> source.read(offset, buffer.slice(Buffers.HEAD, length)));
   }
 
-  void write(long offset, byte[] buffer, int length) throws RequestException {
+  void write(long offset, ByteBuffer buffer, int length) throws RequestException {
     WritableDisk target = writable();
-    run(() -> target.write(offset, buffer, Buffers.HEAD, length));
+    run(() -> target.write(offset, buffer.slice(Buffers.HEAD, length)));
   }
 
   void zero(long offset, long length) throws RequestException {

@@ -263,7 +263,7 @@ final class Handshake {
   private void send(ByteBuffer message) throws IOException {
     byte[] bytes = new byte[message.flip().remaining()];
     message.get(bytes);
-    wire.send(bytes, 0, bytes.length);
+    wire.send(ByteBuffer.wrap(bytes));
   }
 
   private static byte[] text(@Nullable String message) {

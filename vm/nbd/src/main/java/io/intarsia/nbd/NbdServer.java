@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An NBD server on one socket, with fixed limits: 64 MiB of request data and 1,000 clients. */
 public final class NbdServer implements AutoCloseable {
   private static final int CHECKS_PER_TIMEOUT = 10;
+  private static final int SEND_BUFFER_BYTES = 4 << 20;
 
   /** How long clients have to receive the last replies at shutdown. */
   private static final long SHUTDOWN_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -95,11 +96,20 @@ public final class NbdServer implements AutoCloseable {
       if (client.getLocalAddress() instanceof InetSocketAddress) {
         client.setOption(StandardSocketOptions.TCP_NODELAY, true);
         client.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      } else {
+        // TCP tunes its buffer itself. The default here is smaller than one reply.
+        client.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER_BYTES);
       }
       Connection connection = new Connection(client, exports, buffers, log);
-      Thread thread = Thread.ofVirtual().name("nbd").unstarted(() -> serve(connection));
+      // A virtual thread would wait for its socket through another thread.
+      Thread thread = Thread.ofPlatform().daemon().name("nbd").unstarted(() -> serve(connection));
       connections.put(connection, thread);
-      thread.start();
+      try {
+        thread.start();
+      } catch (OutOfMemoryError e) {
+        connections.remove(connection);
+        throw e;
+      }
     } catch (IOException | OutOfMemoryError e) {
       client.close();
       throw e;

@@ -20,7 +20,7 @@ record Replies(ClientChannel wire, boolean structured) {
   private void simple(Request request, int error) throws IOException {
     byte[] head = new byte[SIMPLE_HEAD];
     putSimple(ByteBuffer.wrap(head), request, error);
-    wire.send(head, 0, SIMPLE_HEAD);
+    wire.send(ByteBuffer.wrap(head));
   }
 
   private static void putSimple(ByteBuffer head, Request request, int error) {
@@ -38,23 +38,23 @@ record Replies(ClientChannel wire, boolean structured) {
     ByteBuffer chunk = ByteBuffer.allocate(CHUNK_HEAD + length);
     putChunk(chunk, request, true, Protocol.REPLY_ERROR, length);
     chunk.putInt(e.error).putShort((short) message.length).put(message);
-    wire.send(chunk.array(), 0, chunk.position());
+    wire.send(chunk.flip());
   }
 
   /** The first data of a simple reply; the rest follows without a head. */
-  void simpleData(Request request, byte[] buffer, int length) throws IOException {
+  void simpleData(Request request, ByteBuffer buffer, int length) throws IOException {
     int start = HEAD - SIMPLE_HEAD;
-    putSimple(ByteBuffer.wrap(buffer, start, SIMPLE_HEAD), request, 0);
-    wire.send(buffer, start, SIMPLE_HEAD + length);
+    putSimple(buffer.slice(start, SIMPLE_HEAD), request, 0);
+    wire.send(buffer.slice(start, SIMPLE_HEAD + length));
   }
 
   /** Sends a data chunk. */
-  void data(Request request, boolean last, long offset, byte[] buffer, int length)
+  void data(Request request, boolean last, long offset, ByteBuffer buffer, int length)
       throws IOException {
-    ByteBuffer head = ByteBuffer.wrap(buffer, 0, HEAD);
+    ByteBuffer head = buffer.slice(0, HEAD);
     putChunk(head, request, last, Protocol.REPLY_OFFSET_DATA, Long.BYTES + length);
     head.putLong(offset);
-    wire.send(buffer, 0, HEAD + length);
+    wire.send(buffer.slice(0, HEAD + length));
   }
 
   /** Sends a hole chunk. */
@@ -62,16 +62,16 @@ record Replies(ClientChannel wire, boolean structured) {
     ByteBuffer chunk = ByteBuffer.allocate(CHUNK_HEAD + Long.BYTES + Integer.BYTES);
     putChunk(chunk, request, last, Protocol.REPLY_OFFSET_HOLE, Long.BYTES + Integer.BYTES);
     chunk.putLong(offset).putInt((int) length);
-    wire.send(chunk.array(), 0, chunk.position());
+    wire.send(chunk.flip());
   }
 
   /** Sends the {@code length} bytes of extents that follow the buffer's header space. */
-  void status(Request request, int context, byte[] buffer, int length) throws IOException {
+  void status(Request request, int context, ByteBuffer buffer, int length) throws IOException {
     int start = HEAD - Integer.BYTES - CHUNK_HEAD;
-    ByteBuffer head = ByteBuffer.wrap(buffer, start, HEAD - start);
+    ByteBuffer head = buffer.slice(start, HEAD - start);
     putChunk(head, request, true, Protocol.REPLY_BLOCK_STATUS, Integer.BYTES + length);
     head.putInt(context);
-    wire.send(buffer, start, HEAD - start + length);
+    wire.send(buffer.slice(start, HEAD - start + length));
   }
 
   private static void putChunk(

@@ -1,8 +1,8 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Executes requests and sends the replies. An {@link IOException} is a connection error. */
@@ -33,7 +33,7 @@ final class RequestHandler {
   }
 
   /** Writes part of a request; returns the error, or null. */
-  @Nullable RequestException write(long offset, byte[] buffer, int length) {
+  @Nullable RequestException write(long offset, ByteBuffer buffer, int length) {
     try {
       export.write(offset, buffer, length);
       return null;
@@ -62,7 +62,7 @@ final class RequestHandler {
   }
 
   /** Executes any request other than a write. */
-  void execute(Request request, byte[] buffer) throws IOException {
+  void execute(Request request, ByteBuffer buffer) throws IOException {
     try {
       switch (request.command()) {
         case Protocol.CMD_READ -> read(request, buffer);
@@ -86,7 +86,7 @@ final class RequestHandler {
     }
   }
 
-  private void read(Request request, byte[] buffer) throws IOException, RequestException {
+  private void read(Request request, ByteBuffer buffer) throws IOException, RequestException {
     if (!structured) {
       readSimple(request, buffer);
       return;
@@ -111,7 +111,7 @@ final class RequestHandler {
   }
 
   /** Once the first piece is sent, an error can only be reported by closing the connection. */
-  private void readSimple(Request request, byte[] buffer) throws IOException, RequestException {
+  private void readSimple(Request request, ByteBuffer buffer) throws IOException, RequestException {
     int length = (int) Math.min(request.length(), Buffers.DATA);
     export.read(request.offset(), buffer, length);
     wire.lockSending();
@@ -120,7 +120,7 @@ final class RequestHandler {
       for (long done = length; done < request.length(); done += length) {
         length = (int) Math.min(request.length() - done, Buffers.DATA);
         export.read(request.offset() + done, buffer, length);
-        wire.send(buffer, Buffers.HEAD, length);
+        wire.send(buffer.slice(Buffers.HEAD, length));
       }
     } catch (RequestException e) {
       throw new IOException(e);
@@ -130,7 +130,7 @@ final class RequestHandler {
   }
 
   /** Prefetches a range, up to the maximum read size. */
-  private void cache(Request request, byte[] buffer) throws IOException, RequestException {
+  private void cache(Request request, ByteBuffer buffer) throws IOException, RequestException {
     long end = request.offset() + Math.min(request.length(), Protocol.MAX_DATA);
     for (long at = request.offset(); at < end; at += Buffers.DATA) {
       export.read(at, buffer, (int) Math.min(end - at, Buffers.DATA));
@@ -138,7 +138,7 @@ final class RequestHandler {
     replies.done(request);
   }
 
-  private void zero(Request request, byte[] buffer) throws RequestException {
+  private void zero(Request request, ByteBuffer buffer) throws RequestException {
     if (!request.has(Protocol.CMD_FLAG_NO_HOLE)) {
       export.zero(request.offset(), request.length());
       return;
@@ -147,16 +147,16 @@ final class RequestHandler {
       throw new RequestException(
           Protocol.ENOTSUP, "fast zeroing is not supported with NBD_CMD_FLAG_NO_HOLE");
     }
-    Arrays.fill(buffer, (byte) 0);
+    Zeros.fill(buffer, Buffers.HEAD, Buffers.DATA);
     long end = request.offset() + request.length();
     for (long at = request.offset(); at < end; at += Buffers.DATA) {
       export.write(at, buffer, (int) Math.min(end - at, Buffers.DATA));
     }
   }
 
-  private void status(Request request, byte[] buffer) throws IOException, RequestException {
+  private void status(Request request, ByteBuffer buffer) throws IOException, RequestException {
     int maxExtents = request.has(Protocol.CMD_FLAG_REQ_ONE) ? 1 : MAX_EXTENTS;
-    ByteBuffer extents = ByteBuffer.wrap(buffer, Buffers.HEAD, maxExtents * 2 * Integer.BYTES);
+    ByteBuffer extents = buffer.slice(Buffers.HEAD, maxExtents * 2 * Integer.BYTES);
     long end = request.offset() + request.length();
     for (long at = request.offset(); at < end && extents.hasRemaining(); ) {
       long data = export.seek(true, at, end);
@@ -166,6 +166,6 @@ final class RequestHandler {
         at = next;
       }
     }
-    replies.status(request, ALLOCATION, buffer, extents.position() - Buffers.HEAD);
+    replies.status(request, ALLOCATION, buffer, extents.position());
   }
 }

@@ -1,34 +1,48 @@
 package io.intarsia.nbd;
 
 import java.io.IOException;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one client's requests. Up to 16 threads, started on demand, take turns reading a request
- * and then answer it while the next reads, so a slow request does not block others.
+ * Serves one client's requests. The thread that reads a request answers it. Up to 15 more, started
+ * on demand, take over the reading when an answer is slow, so that it does not block others.
  */
 final class Transmission {
-  private static final int WORKERS = 16;
+  private static final int MAX_THREADS = 16;
+
+  /** Helper threads of all connections. Without one, a connection answers in order. */
+  private static final Semaphore HELPER_SLOTS = new Semaphore(512);
+
+  /** Longer than a small read from the page cache, and shorter than one from an SSD. */
+  private static final long SLOW_NANOS = TimeUnit.MICROSECONDS.toNanos(70);
+
+  private static final int RECENT_REQUESTS = 64;
   private static final long PAUSE_NANOS = 1_000_000;
 
   private final ClientChannel wire;
   private final Session session;
   private final RequestHandler handler;
   private final Buffers buffers;
-  private final ReentrantLock readLock = new ReentrantLock();
+  private final ReadTurn turn = new ReadTurn();
   private final AtomicInteger inFlight = new AtomicInteger();
 
-  private final Queue<Thread> helpers = new ConcurrentLinkedQueue<>();
+  /** The threads that serve this connection. */
+  private final Phaser threads = new Phaser(1);
 
-  /** Guarded by {@code readLock}. */
-  private int workers = 1;
+  /** Those of them that wait for the turn. */
+  private final AtomicInteger waiting = new AtomicInteger();
 
-  private volatile boolean ended;
+  /** Whether the last read or write was slow, which the next probably is too. */
+  private volatile boolean wasSlow;
+
+  /** Belongs to the holder of the turn. */
+  private long requestsSinceOverlap = RECENT_REQUESTS;
 
   Transmission(ClientChannel wire, Session session, Buffers buffers) {
     this.wire = wire;
@@ -39,90 +53,87 @@ final class Transmission {
 
   /** Returns once the client has disconnected and all its requests are answered. */
   void run() throws InterruptedException {
-    work();
-    for (Thread helper = helpers.poll(); helper != null; helper = helpers.poll()) {
-      helper.join();
-    }
+    serveWhileHolder();
+    waiting.incrementAndGet();
+    help();
+    threads.awaitAdvanceInterruptibly(threads.arriveAndDeregister());
   }
 
   /**
    * Stops reading requests, and waits for those in flight until a {@link System#nanoTime} deadline.
    */
   void finish(long deadlineNanos) {
-    ended = true;
+    turn.end();
     while (inFlight.get() > 0 && deadlineNanos - System.nanoTime() > 0) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  private void work() {
-    boolean more = true;
-    while (more) {
-      readLock.lock();
-      try {
-        more = !ended && next();
-        if (!more) {
-          ended = true;
-        }
-      } catch (IOException | RuntimeException | OutOfMemoryError e) {
-        // The client has disconnected, or its stream can no longer be parsed.
-        ended = true;
-        wire.abort();
-        return;
-      } finally {
-        releaseReadLock();
+  /** Serves until the connection ends or no longer needs this thread, which counts as waiting. */
+  private void help() {
+    try {
+      while (turn.take()) {
+        waiting.decrementAndGet();
+        serveWhileHolder();
+        waiting.incrementAndGet();
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      waiting.decrementAndGet();
     }
   }
 
-  private void releaseReadLock() {
-    if (readLock.isHeldByCurrentThread()) {
-      readLock.unlock();
+  private void serveWhileHolder() {
+    try {
+      while (next()) {}
+    } catch (IOException | RuntimeException | Error e) {
+      // The client has disconnected, or its stream can no longer be parsed.
+      turn.end();
+      wire.abort();
     }
   }
 
-  /** Handles the next request; returns false if there is none. */
+  /** Handles the next request; returns whether this thread is to read another. */
   private boolean next() throws IOException {
-    Request request = Request.read(wire.in());
+    Request request = turn.hasEnded() ? null : Request.read(wire.in());
     if (request == null) {
+      turn.end();
       return false;
     }
     inFlight.incrementAndGet();
     try {
-      if (ended) {
-        return false; // no reply: QEMU retries after reconnecting
-      }
-      if (!readLock.hasQueuedThreads() && workers < WORKERS) {
-        workers++;
-        helpers.add(Thread.ofVirtual().start(this::work));
-      }
-      handle(request);
-      return true;
+      // after the end there is no reply: QEMU retries after reconnecting
+      return !turn.hasEnded() && turn.resume(handle(request));
     } finally {
       inFlight.decrementAndGet();
     }
   }
 
-  private void handle(Request request) throws IOException {
+  /** Answers a request, and returns the ticket with which it offered the turn. */
+  private long handle(Request request) throws IOException {
     RequestException rejection = rejection(request);
     if (rejection != null) {
       if (request.command() == Protocol.CMD_WRITE) {
         wire.in().skipNBytes(request.length());
       }
-      releaseReadLock();
+      long ticket = offerTurn(request, false);
       handler.refuse(request, rejection);
-      return;
+      return ticket;
     }
-    if (request.command() != Protocol.CMD_WRITE) {
-      releaseReadLock();
+    if (request.command() == Protocol.CMD_WRITE) {
+      return write(request);
     }
-    byte[] buffer = buffers.take();
+    boolean isRead = request.command() == Protocol.CMD_READ;
+    long ticket = offerTurn(request, !isRead || wasSlow);
+    ByteBuffer buffer = buffers.take();
     try {
-      if (request.command() == Protocol.CMD_WRITE) {
-        write(request, buffer);
-      } else {
-        handler.execute(request, buffer);
+      long started = System.nanoTime();
+      handler.execute(request, buffer);
+      if (isRead) {
+        wasSlow = System.nanoTime() - started > SLOW_NANOS;
       }
+      return ticket;
     } finally {
       buffers.release(buffer);
     }
@@ -137,20 +148,68 @@ final class Transmission {
     }
   }
 
-  /** Writes in pieces, and releases the read lock as soon as the last one has been received. */
-  private void write(Request request, byte[] buffer) throws IOException {
-    RequestException failure = null;
-    for (long done = 0; done < request.length(); ) {
-      int piece = (int) Math.min(request.length() - done, Buffers.DATA);
-      wire.receive(buffer, Buffers.HEAD, piece);
-      if (done + piece == request.length()) {
-        releaseReadLock();
+  /** Writes in pieces, and offers the turn as soon as the last one has been received. */
+  private long write(Request request) throws IOException {
+    ByteBuffer buffer = buffers.take();
+    try {
+      RequestException failure = null;
+      long ticket = 0;
+      long started = 0;
+      for (long done = 0; done < request.length(); ) {
+        int piece = (int) Math.min(request.length() - done, Buffers.DATA);
+        wire.receive(buffer.slice(Buffers.HEAD, piece));
+        if (done + piece == request.length()) {
+          ticket = offerTurn(request, wasSlow || request.has(Protocol.CMD_FLAG_FUA));
+          started = System.nanoTime();
+        }
+        if (failure == null) {
+          failure = handler.write(request.offset() + done, buffer, piece);
+        }
+        done += piece;
       }
-      if (failure == null) {
-        failure = handler.write(request.offset() + done, buffer, piece);
-      }
-      done += piece;
+      wasSlow = System.nanoTime() - started > SLOW_NANOS;
+      handler.written(request, failure);
+      return ticket;
+    } finally {
+      buffers.release(buffer);
     }
-    handler.written(request, failure);
+  }
+
+  /** Handing over at once is pointless for a client that waits for each answer. */
+  private long offerTurn(Request request, boolean isSlow) {
+    requestsSinceOverlap = wire.hasBufferedInput() ? 0 : requestsSinceOverlap + 1;
+    boolean expectsMore =
+        requestsSinceOverlap < RECENT_REQUESTS || request.length() >= Buffers.DATA;
+    if (waiting.get() == 0 && threads.getRegisteredParties() < MAX_THREADS) {
+      startHelper();
+    }
+    return turn.offer(isSlow && expectsMore);
+  }
+
+  private void startHelper() {
+    if (!HELPER_SLOTS.tryAcquire()) {
+      return;
+    }
+    threads.register();
+    waiting.incrementAndGet();
+    try {
+      Thread.ofPlatform().daemon().name("nbd").start(this::runHelper);
+    } catch (OutOfMemoryError e) {
+      waiting.decrementAndGet(); // the host allows no more threads
+      endHelper();
+    }
+  }
+
+  private void runHelper() {
+    try {
+      help();
+    } finally {
+      endHelper();
+    }
+  }
+
+  private void endHelper() {
+    HELPER_SLOTS.release();
+    threads.arriveAndDeregister();
   }
 }

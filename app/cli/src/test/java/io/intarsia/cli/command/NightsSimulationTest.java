@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.LowSpace;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
@@ -15,7 +16,6 @@ import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.library.workspace.LowSpace;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.store.StoreOptions;

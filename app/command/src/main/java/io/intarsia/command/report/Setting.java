@@ -5,6 +5,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.store.GcPolicy;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
+import io.intarsia.store.cache.CacheLimit;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,11 @@ public enum Setting {
   GC_KEEP_DAYS(
       "gc.keep-days", "days that a cluster keeps deleted files, for database backups", Unit.DAYS),
   UNDELETE_DAYS("undelete.days", "days that gc keeps removed versions for 'undelete'", Unit.DAYS),
-  ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS);
+  ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS),
+  READ_CACHE_SIZE(
+      "read-cache.size",
+      "disk space for the decompressed data of running VMs, or off",
+      Unit.CACHE_SIZE);
 
   private final String key;
   private final String meaning;
@@ -68,12 +73,13 @@ public enum Setting {
       case GC_KEEP_DAYS -> settings.gc().keepDays();
       case UNDELETE_DAYS -> settings.gc().undeleteDays();
       case ACCESS_DEFAULT -> settings.accessOfAll();
+      case READ_CACHE_SIZE -> settings.readCacheBytes();
     };
   }
 
   /** Whether the JSON value is a string rather than a number. */
   public boolean isText() {
-    return unit == Unit.ACCESS;
+    return unit == Unit.ACCESS || unit == Unit.CACHE_SIZE;
   }
 
   /** Formats the value in a form that {@link #parse} accepts. */
@@ -115,7 +121,8 @@ public enum Setting {
     boolean checksFrames = this == FRAME_CHECK ? number != 0 : settings.checksFrames();
     boolean heals = this == HEALING ? number != 0 : settings.heals();
     int accessOfAll = this == ACCESS_DEFAULT ? clamped : settings.accessOfAll();
-    return new StoreSettings(newOptions, newGc, checksFrames, heals, accessOfAll);
+    long cacheBytes = this == READ_CACHE_SIZE ? number : settings.readCacheBytes();
+    return new StoreSettings(newOptions, newGc, checksFrames, heals, accessOfAll, cacheBytes);
   }
 
   private enum Unit {
@@ -125,6 +132,7 @@ public enum Setting {
     PERCENT,
     ON_OFF,
     ACCESS,
+    CACHE_SIZE,
     PERCENT_OR_OFF;
 
     private static final List<String> ACCESS_NAMES = List.of("none", "read", "write");
@@ -133,6 +141,7 @@ public enum Setting {
       return switch (this) {
         case NUMBER, DAYS -> Long.toString(value);
         case SIZE -> size(value);
+        case CACHE_SIZE -> cacheSize(value);
         case PERCENT -> value + "%";
         case ON_OFF -> value == 0 ? "off" : "on";
         case ACCESS -> ACCESS_NAMES.get((int) value);
@@ -145,6 +154,7 @@ public enum Setting {
         case NUMBER -> number(text, text);
         case DAYS -> Durations.parseDays(text);
         case SIZE -> Sizes.parse(text);
+        case CACHE_SIZE -> parseCacheSize(text);
         case PERCENT ->
             number(text.endsWith("%") ? text.substring(0, text.length() - 1) : text, text);
         case ON_OFF -> choice(text, List.of("off", "on"), "on or off");
@@ -157,6 +167,21 @@ public enum Setting {
       boolean mib = value % (1 << 20) == 0;
       boolean kib = value % (1 << 10) == 0;
       return mib ? (value >> 20) + "MiB" : kib ? (value >> 10) + "KiB" : Long.toString(value);
+    }
+
+    private static String cacheSize(long value) {
+      if (value <= 0) {
+        return value == CacheLimit.OFF ? "off" : "auto";
+      }
+      return value % (1 << 30) == 0 ? (value >> 30) + "GiB" : size(value);
+    }
+
+    private static long parseCacheSize(String text) {
+      if (text.equals("auto")) {
+        return CacheLimit.AUTOMATIC;
+      }
+      long bytes = text.equals("off") ? 0 : Sizes.parseLong(text);
+      return bytes == 0 ? CacheLimit.OFF : bytes;
     }
 
     private static long choice(String text, List<String> names, String expected) {

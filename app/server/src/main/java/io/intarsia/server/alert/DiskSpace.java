@@ -1,7 +1,7 @@
 package io.intarsia.server.alert;
 
+import io.intarsia.bytes.LowSpace;
 import io.intarsia.library.overview.StoreUse;
-import io.intarsia.library.workspace.LowSpace;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 

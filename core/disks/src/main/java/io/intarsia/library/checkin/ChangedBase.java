@@ -219,7 +219,7 @@ final class ChangedBase {
         placed.stream().allMatch(ChangedBase::hasBaseOfSameSize)
             && DifferingBlocks.isWorthwhile(changed, files);
     return surveyed -> {
-      DiskSession.spillTaskFrames(workspace); // directory blocks may be scattered over all frames
+      DiskSession.cacheTaskFrames(); // directory blocks may be scattered over all frames
       List<ByteSource> before = new ArrayList<>();
       List<ByteSource> opened = new ArrayList<>();
       try {

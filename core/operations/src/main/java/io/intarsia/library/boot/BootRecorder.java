@@ -1,12 +1,17 @@
 package io.intarsia.library.boot;
 
+import io.intarsia.library.view.Prefetch;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Records the reads from a disk during the first two minutes after it was opened. Thread-safe. */
-public final class BootRecorder {
+/**
+ * Records the reads from a disk during the first two minutes after it was opened, and the time of
+ * its last flush. Thread-safe.
+ */
+public final class BootRecorder implements Prefetch.Vm {
   private static final long BOOT_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long FLUSHING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final long startNanos;
   private final long maxBlocks;
@@ -16,10 +21,12 @@ public final class BootRecorder {
   private boolean isCopy;
 
   private volatile boolean isOpen = true;
+  private volatile long flushedNanos;
 
   /** Takes the opening time, on the clock of the reads, and the disk size in bytes. */
   public BootRecorder(long now, long size) {
     this.startNanos = now;
+    this.flushedNanos = now - FLUSHING_NANOS;
     this.maxBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
@@ -33,8 +40,18 @@ public final class BootRecorder {
     isOpen = false;
   }
 
-  public boolean isOpen() {
+  @Override
+  public boolean isRunning() {
     return isOpen;
+  }
+
+  void flushes() {
+    flushedNanos = System.nanoTime();
+  }
+
+  @Override
+  public boolean isFlushing() {
+    return System.nanoTime() - flushedNanos < FLUSHING_NANOS;
   }
 
   private synchronized void add(long first, long last) {

@@ -40,6 +40,16 @@ public final class Boots {
     this.disks = disks;
   }
 
+  /** A library whose store this process accesses directly. */
+  public interface Provider {
+    Boots boots();
+  }
+
+  /** Whether reading ahead means downloading. */
+  public boolean isCluster() throws IOException {
+    return workspaces.call(workspace -> workspace.location().host() != null);
+  }
+
   /** The trace of the last boot of a version or of its parent; may be empty. */
   public BootTrace trace(ImageReference version) throws IOException {
     return workspaces.call(workspace ->

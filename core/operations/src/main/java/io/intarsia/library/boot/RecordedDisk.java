@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** A disk that reports its reads to a recorder. */
 public class RecordedDisk extends ForwardingSource {
@@ -27,6 +28,12 @@ public class RecordedDisk extends ForwardingSource {
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     recorder.read(offset, length, System.nanoTime());
     disk.read(offset, target, targetOffset, length);
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    recorder.read(offset, target.remaining(), System.nanoTime());
+    disk.read(offset, target);
   }
 
   @Override
@@ -54,13 +61,20 @@ public class RecordedDisk extends ForwardingSource {
     }
 
     @Override
+    public void write(long offset, ByteBuffer source) throws IOException {
+      disk.write(offset, source);
+    }
+
+    @Override
     public void zero(long offset, long length) throws IOException {
       disk.zero(offset, length);
     }
 
     @Override
     public void flush() throws IOException {
+      super.recorder.flushes();
       disk.flush();
+      super.recorder.flushes();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreStats;
+import io.intarsia.store.cache.CacheDirectory;
 import java.io.IOException;
 import java.util.List;
 
@@ -28,6 +29,7 @@ public final class CountStats {
             .map(Version::sizes)
             .toList();
     StoreStats stats = workspace.store().stats();
+    CacheDirectory cache = new CacheDirectory(workspace.directory());
     return new LibraryStats(
         images.size(),
         sizes.size(),
@@ -36,7 +38,9 @@ public final class CountStats {
         stats.chunks(),
         stats.chunkBytes(),
         stats.storedBytes(),
-        stats.indexBytes());
+        stats.indexBytes(),
+        cache.countBytes(),
+        cache.limitBytes());
   }
 
   private static long saturatedSum(long sum, long more) {

@@ -7,8 +7,10 @@ package io.intarsia.library.maintenance;
  * @param dataBytes the same total, excluding holes
  * @param chunks the number of distinct chunks
  * @param chunkBytes their uncompressed size
- * @param storedBytes the size of all files in the store
+ * @param storedBytes the size of all files in the store, except for live images and the read cache
  * @param indexBytes the size of the index segments
+ * @param readCacheBytes the size of the read cache on the host that has the store open
+ * @param readCacheLimitBytes the size that it may reach at present
  */
 public record LibraryStats(
     long images,
@@ -18,7 +20,32 @@ public record LibraryStats(
     long chunks,
     long chunkBytes,
     long storedBytes,
-    long indexBytes) {
+    long indexBytes,
+    long readCacheBytes,
+    long readCacheLimitBytes) {
+  /** Without a read cache. */
+  public LibraryStats(
+      long images,
+      long versions,
+      long virtualBytes,
+      long dataBytes,
+      long chunks,
+      long chunkBytes,
+      long storedBytes,
+      long indexBytes) {
+    this(
+        images,
+        versions,
+        virtualBytes,
+        dataBytes,
+        chunks,
+        chunkBytes,
+        storedBytes,
+        indexBytes,
+        0,
+        0);
+  }
+
   /** The space saved compared with storing every version as a sparse file. */
   public long savedBytes() {
     return Math.max(0, dataBytes - storedBytes);

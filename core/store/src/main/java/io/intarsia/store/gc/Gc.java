@@ -1,9 +1,11 @@
 package io.intarsia.store.gc;
 
+import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreParts;
+import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.heal.ParityBlobs;
 import io.intarsia.store.record.RecordFile;
@@ -11,7 +13,9 @@ import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Garbage collection: a plan, and its execution. See docs/guides/gc.md. */
 public final class Gc {
@@ -70,6 +74,9 @@ public final class Gc {
           return;
         }
         condemned.delete();
+        Set<String> deleted =
+            condemned.deleted().stream().map(PackId::toString).collect(Collectors.toSet());
+        new CacheDirectory(location.directory()).discard(deleted::contains);
       }
     }
   }
@@ -115,7 +122,10 @@ public final class Gc {
       parts.reserve().release();
       store.files().postpone();
       try {
-        return new GcRun(store, timeout).run(durable, favoured, isDue, progress);
+        Optional<OptimizeResult> result =
+            new GcRun(store, timeout).run(durable, favoured, isDue, progress);
+        store.pruneReadCache();
+        return result;
       } finally {
         parts.reserve().restore();
         store.files().catchUp();

@@ -1,216 +1,212 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.store.FrameId;
+import io.intarsia.store.cache.FrameFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An LRU cache of uncompressed frames. Concurrent requests for a frame share one read. Frames are
- * immutable, so the cache may outlive sessions and serve several stores. Thread-safe.
- *
- * <p>Prefetched frames use at most half of it, so a sequential scan does not evict everything.
+ * A process's access to decompressed frames. They come from the store's read cache if it is in use,
+ * and those that it does not take are kept on the heap. Concurrent requests for a frame share one
+ * load. Frames are immutable, so this may outlive sessions and serve several stores. Thread-safe.
  */
 public final class FrameCache {
   /** Concurrent loads, each of which needs memory outside the cache. */
   static final int MAX_LOADING = 8;
 
-  /** As many frames of 2 MiB as the spill file holds. */
-  private static final int MAX_EVICTED_ONCE = 4096;
-
-  /** Prefetched frames yield their space to others down to 1/n of the cache. */
-  private static final int MIN_PREFETCH_DIVISOR = 8;
-
   private final Semaphore loadPermits = new Semaphore(MAX_LOADING);
-  private final long maxBytes;
-  private final LruList demanded = new LruList();
-  private final LruList prefetched = new LruList();
-  private final Map<FrameId, CompletableFuture<byte[]>> loading = new HashMap<>();
+  private final Map<FrameId, CompletableFuture<Boolean>> loading = new ConcurrentHashMap<>();
+  private final ScratchBuffers buffers = new ScratchBuffers();
+  private final Admission admission = new Admission();
+  private final HeapFrames heap;
+  private volatile boolean usesFiles;
 
-  /** Frames evicted once; they are spilled if evicted again. */
-  private final LinkedHashSet<FrameId> evictedOnce = new LinkedHashSet<>();
+  /** Where a store's frames come from. */
+  record Source(PackReader packs, @Nullable FrameFiles files) {}
 
-  /** Receives evicted frames; null if they are discarded. */
-  private volatile @Nullable FrameSpill spill;
-
+  /** Takes the limit for the heap. */
   public FrameCache(long maxBytes) {
-    this.maxBytes = maxBytes;
+    this.heap = new HeapFrames(maxBytes);
   }
 
-  private static final class LruList {
-    private final LinkedHashMap<FrameId, byte[]> frames = new LinkedHashMap<>(64, 0.75f, true);
-    private long bytes;
+  /** Uses the read cache of each store until {@link #clear}. */
+  public void useFiles() {
+    usesFiles = true;
+  }
 
-    void put(FrameId frame, byte[] plain) {
-      if (frames.put(frame, plain) == null) {
-        bytes += plain.length;
+  /**
+   * Writes frames to the read cache at their first use, until the result is run.
+   *
+   * @param isPrefetching whether the VM's whole disk is to be cached, and so also what it streams
+   */
+  public Runnable addVm(boolean isPrefetching) {
+    return admission.addVm(isPrefetching);
+  }
+
+  /** Fills the rest of a buffer from an offset in a frame. The position stays. */
+  void read(FrameId frame, Source source, int from, ByteBuffer into) throws IOException {
+    FrameFiles files = files(source);
+    while (!(files != null && files.readIfOpen(frame, from, into))
+        && !readHeap(frame, from, into)) {
+      CompletableFuture<Boolean> own = new CompletableFuture<>();
+      CompletableFuture<Boolean> other = loading.putIfAbsent(frame, own);
+      if (other != null) {
+        await(other);
+        continue;
       }
-    }
-
-    Map.Entry<FrameId, byte[]> evictEldest() {
-      Map.Entry<FrameId, byte[]> eldest = frames.pollFirstEntry();
-      bytes -= eldest.getValue().length;
-      return eldest;
-    }
-
-    void clear() {
-      frames.clear();
-      bytes = 0;
-    }
-  }
-
-  /** Evicts frames, but not the newest; returns those likely to be requested again. */
-  private List<Map.Entry<FrameId, byte[]>> evictIfFull(LruList last) {
-    List<Map.Entry<FrameId, byte[]>> toSpill = new ArrayList<>();
-    while (prefetched.bytes > maxBytes / 2 && prefetched.frames.size() > 1) {
-      evict(prefetched, toSpill);
-    }
-    while (demanded.bytes + prefetched.bytes > maxBytes) {
-      boolean fromPrefetched =
-          last == demanded && prefetched.bytes > maxBytes / MIN_PREFETCH_DIVISOR;
-      LruList from = fromPrefetched || demanded.frames.isEmpty() ? prefetched : demanded;
-      if (from.frames.size() == 1 && from == last) {
-        break;
-      }
-      evict(from, toSpill);
-    }
-    return toSpill;
-  }
-
-  private void evict(LruList from, List<Map.Entry<FrameId, byte[]>> toSpill) {
-    Map.Entry<FrameId, byte[]> eldest = from.evictEldest();
-    if (!evictedOnce.add(eldest.getKey())) {
-      toSpill.add(eldest);
-    }
-    if (evictedOnce.size() > MAX_EVICTED_ONCE) {
-      evictedOnce.removeFirst();
-    }
-  }
-
-  /** Spills evicted frames that are likely to be reused to an unlinked file in a directory. */
-  public synchronized void enableSpill(Path directory) {
-    if (spill == null) {
-      spill = new FrameSpill(directory);
-    }
-  }
-
-  /** Copies part of a frame, loading it from {@code packs} on a miss. */
-  void read(FrameId frame, PackReader packs, int from, byte[] into, int offset, int length)
-      throws IOException {
-    FrameSpill file = spill;
-    if (file != null && !isCached(frame) && file.read(frame, from, into, offset, length)) {
+      share(
+          frame,
+          own,
+          () -> {
+            if (!readHeap(frame, from, into) && !(files != null && files.read(frame, from, into))) {
+              load(frame, source, false, plain -> copy(plain, from, into));
+            }
+          });
       return;
     }
-    System.arraycopy(get(frame, packs), from, into, offset, length);
   }
 
-  private synchronized boolean isCached(FrameId frame) {
-    return demanded.frames.containsKey(frame) || prefetched.frames.containsKey(frame);
+  private @Nullable FrameFiles files(Source source) {
+    return usesFiles ? source.files : null;
   }
 
-  /** Returns a frame, which must not be modified, loading it from {@code packs} on a miss. */
-  byte[] get(FrameId frame, PackReader packs) throws IOException {
-    while (true) {
-      CompletableFuture<byte[]> ownLoad = new CompletableFuture<>();
-      CompletableFuture<byte[]> otherLoad;
-      synchronized (this) {
-        byte[] known = find(frame);
-        if (known != null) {
-          return known;
-        }
-        otherLoad = loading.putIfAbsent(frame, ownLoad);
-      }
-      if (otherLoad == null) {
-        return load(frame, packs, ownLoad, demanded);
-      }
-      try {
-        return await(otherLoad);
-      } catch (ClosedChannelException e) {
-        // only the other thread was interrupted: try again
-        if (Thread.currentThread().isInterrupted()) {
-          throw e;
-        }
-      }
+  private boolean readHeap(FrameId frame, int from, ByteBuffer into) {
+    byte[] plain = heap.find(frame);
+    if (plain != null) {
+      copy(plain, from, into);
     }
+    return plain != null;
+  }
+
+  private static void copy(byte[] plain, int from, ByteBuffer into) {
+    into.put(into.position(), plain, from, into.remaining());
   }
 
   /** Loads a frame that will be requested soon, unless it is cached or already being loaded. */
-  void expect(FrameId frame, PackReader packs) throws IOException {
-    FrameSpill file = spill;
-    if (file != null && file.has(frame)) {
-      return;
+  void expect(FrameId frame, Source source) throws IOException {
+    FrameFiles files = files(source);
+    CompletableFuture<Boolean> own = new CompletableFuture<>();
+    if (!isCached(frame, files) && loading.putIfAbsent(frame, own) == null) {
+      share(
+          frame,
+          own,
+          () -> {
+            if (!isCached(frame, files) && !(files != null && files.isClaimed(frame))) {
+              load(frame, source, true, _ -> {});
+            }
+          });
     }
-    CompletableFuture<byte[]> ownLoad = new CompletableFuture<>();
-    synchronized (this) {
-      if (find(frame) != null || loading.putIfAbsent(frame, ownLoad) != null) {
-        return;
+  }
+
+  private boolean isCached(FrameId frame, @Nullable FrameFiles files) {
+    return heap.find(frame) != null || (files != null && files.expect(frame));
+  }
+
+  /** Whether requests keep all processors busy with loads. */
+  public boolean isBusy() {
+    return loading.size() >= Budget.threadLimit();
+  }
+
+  /**
+   * Writes a frame to the read cache; false if it was refused. Requests do not share this load,
+   * since its thread has a low priority.
+   */
+  boolean prefetch(FrameId frame, Source source) throws IOException {
+    FrameFiles files = files(source);
+    if (files == null) {
+      return false;
+    }
+    if (files.has(frame) || loading.containsKey(frame)) {
+      return true;
+    }
+    try (FrameFiles.Claim claim = files.claim(frame, FrameFiles.Reason.PREFETCHED)) {
+      if (claim == null) {
+        return files.isClaimed(frame) || files.has(frame);
+      }
+      byte[] plain = buffers.take(frame.plainLength());
+      try {
+        source.packs.read(frame, plain);
+        return claim.write(plain);
+      } finally {
+        buffers.give(plain);
       }
     }
-    load(frame, packs, ownLoad, prefetched);
   }
 
-  private byte @Nullable [] find(FrameId frame) {
-    byte[] known = demanded.frames.get(frame);
-    return known != null ? known : prefetched.frames.get(frame);
+  @FunctionalInterface
+  private interface Load {
+    void run() throws IOException;
   }
 
-  private byte[] load(
-      FrameId frame, PackReader packs, CompletableFuture<byte[]> result, LruList list)
+  /** Runs a load that is registered in {@link #loading}, and tells those who wait for it. */
+  private void share(FrameId frame, CompletableFuture<Boolean> result, Load load)
       throws IOException {
-    loadPermits.acquireUninterruptibly();
     try {
-      byte[] plain = new byte[frame.plainLength()];
-      packs.read(frame, plain);
-      List<Map.Entry<FrameId, byte[]>> toSpill;
-      synchronized (this) {
-        list.put(frame, plain);
-        toSpill = evictIfFull(list);
-      }
-      result.complete(plain);
-      FrameSpill file = spill;
-      if (file != null) {
-        toSpill.forEach(each -> file.add(each.getKey(), each.getValue()));
-      }
-      return plain;
+      load.run();
     } catch (IOException | RuntimeException | Error e) {
       result.completeExceptionally(e);
       throw e;
     } finally {
-      loadPermits.release();
-      synchronized (this) {
-        loading.remove(frame);
-      }
+      loading.remove(frame);
+      result.complete(true);
     }
   }
 
-  private static byte[] await(CompletableFuture<byte[]> result) throws IOException {
+  private void load(FrameId frame, Source source, boolean isAhead, Consumer<byte[]> user)
+      throws IOException {
+    loadPermits.acquireUninterruptibly();
+    try (FrameFiles.Claim claim = claim(frame, files(source), isAhead)) {
+      byte[] plain =
+          claim == null ? new byte[frame.plainLength()] : buffers.take(frame.plainLength());
+      source.packs.read(frame, plain);
+      user.accept(plain);
+      if (claim != null && claim.write(plain)) {
+        buffers.give(plain);
+      } else {
+        heap.put(frame, plain, isAhead);
+      }
+    } finally {
+      loadPermits.release();
+    }
+  }
+
+  private FrameFiles.@Nullable Claim claim(
+      FrameId frame, @Nullable FrameFiles files, boolean isAhead) {
+    if (files == null) {
+      return null;
+    }
+    FrameFiles.Reason reason = admission.miss(frame, isAhead, files.directory().limitBytes());
+    return reason == null ? null : files.claim(frame, reason);
+  }
+
+  /** Throws the failure of another thread's load, unless only that thread was interrupted. */
+  private static void await(CompletableFuture<Boolean> load) throws IOException {
     try {
-      return result.join();
+      load.join();
     } catch (CompletionException e) {
-      if (e.getCause() instanceof IOException cause) {
+      if (!(e.getCause() instanceof IOException cause)) {
+        throw e;
+      }
+      if (!(cause instanceof ClosedChannelException) || Thread.currentThread().isInterrupted()) {
         throw cause;
       }
-      throw e;
     }
   }
 
-  public synchronized void clear() {
-    demanded.clear();
-    prefetched.clear();
-    evictedOnce.clear();
-    if (spill != null) {
-      spill.close();
-      spill = null;
-    }
+  /** Frees the heap. The read cache keeps its files. */
+  public void clear() {
+    usesFiles = false;
+    heap.clear();
+    admission.forget();
+    buffers.clear();
   }
 }

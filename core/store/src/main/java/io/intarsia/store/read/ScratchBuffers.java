@@ -30,4 +30,8 @@ final class ScratchBuffers {
       idle.push(buffer);
     }
   }
+
+  synchronized void clear() {
+    idle.clear();
+  }
 }

@@ -7,6 +7,7 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.cache.FrameFiles;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -14,7 +15,7 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,35 +38,43 @@ public final class StoreReader implements ChunkReader {
       new RecentlyUsed<>(OBJECT_CACHE_BYTES, StoreReader::weight);
   private final IndexPlaces places;
   private final PackReader packs;
+  private final FrameCache.Source source;
   private final FrameCache cache;
   private final Fingerprints fingerprints;
   private final @Nullable PackTables tables;
 
   public StoreReader(IndexPlaces places, PackReader packs, Fingerprints fingerprints) {
-    this(places, packs, fingerprints, new FrameCache(CACHE_BYTES), null);
+    this(
+        places,
+        new FrameCache.Source(packs, null),
+        fingerprints,
+        new FrameCache(CACHE_BYTES),
+        null);
   }
 
   private StoreReader(
       IndexPlaces places,
-      PackReader packs,
+      FrameCache.Source source,
       Fingerprints fingerprints,
       FrameCache cache,
       @Nullable PackTables tables) {
     this.fingerprints = fingerprints;
     this.places = places;
-    this.packs = packs;
+    this.packs = source.packs();
+    this.source = source;
     this.cache = cache;
     this.tables = tables;
   }
 
   /** A reader of the same store that takes places from the tables of contents of packs. */
   public StoreReader withTables(BlobStore blobs) {
-    return new StoreReader(places, packs, fingerprints, cache, new PackTables(blobs));
+    return new StoreReader(places, source, fingerprints, cache, new PackTables(blobs));
   }
 
-  /** A reader of the same store that uses a shared cache. */
-  public StoreReader with(FrameCache shared) {
-    return new StoreReader(places, packs, fingerprints, shared, tables);
+  /** A reader of the same store that uses a shared cache, and through it the read cache. */
+  public StoreReader with(FrameCache shared, FrameFiles files) {
+    return new StoreReader(
+        places, new FrameCache.Source(packs, files), fingerprints, shared, tables);
   }
 
   @Override
@@ -128,13 +137,18 @@ public final class StoreReader implements ChunkReader {
   @Override
   public void readChunk(Fingerprint fingerprint, int from, byte[] into, int offset, int length)
       throws IOException {
+    readChunk(fingerprint, from, ByteBuffer.wrap(into, offset, length));
+  }
+
+  @Override
+  public void readChunk(Fingerprint fingerprint, int from, ByteBuffer into) throws IOException {
     Place place = require(fingerprint);
-    Objects.checkFromIndexSize(from, length, place.length());
+    Objects.checkFromIndexSize(from, into.remaining(), place.length());
     try {
-      cache.read(place.frame(), packs, place.offset() + from, into, offset, length);
+      cache.read(place.frame(), source, place.offset() + from, into);
     } catch (DamagedException e) {
       place = findIntactCopy(fingerprint, place.frame(), e);
-      cache.read(place.frame(), packs, place.offset() + from, into, offset, length);
+      cache.read(place.frame(), source, place.offset() + from, into);
     }
   }
 
@@ -142,8 +156,13 @@ public final class StoreReader implements ChunkReader {
   public void expect(Fingerprint fingerprint) throws IOException {
     Place place = locate(fingerprint);
     if (place != null) {
-      cache.expect(place.frame(), packs);
+      cache.expect(place.frame(), source);
     }
+  }
+
+  @Override
+  public boolean prefetch(Fingerprint fingerprint) throws IOException {
+    return cache.prefetch(require(fingerprint).frame(), source);
   }
 
   @Override
@@ -181,8 +200,9 @@ public final class StoreReader implements ChunkReader {
   }
 
   private byte[] extract(Place place) throws IOException {
-    byte[] frame = cache.get(place.frame(), packs);
-    return Arrays.copyOfRange(frame, place.offset(), place.offset() + place.length());
+    byte[] bytes = new byte[place.length()];
+    cache.read(place.frame(), source, place.offset(), ByteBuffer.wrap(bytes));
+    return bytes;
   }
 
   /** Finds an intact copy other than {@code damaged}. */
@@ -191,7 +211,7 @@ public final class StoreReader implements ChunkReader {
     for (Place other : places.placesNow(fingerprint)) {
       if (!other.frame().equals(damaged)) {
         try {
-          cache.get(other.frame(), packs);
+          extract(other);
           return other;
         } catch (DamagedException e) {
           problem.addSuppressed(e);

@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.LowSpace;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -7,7 +8,6 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.record.VersionRecord;
-import io.intarsia.library.workspace.LowSpace;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.FileStore;

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class DiskSession {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  /** A quarter of the heap for the frames of all open disks of the process. */
+  /** For all open disks of the process. The heap has only what the read cache does not take. */
   private static final FrameCache FRAMES = new FrameCache(Runtime.getRuntime().maxMemory() / 4);
 
   /** A smaller cache for short tasks, which need the rest of the heap for their own work. */
   private static final FrameCache TASK_FRAMES =
       new FrameCache(Runtime.getRuntime().maxMemory() / 16);
 
-  private static final AtomicInteger SESSIONS = new AtomicInteger();
+  private static int sessions;
 
   private final Duration renewal;
   private final boolean isServing;
@@ -74,14 +73,14 @@ public final class DiskSession {
 
   /** One user's hold on one version in the session. */
   public final class Use implements AutoCloseable {
-    private final ChunkReader chunks;
+    private final RenewedReader chunks;
 
     /** Null until it is known. The session is not renewed before then. */
     private @Nullable Fingerprint manifest;
 
     private boolean pinsNothing;
 
-    private Use(ChunkReader chunks) {
+    private Use(RenewedReader chunks) {
       this.chunks = chunks;
     }
 
@@ -106,6 +105,21 @@ public final class DiskSession {
       synchronized (DiskSession.this) {
         pinsNothing = true;
       }
+    }
+
+    /** Caches frames at their first use until the result is run; see {@link FrameCache#addVm}. */
+    Runnable addVm(boolean isPrefetching) {
+      return FRAMES.addVm(isPrefetching);
+    }
+
+    /** How much may be prefetched into the read cache without a download. */
+    long prefetchableBytes() {
+      return chunks.isCluster() ? 0 : chunks.readCacheBytes();
+    }
+
+    /** Whether prefetching would compete with requests. */
+    boolean isBusy() {
+      return FRAMES.isBusy();
     }
 
     /** To be called after the last read. */
@@ -149,9 +163,9 @@ public final class DiskSession {
     return store.reader(TASK_FRAMES);
   }
 
-  /** Until {@link #endTask}, frames that tasks evict repeatedly go to a file in the store. */
-  public static void spillTaskFrames(Workspace workspace) {
-    TASK_FRAMES.enableSpill(workspace.directory().resolve("tmp"));
+  /** Until {@link #endTask}, frames that tasks load repeatedly go to the store's read cache. */
+  public static void cacheTaskFrames() {
+    TASK_FRAMES.useFiles();
   }
 
   /** Clears the frame cache shared by tasks; those still running reload what they need. */
@@ -165,10 +179,7 @@ public final class DiskSession {
       GcSignal signal = new GcSignal(own.location());
       IndexTrace trace = IndexTrace.of(own.location().blobs());
       RenewedReader started = new RenewedReader(own, isServing ? FRAMES : TASK_FRAMES);
-      SESSIONS.incrementAndGet();
-      if (isServing && own.isWritable()) {
-        FRAMES.enableSpill(own.directory().resolve("tmp"));
-      }
+      countSession(1);
       reader = started;
       Threads.ahead("session", () -> keepRenewing(started, own, trace, signal));
       return started;
@@ -189,27 +200,47 @@ public final class DiskSession {
     }
     if (last != null) {
       last.end();
-      if (SESSIONS.decrementAndGet() == 0) {
-        FRAMES.clear();
-      }
+      countSession(-1);
     }
     return last != null;
+  }
+
+  private static synchronized void countSession(int change) {
+    sessions += change;
+    if (sessions == 0) {
+      FRAMES.clear();
+    } else {
+      FRAMES.useFiles();
+    }
   }
 
   private void keepRenewing(
       RenewedReader current, Workspace own, IndexTrace first, GcSignal started) {
     IndexTrace seen = first;
     GcSignal signal = started;
+    pruneReadCache(current);
     while (awaitRenewal(current, signal)) {
       try {
         signal = new GcSignal(own.location());
         IndexTrace now = IndexTrace.of(own.location().blobs());
         if (!now.equals(seen) && renew(current, own)) {
           seen = now;
+          pruneReadCache(current);
         }
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
         // the current session continues until it can be renewed
       }
+    }
+  }
+
+  /** On a cluster, gc prunes only the cache of its own host. */
+  private void pruneReadCache(RenewedReader current) {
+    try {
+      if (isServing && current.isCluster()) {
+        current.pruneReadCache();
+      }
+    } catch (IOException e) {
+      return; // the next session tries again
     }
   }
 

@@ -2,10 +2,11 @@ package io.intarsia.library.view;
 
 import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.Zeros;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.ChunkReader;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -45,14 +46,29 @@ public final class ImageView extends AbstractSource {
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    read(offset, ByteBuffer.wrap(target, targetOffset, length));
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     Ranges.check(this, offset, length);
     ahead.reads(offset, offset + length);
-    Arrays.fill(target, targetOffset, targetOffset + length, (byte) 0);
+    int[] filled = {0};
     visit(
         offset,
         offset + length,
-        (disk, chunk, from, count) ->
-            reader.readChunk(chunk, from, target, targetOffset + (int) (disk - offset), count));
+        (disk, chunk, from, count) -> {
+          int at = (int) (disk - offset);
+          Zeros.fill(target, target.position() + filled[0], at - filled[0]);
+          reader.readChunk(chunk, from, target.slice(target.position() + at, count));
+          filled[0] = at + count;
+        });
+    Zeros.fill(target, target.position() + filled[0], length - filled[0]);
+  }
+
+  BlockMap map() {
+    return map;
   }
 
   /** Visits the pieces of chunks that a part of the disk consists of, cut at its ends. */

@@ -14,6 +14,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.StampedLock;
@@ -35,6 +36,7 @@ public final class OpenDisk extends ForwardingSource {
   private final StampedLock reads = new StampedLock();
 
   private final AtomicBoolean closed = new AtomicBoolean();
+  private volatile Runnable endVm = () -> {};
 
   private OpenDisk(ByteSource bytes, DiskSession.Use use) {
     super(bytes);
@@ -157,6 +159,36 @@ public final class OpenDisk extends ForwardingSource {
   }
 
   @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    whileOpen(() -> {
+      bytes.read(offset, target);
+      return offset;
+    });
+  }
+
+  /**
+   * Declares that a VM runs from a disk until that is closed, so that what it reads goes to the
+   * read cache. A disk of a remote library is unaffected. Returns the disk.
+   */
+  public static ByteSource forVm(ByteSource disk) {
+    if (disk instanceof OpenDisk open) {
+      open.endVm.run();
+      open.endVm = open.use.addVm(false);
+    }
+    return disk;
+  }
+
+  /** Writes the whole disk to the read cache if it fits, as {@link Prefetch} describes. */
+  public void prefetch(Prefetch.Vm vm) throws IOException {
+    if (bytes instanceof ImageView view) {
+      whileOpen(() -> {
+        new Prefetch(use, view.map(), vm).run();
+        return 0;
+      });
+    }
+  }
+
+  @Override
   public long nextData(long offset) throws IOException {
     return whileOpen(() -> bytes.nextData(offset));
   }
@@ -188,6 +220,7 @@ public final class OpenDisk extends ForwardingSource {
   public void close() throws IOException {
     if (closed.compareAndSet(false, true)) {
       reads.writeLock();
+      endVm.run();
       bytes.close();
       use.close();
     }

@@ -4,6 +4,8 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
+import io.intarsia.store.Store;
+import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.Fingerprints;
@@ -11,6 +13,7 @@ import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.read.FrameCache;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
@@ -27,6 +30,7 @@ final class RenewedReader implements ChunkReader {
 
   private static final class Generation {
     private final Workspace workspace;
+    private final Store store;
     private final ChunkReader reader;
 
     /** Each read holds it shared; ending the session takes it exclusively and never releases it. */
@@ -34,7 +38,8 @@ final class RenewedReader implements ChunkReader {
 
     Generation(Workspace workspace, FrameCache frames) throws IOException {
       this.workspace = workspace;
-      this.reader = workspace.store().reader(frames);
+      this.store = workspace.store();
+      this.reader = store.reader(frames);
     }
 
     void end() throws IOException {
@@ -59,6 +64,25 @@ final class RenewedReader implements ChunkReader {
     Generation last = generation;
     generation = new Generation(next, frames);
     return last::end;
+  }
+
+  /** The size that the store's read cache may reach; 0 if it is off or cannot be written. */
+  long readCacheBytes() {
+    Workspace workspace = generation.workspace;
+    return workspace.isWritable() ? new CacheDirectory(workspace.directory()).limitBytes() : 0;
+  }
+
+  /** Whether reading a pack means downloading it. */
+  boolean isCluster() {
+    return generation.workspace.location().host() != null;
+  }
+
+  /** Drops the cached frames of packs that gc has deleted on another host. */
+  void pruneReadCache() throws IOException {
+    read(_ -> {
+      generation.store.pruneReadCache();
+      return true;
+    });
   }
 
   /** Ends the current session; later reads fail. */
@@ -121,6 +145,19 @@ final class RenewedReader implements ChunkReader {
       reader.readChunk(fingerprint, from, into, offset, length);
       return length;
     });
+  }
+
+  @Override
+  public void readChunk(Fingerprint fingerprint, int from, ByteBuffer into) throws IOException {
+    read(reader -> {
+      reader.readChunk(fingerprint, from, into);
+      return true;
+    });
+  }
+
+  @Override
+  public boolean prefetch(Fingerprint fingerprint) throws IOException {
+    return read(reader -> reader.prefetch(fingerprint));
   }
 
   @Override

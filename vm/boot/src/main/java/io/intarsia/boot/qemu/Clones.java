@@ -7,6 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Errno;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.library.Library;
+import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.live.LiveRecord;
@@ -15,7 +16,9 @@ import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.live.VmMarker;
+import io.intarsia.nbd.BootedExports;
 import io.intarsia.nbd.Exports;
+import io.intarsia.nbd.LibraryExports;
 import io.intarsia.nbd.ListenAddress;
 import io.intarsia.nbd.NbdServer;
 import java.io.IOException;
@@ -120,6 +123,7 @@ public final class Clones implements AutoCloseable {
       Long size = disk == machine.bootDisk() ? bootDiskBytes : null;
       TemporaryImage clone =
           cleanup.add(images.createTemporary(prefix + suffix, machine.image(), disk, size));
+      clone.skipSyncs();
       temporary.add(clone);
       names.add(clone.name());
       scratch.deleteIfKilled(clone.socket());
@@ -141,6 +145,7 @@ public final class Clones implements AutoCloseable {
   }
 
   private void export(ScratchDirectory scratch) throws IOException {
+    Exports disks = prefetched(new LibraryExports(library, images, List.of(), false, false));
     Exports exports =
         new Exports() {
           @Override
@@ -151,12 +156,20 @@ public final class Clones implements AutoCloseable {
           @Override
           public ByteSource open(String number) throws IOException {
             int disk = Integer.parseInt(number);
-            return patches.getOrDefault(disk, identity()).apply(images.open(names.get(disk)));
+            WritableDisk clone = (WritableDisk) disks.open("live/" + names.get(disk));
+            return patches.getOrDefault(disk, identity()).apply(clone);
           }
         };
     ServerSocketChannel listener =
         cleanup.add(ListenAddress.ofSocket(scratch.resolve(QemuCommand.DISKS)).bind());
     cleanup.add(NbdServer.start(listener, exports, null, this::failed));
+  }
+
+  /** A cluster would download more than the guest reads. */
+  private Exports prefetched(Exports exports) throws IOException {
+    return library instanceof Boots.Provider local && !local.boots().isCluster()
+        ? cleanup.add(new BootedExports(exports, local.boots(), images, false))
+        : exports;
   }
 
   private void failed(String line) {

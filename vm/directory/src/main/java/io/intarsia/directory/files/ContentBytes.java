@@ -1,22 +1,21 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** A read-only file: a content, which may be empty, padded with zeros. */
 record ContentBytes(ByteSource content) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
     int length = into.remaining();
-    byte[] bytes = Scratch.BUFFER.atLeast(length);
     int stored = Math.clamp(content.size() - offset, 0, length);
     if (stored > 0) {
-      content.read(offset, bytes, 0, stored);
+      content.read(offset, into.slice(into.position(), stored));
     }
-    Arrays.fill(bytes, stored, length, (byte) 0);
-    into.put(bytes, 0, length);
+    Zeros.fill(into, into.position() + stored, length - stored);
+    into.position(into.limit());
   }
 
   @Override

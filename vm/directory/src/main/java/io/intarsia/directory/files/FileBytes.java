@@ -312,6 +312,15 @@ public final class FileBytes {
 
   /** Returns when what was written is durable. */
   public void sync() throws IOException {
+    sync(true);
+  }
+
+  /** As {@code fdatasync}: the modification time alone is not worth a transaction. */
+  public void syncData() throws IOException {
+    sync(false);
+  }
+
+  private void sync(boolean withTime) throws IOException {
     OpenBytes open = share();
     try {
       open.sync();
@@ -321,7 +330,9 @@ public final class FileBytes {
     } finally {
       use.readLock().unlock();
     }
-    flushAttributes();
+    if (withTime || written.isResized()) {
+      flushAttributes();
+    }
     files.names().sync();
   }
 

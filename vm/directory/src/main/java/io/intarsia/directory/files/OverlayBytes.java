@@ -9,19 +9,15 @@ import java.nio.ByteBuffer;
 record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
-    int length = into.remaining();
-    byte[] bytes = Scratch.BUFFER.atLeast(length);
-    disk.read(offset, bytes, 0, length);
-    into.put(bytes, 0, length);
+    disk.read(offset, into);
+    into.position(into.limit());
   }
 
   @Override
   public boolean write(long offset, ByteBuffer bytes) throws IOException {
-    int length = bytes.remaining();
-    requireRoom(offset + length);
-    byte[] copy = Scratch.BUFFER.atLeast(length);
-    bytes.get(copy, 0, length);
-    disk.write(offset, copy, 0, length);
+    requireRoom(offset + bytes.remaining());
+    disk.write(offset, bytes);
+    bytes.position(bytes.limit());
     return true;
   }
 

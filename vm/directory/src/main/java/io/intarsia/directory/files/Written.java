@@ -7,6 +7,7 @@ import java.io.IOException;
 final class Written {
   private long size;
   private long modified;
+  private boolean isResized;
 
   @FunctionalInterface
   interface Sink {
@@ -26,13 +27,20 @@ final class Written {
     return modified;
   }
 
+  /** Whether the database may have another size. */
+  synchronized boolean isResized() {
+    return isResized;
+  }
+
   /** Records a write that ends at this offset. */
   synchronized void upTo(long end) {
+    isResized |= end > size;
     size = Math.max(size, end);
     modified = Names.now();
   }
 
   synchronized void truncate(long to) {
+    isResized = true;
     size = to;
     modified = Names.now();
   }
@@ -41,6 +49,7 @@ final class Written {
     if (modified != 0) {
       names.accept(size, modified);
       modified = 0;
+      isResized = false;
     }
   }
 }

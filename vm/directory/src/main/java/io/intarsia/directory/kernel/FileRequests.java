@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Handles requests for file data. Each method writes the reply. Thread-safe. */
 final class FileRequests {
   private static final int KEEP_CACHE = 1 << 1;
+  private static final int FDATASYNC = 1;
   private static final int TRUNCATE = 01000;
   private static final int SEEK_DATA = 3;
   private static final int SEEK_HOLE = 4;
@@ -94,7 +95,12 @@ final class FileRequests {
   }
 
   void sync(Message message) throws IOException {
-    file(message.getLong(0)).sync();
+    FileBytes file = file(message.getLong(0));
+    if ((message.getInt(8) & FDATASYNC) != 0) {
+      file.syncData();
+    } else {
+      file.sync();
+    }
   }
 
   void allocate(Message message) throws IOException {

@@ -13,6 +13,7 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.OpenDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +26,7 @@ import java.util.Set;
 public record StoredVersions(Library library, String image) implements StoredFiles {
   @Override
   public ByteSource open(int version) throws IOException {
-    return library.openDisk(new ImageReference(image, version), 0);
+    return OpenDisk.forVm(library.openDisk(new ImageReference(image, version), 0));
   }
 
   /** Stores bytes; the content has the number {@code id}. */

@@ -8,16 +8,29 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which blocks a layer has. Only dirty pages are kept in memory, so memory use does not grow with
- * the disk. Thread-safe.
+ * Which blocks a layer has. Memory has the dirty pages and a fixed number of others, so it does not
+ * grow with the disk. Thread-safe.
  */
 final class BlockBitmap implements Closeable {
   private static final int PAGE_BYTES = 4096;
   private static final int PAGE_BLOCKS = PAGE_BYTES * Byte.SIZE;
 
+  /** Enough for 32 GiB of the disk. */
+  private static final int CACHED_PAGES = 256;
+
   private final SparseFile file;
+
+  /** Pages as they are in the file, direct-mapped by number. Changed under {@link #fileLock}. */
+  private final AtomicReferenceArray<@Nullable Page> cached =
+      new AtomicReferenceArray<>(CACHED_PAGES);
+
+  private final Object fileLock = new Object();
+
+  private record Page(long number, BitSet bits) {}
 
   /** Dirty pages by number. They are replaced, never modified. */
   private final Map<Long, BitSet> dirty = new ConcurrentHashMap<>();
@@ -41,8 +54,7 @@ final class BlockBitmap implements Closeable {
       long first = page * PAGE_BLOCKS;
       BitSet bits = dirty.get(page);
       if (bits == null) {
-        first = at / Byte.SIZE * Byte.SIZE;
-        bits = read(first, end);
+        bits = inFile(page);
       }
       int start = (int) (at - first);
       int found = present ? bits.nextSetBit(start) : bits.nextClearBit(start);
@@ -54,10 +66,23 @@ final class BlockBitmap implements Closeable {
     return to;
   }
 
-  private BitSet read(long first, long end) throws IOException {
-    byte[] bytes = new byte[(int) Math.ceilDiv(end - first, Byte.SIZE)];
-    file.read(PAGE_BYTES + first / Byte.SIZE, bytes, 0, bytes.length);
-    return BitSet.valueOf(bytes);
+  /** The result must not be modified. */
+  private BitSet inFile(long page) throws IOException {
+    Page known = cached.get(slot(page));
+    if (known != null && known.number == page) {
+      return known.bits;
+    }
+    byte[] bytes = new byte[PAGE_BYTES];
+    synchronized (fileLock) {
+      file.read((1 + page) * PAGE_BYTES, bytes, 0, PAGE_BYTES);
+      BitSet bits = BitSet.valueOf(bytes);
+      cached.set(slot(page), new Page(page, bits));
+      return bits;
+    }
+  }
+
+  private static int slot(long page) {
+    return (int) (page % CACHED_PAGES);
   }
 
   /** Dirty pages are never holes: they were allocated as zeros when their first bit was set. */
@@ -67,8 +92,14 @@ final class BlockBitmap implements Closeable {
 
   /** Whether the file marks all these blocks as present. */
   boolean isInFile(long from, long to) throws IOException {
-    long first = from / Byte.SIZE * Byte.SIZE;
-    return read(first, to).nextClearBit((int) (from - first)) >= to - first;
+    for (long page = from / PAGE_BLOCKS; page * PAGE_BLOCKS < to; page++) {
+      long first = page * PAGE_BLOCKS;
+      int clear = inFile(page).nextClearBit((int) Math.max(0, from - first));
+      if (clear < Math.min(to - first, PAGE_BLOCKS)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Marks blocks as present; their data must already be written. */
@@ -85,7 +116,7 @@ final class BlockBitmap implements Closeable {
       long end = Math.min(to, first + PAGE_BLOCKS);
       BitSet bits = dirty.get(page);
       if (bits == null) {
-        bits = read(first, first + PAGE_BLOCKS);
+        bits = inFile(page);
         if (bits.isEmpty()) {
           write(
               page, bits); // allocates the page, so that a full disk fails here and not in a flush
@@ -109,7 +140,11 @@ final class BlockBitmap implements Closeable {
 
   private void write(long page, BitSet bits) throws IOException {
     byte[] bytes = Arrays.copyOf(bits.toByteArray(), PAGE_BYTES);
-    file.write((1 + page) * PAGE_BYTES, bytes, 0, PAGE_BYTES);
+    synchronized (fileLock) {
+      cached.set(slot(page), null);
+      file.write((1 + page) * PAGE_BYTES, bytes, 0, PAGE_BYTES);
+      cached.set(slot(page), new Page(page, bits));
+    }
   }
 
   int unwrittenPages() {

@@ -1,13 +1,16 @@
 package io.intarsia.live.overlay;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
-/** The bytes of the blocks of a layer: plain or encrypted. Thread-safe. */
+/**
+ * The bytes of the blocks of a layer: plain or encrypted. Positions of buffers stay. Thread-safe.
+ */
 interface BlockBytes {
 
   /** Reads an arbitrary, unaligned range. */
-  void read(long offset, byte[] target, int targetOffset, int length) throws IOException;
+  void read(long offset, ByteBuffer target) throws IOException;
 
   /** Writes whole blocks. */
-  void write(long offset, byte[] source, int sourceOffset, int length) throws IOException;
+  void write(long offset, ByteBuffer source) throws IOException;
 }

@@ -3,6 +3,7 @@ package io.intarsia.live.overlay;
 import io.intarsia.bytes.SparseFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class BlockFiles implements BlockBytes, Closeable {
   private static final long FILE_BYTES = 1L << 40;
+  private static final int MIN_STREAMED_BYTES = 64 << 10;
+  private static final long WRITEBACK_BYTES = 4 << 20;
 
   /** So that one {@code long} has a bit for each. */
   static final int MAX_FILES = Long.SIZE;
@@ -22,6 +25,8 @@ final class BlockFiles implements BlockBytes, Closeable {
 
   /** A bit per file that may have unsynced writes, including those of an earlier process. */
   private final AtomicLong unsynced = new AtomicLong(-1);
+
+  private final AtomicLong lastWritebackEnd = new AtomicLong(-1);
 
   private BlockFiles() {}
 
@@ -50,23 +55,40 @@ final class BlockFiles implements BlockBytes, Closeable {
   }
 
   @Override
-  public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     for (int done = 0; done < length; ) {
       long at = offset + done;
       int count = (int) Math.min(length - done, bytesInFile(at));
-      file(at).read(at % FILE_BYTES, target, targetOffset + done, count);
+      file(at).read(at % FILE_BYTES, target.slice(target.position() + done, count));
       done += count;
     }
   }
 
   @Override
-  public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+  public void write(long offset, ByteBuffer source) throws IOException {
+    int length = source.remaining();
     for (int done = 0; done < length; ) {
       long at = offset + done;
       int count = (int) Math.min(length - done, bytesInFile(at));
-      file(at).write(at % FILE_BYTES, source, sourceOffset + done, count);
+      file(at).write(at % FILE_BYTES, source.slice(source.position() + done, count));
       written(at);
       done += count;
+    }
+    if (length >= MIN_STREAMED_BYTES) {
+      writeBackBehind(offset, offset + length);
+    }
+  }
+
+  /**
+   * Starts the writeback behind a stream of large writes, so that the disk works while data arrives
+   * and not only during the next flush.
+   */
+  private void writeBackBehind(long from, long to) {
+    long end = to / WRITEBACK_BYTES * WRITEBACK_BYTES;
+    long start = end - WRITEBACK_BYTES;
+    if (end > from && lastWritebackEnd.getAndSet(end) == start) {
+      file(start).startWriteback(start % FILE_BYTES, WRITEBACK_BYTES);
     }
   }
 

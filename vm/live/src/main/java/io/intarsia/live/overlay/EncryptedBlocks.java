@@ -4,6 +4,7 @@ import static io.intarsia.live.overlay.Layer.BLOCK;
 
 import io.intarsia.bytes.Zeros;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -13,15 +14,16 @@ record EncryptedBlocks(BlockBytes files, BlockCipher cipher) implements BlockByt
   private static final int MAX_BYTES = 32 * BLOCK;
 
   @Override
-  public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     for (int done = 0; done < length; ) {
       long at = offset + done;
       int skipped = (int) (at % BLOCK);
       int count = Math.min(length - done, MAX_BYTES - skipped);
       byte[] bytes = new byte[Math.ceilDiv(skipped + count, BLOCK) * BLOCK];
-      files.read(at - skipped, bytes, 0, bytes.length);
+      files.read(at - skipped, ByteBuffer.wrap(bytes));
       decrypt((at - skipped) / BLOCK, bytes);
-      System.arraycopy(bytes, skipped, target, targetOffset + done, count);
+      target.put(target.position() + done, bytes, skipped, count);
       done += count;
     }
   }
@@ -36,13 +38,14 @@ record EncryptedBlocks(BlockBytes files, BlockCipher cipher) implements BlockByt
   }
 
   @Override
-  public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+  public void write(long offset, ByteBuffer source) throws IOException {
+    int length = source.remaining();
     for (int done = 0; done < length; ) {
-      int from = sourceOffset + done;
       int count = Math.min(length - done, MAX_BYTES);
-      byte[] bytes = Arrays.copyOfRange(source, from, from + count);
+      byte[] bytes = new byte[count];
+      source.get(source.position() + done, bytes);
       cipher.encrypt((offset + done) / BLOCK, BLOCK, bytes);
-      files.write(offset + done, bytes, 0, count);
+      files.write(offset + done, ByteBuffer.wrap(bytes));
       done += count;
     }
   }

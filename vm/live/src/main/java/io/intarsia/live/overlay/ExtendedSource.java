@@ -1,8 +1,9 @@
 package io.intarsia.live.overlay;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Zeros;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 
 /** A source padded with zeros. */
 record ExtendedSource(ByteSource source, long size) implements ByteSource {
@@ -13,11 +14,17 @@ record ExtendedSource(ByteSource source, long size) implements ByteSource {
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    read(offset, ByteBuffer.wrap(target, targetOffset, length));
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     int stored = Math.clamp(source.size() - offset, 0, length);
     if (stored > 0) {
-      source.read(offset, target, targetOffset, stored);
+      source.read(offset, target.slice(target.position(), stored));
     }
-    Arrays.fill(target, targetOffset + stored, targetOffset + length, (byte) 0);
+    Zeros.fill(target, target.position() + stored, length - stored);
   }
 
   @Override

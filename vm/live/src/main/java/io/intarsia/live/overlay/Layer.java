@@ -6,6 +6,7 @@ import io.intarsia.store.frame.TwinCrc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,8 +156,8 @@ final class Layer implements Closeable {
   }
 
   /** Reads from blocks that this layer has. */
-  void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
-    bytes.read(offset, target, targetOffset, length);
+  void read(long offset, ByteBuffer target) throws IOException {
+    bytes.read(offset, target);
   }
 
   /** Within blocks that this layer has: the first offset that may be data, or is a hole. */
@@ -165,9 +166,14 @@ final class Layer implements Closeable {
   }
 
   /** Writes whole blocks. */
-  void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
-    bytes.write(offset, source, sourceOffset, length);
-    present.set(offset / BLOCK, (offset + length) / BLOCK);
+  void write(long offset, ByteBuffer source) throws IOException {
+    bytes.write(offset, source);
+    present.set(offset / BLOCK, (offset + source.remaining()) / BLOCK);
+  }
+
+  /** Whether a flush has recorded that this layer has all of these whole blocks. */
+  boolean isFlushed(long offset, long end) throws IOException {
+    return present.isInFile(offset / BLOCK, end / BLOCK);
   }
 
   /** Zeroes whole blocks, including stale data that a crash left in absent blocks. */
@@ -185,9 +191,21 @@ final class Layer implements Closeable {
   void recover(byte[] key) throws IOException {
     present.writeHeader(header(size, key)); // older releases would ignore the log
     logged.recover(Math.ceilDiv(size, BLOCK));
-    flush();
-    present.sync(); // the dead process may have written bits, too
+    syncAll(); // the dead process may have written bits, too
     clearLog();
+  }
+
+  /** Like {@link #flush}, but also covers bits that were written without a sync. */
+  void syncAll() throws IOException {
+    flush();
+    present.sync();
+  }
+
+  /** Writes the bits without any sync, after which only a power failure can lose data. */
+  void flushToPageCache() throws IOException {
+    Map<Long, BitSet> pages = present.takeUnwritten();
+    present.write(pages);
+    present.forget(pages);
   }
 
   /** Syncs all earlier writes. Single-threaded; never retry after {@code SyncFailedException}. */

@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.library.checkin.ChangedRanges;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * fails later ones, so the files can then be closed safely. Thread-safe.
  */
 public final class LayerStack implements ByteSource, ChangedRanges {
+  /** Random writes rarely land behind so many written blocks. */
+  private static final int MIN_LOG_BYTES = 8 * BLOCK;
+
   private final int nextLayer;
   private final long size;
   private final List<Layer> layers;
@@ -93,9 +97,14 @@ public final class LayerStack implements ByteSource, ChangedRanges {
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
-    Ranges.check(this, offset, length);
+    read(offset, ByteBuffer.wrap(target, targetOffset, length));
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    Ranges.check(this, offset, target.remaining());
     whileOpen(() -> {
-      whole.read(offset, target, targetOffset, length);
+      whole.read(offset, target);
       return offset;
     });
   }
@@ -143,31 +152,56 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   }
 
   /** Writes to the uppermost layer. The caller has claimed the blocks. */
-  void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+  void write(long offset, ByteBuffer source) throws IOException {
+    int length = source.remaining();
     whileOpen(() -> {
       for (int done = 0; done < length; ) {
-        done += writeSome(offset + done, source, sourceOffset + done, length - done);
+        done += writeSome(offset + done, source.slice(source.position() + done, length - done));
       }
       return offset;
     });
   }
 
   /** A partial block is written by read-modify-write. */
-  private int writeSome(long offset, byte[] source, int sourceOffset, int length)
-      throws IOException {
+  private int writeSome(long offset, ByteBuffer source) throws IOException {
+    int length = source.remaining();
     int inBlock = (int) (offset % BLOCK);
     int blocks = length / BLOCK * BLOCK;
     if (inBlock == 0 && blocks > 0) {
-      top().write(offset, source, sourceOffset, blocks);
+      top().write(offset, source.slice(0, blocks));
       return blocks;
     }
     long start = offset - inBlock;
     int count = Math.min(length, BLOCK - inBlock);
     byte[] block = new byte[BLOCK];
     whole.read(start, block, 0, (int) Math.min(BLOCK, size - start));
-    System.arraycopy(source, sourceOffset, block, inBlock, count);
-    top().write(start, block, 0, BLOCK);
+    source.get(0, block, inBlock, count);
+    top().write(start, ByteBuffer.wrap(block));
     return count;
+  }
+
+  /** Whether a finished write added blocks to the top layer right behind a flushed run of them. */
+  boolean isAppend(long offset, long end) throws IOException {
+    long start = offset / BLOCK * BLOCK;
+    long next = Math.ceilDiv(end, BLOCK) * BLOCK;
+    return start >= MIN_LOG_BYTES
+        && next < size
+        && whileOpen(() ->
+            top().isFlushed(start - MIN_LOG_BYTES, start) && !top().isFlushed(next - BLOCK, next)
+                ? top().next(false, next, next + 1)
+                : -1)
+            == next;
+  }
+
+  /** Copies claimed blocks into the top layer, up to the first one that it has. */
+  void copyUp(long offset, long end) throws IOException {
+    whileOpen(() -> {
+      int length = (int) (top().next(true, offset, end) - offset) / BLOCK * BLOCK;
+      ByteBuffer blocks = ByteBuffer.allocate(length);
+      belowTop.read(offset, blocks);
+      top().write(offset, blocks);
+      return offset;
+    });
   }
 
   /** Zeroes claimed blocks, the last possibly past the end; a no-op if they are unwritten zeros. */

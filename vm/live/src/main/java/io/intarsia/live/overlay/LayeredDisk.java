@@ -7,6 +7,7 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 import java.io.SyncFailedException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ public final class LayeredDisk implements WritableDisk {
   /** The most bytes zeroed in one step: eight pages of the bitmap. */
   private static final long MAX_ZEROED_BYTES = 1L << 30;
 
+  private static final int COPY_AHEAD_BYTES = 256 << 10;
+
   private final LayerDirectory directory;
   private final long size;
   private final boolean encrypted;
@@ -46,6 +49,7 @@ public final class LayeredDisk implements WritableDisk {
   private volatile LayerStack stack;
   private volatile @Nullable SyncFailedException syncFailure;
   private volatile boolean closed;
+  private volatile boolean isDurable = true;
 
   private LayeredDisk(LayerDirectory directory, LayerStack stack, boolean encrypted) {
     this.directory = directory;
@@ -130,14 +134,20 @@ public final class LayeredDisk implements WritableDisk {
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    read(offset, ByteBuffer.wrap(target, targetOffset, length));
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     Ranges.check(this, offset, length);
     if (encrypted) {
       // a torn read of an encrypted block would decrypt to garbage
       try (BlockLocks.Claim claim = claim(offset, length)) {
-        with(view -> view.read(offset, target, targetOffset, length));
+        with(view -> view.read(offset, target));
       }
     } else {
-      with(view -> view.read(offset, target, targetOffset, length));
+      with(view -> view.read(offset, target));
     }
   }
 
@@ -160,8 +170,33 @@ public final class LayeredDisk implements WritableDisk {
 
   @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+    write(offset, ByteBuffer.wrap(source, sourceOffset, length));
+  }
+
+  @Override
+  public void write(long offset, ByteBuffer source) throws IOException {
+    int length = source.remaining();
     Ranges.check(this, offset, length);
-    change(offset, length, view -> view.write(offset, source, sourceOffset, length));
+    change(offset, length, view -> view.write(offset, source));
+    if (isDurable && length > 0 && length < COPY_AHEAD_BYTES) {
+      copyAheadOfAppend(offset, offset + length);
+    }
+  }
+
+  /**
+   * Flushing a new block takes two syncs, one for its data and one for its bit. So the blocks after
+   * an append to a log or journal are added in advance, and the next appends only overwrite them.
+   */
+  private void copyAheadOfAppend(long offset, long end) {
+    long from = Math.ceilDiv(end, BLOCK) * BLOCK;
+    long to = Math.min(from + COPY_AHEAD_BYTES, size);
+    try {
+      if (stack.isAppend(offset, end)) {
+        change(from, to - from, view -> view.copyUp(from, to));
+      }
+    } catch (IOException e) {
+      return; // the write itself has succeeded, and a later one reports a lasting failure
+    }
   }
 
   @Override
@@ -254,7 +289,11 @@ public final class LayeredDisk implements WritableDisk {
     synchronized (flushing) {
       requireUsable();
       try {
-        stack.top().flush();
+        if (isDurable) {
+          stack.top().flush();
+        } else {
+          stack.top().flushToPageCache();
+        }
         if (changes.writeLock().tryLock()) {
           try {
             stack.top().clearLog();
@@ -269,11 +308,33 @@ public final class LayeredDisk implements WritableDisk {
     }
   }
 
+  /** Lets flushes skip their syncs, for a disk that is not needed after a power failure. */
+  public void skipSyncs() {
+    isDurable = false;
+  }
+
+  /** Ends {@link #skipSyncs}, and syncs all earlier writes. */
+  public void makeDurable() throws IOException {
+    synchronized (flushing) {
+      requireUsable();
+      try {
+        if (!isDurable) {
+          stack.top().syncAll();
+          isDurable = true;
+        }
+      } catch (SyncFailedException e) {
+        syncFailure = e;
+        throw e;
+      }
+    }
+  }
+
   /**
    * Returns a read-only snapshot and directs new writes to a new layer. Requests pause only for
    * those in flight and their flush. Without new writes, returns the same snapshot again.
    */
   public synchronized LayerStack seal() throws IOException {
+    makeDurable(); // only a sync reveals that the host has failed to write
     flush();
     LayerStack now = stack;
     if (now.top().isEmpty()) {

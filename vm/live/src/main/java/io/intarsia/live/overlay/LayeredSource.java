@@ -3,6 +3,7 @@ package io.intarsia.live.overlay;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * A layer combined with the layers below it. Reads need no lock: bits are set after the data is
@@ -21,15 +22,21 @@ record LayeredSource(Layer layer, ByteSource below) implements ByteSource {
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    read(offset, ByteBuffer.wrap(target, targetOffset, length));
+  }
+
+  @Override
+  public void read(long offset, ByteBuffer target) throws IOException {
+    int length = target.remaining();
     long end = offset + length;
     for (long at = offset; at < end; ) {
-      int to = targetOffset + (int) (at - offset);
+      int to = target.position() + (int) (at - offset);
       long next = layer.next(true, at, end);
       if (next > at) {
-        below.read(at, target, to, (int) (next - at));
+        below.read(at, target.slice(to, (int) (next - at)));
       } else {
         next = layer.next(false, at, end);
-        layer.read(at, target, to, (int) (next - at));
+        layer.read(at, target.slice(to, (int) (next - at)));
       }
       at = next;
     }

@@ -8,6 +8,7 @@ import io.intarsia.bytes.Zeros;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -62,26 +63,27 @@ final class LoggedBlocks implements BlockBytes, Closeable {
   }
 
   @Override
-  public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
-    files.read(offset, target, targetOffset, length);
+  public void read(long offset, ByteBuffer target) throws IOException {
+    files.read(offset, target);
   }
 
   /** Logs first, so that a block always matches one of its entries. */
   @Override
-  public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+  public void write(long offset, ByteBuffer source) throws IOException {
     long first = offset / BLOCK;
-    int count = length / BLOCK;
+    int count = source.remaining() / BLOCK;
     if (!present.isInFile(first, first + count)) {
       long now = begin();
       byte[] entries = new byte[count * ENTRY];
       for (int i = 0; i < count; i++) {
         LittleEndian.put64(entries, i * ENTRY, first + i);
-        long checksum = checksum(now, first + i, source, sourceOffset + i * BLOCK, BLOCK);
+        long checksum =
+            checksum(now, first + i, source.slice(source.position() + i * BLOCK, BLOCK));
         LittleEndian.put64(entries, i * ENTRY + Long.BYTES, checksum);
       }
       append(entries);
     }
-    files.write(offset, source, sourceOffset, length);
+    files.write(offset, source);
   }
 
   /** Zeroes whole blocks. */
@@ -92,7 +94,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
       long descriptor = count << NUMBER_BITS | first;
       byte[] entry = new byte[ENTRY];
       LittleEndian.put64(entry, 0, descriptor);
-      LittleEndian.put64(entry, Long.BYTES, checksum(begin(), descriptor, entry, 0, 0));
+      LittleEndian.put64(entry, Long.BYTES, checksum(begin(), descriptor, ByteBuffer.allocate(0)));
       append(entry);
     }
     files.punch(offset, length);
@@ -116,13 +118,13 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     end += entries.length;
   }
 
-  private static long checksum(long key, long descriptor, byte[] bytes, int offset, int length) {
+  private static long checksum(long key, long descriptor, ByteBuffer bytes) {
     byte[] head = new byte[2 * Long.BYTES];
     LittleEndian.put64(head, 0, key);
     LittleEndian.put64(head, Long.BYTES, descriptor);
     TwinCrc crc = new TwinCrc();
     crc.update(head, 0, head.length);
-    crc.update(bytes, offset, length);
+    crc.update(bytes);
     return crc.value();
   }
 
@@ -160,11 +162,11 @@ final class LoggedBlocks implements BlockBytes, Closeable {
 
   private void recover(long descriptor, long first, long zeros, long checksum) throws IOException {
     byte[] block = new byte[BLOCK];
-    if (zeros > 0 && checksum == checksum(key, descriptor, block, 0, 0)) {
+    if (zeros > 0 && checksum == checksum(key, descriptor, ByteBuffer.allocate(0))) {
       recoverZeros(first, first + zeros);
     } else if (zeros == 0 && present.next(true, first, first + 1) > first) {
-      files.read(first * BLOCK, block, 0, BLOCK);
-      if (checksum == checksum(key, descriptor, block, 0, BLOCK)) {
+      files.read(first * BLOCK, ByteBuffer.wrap(block));
+      if (checksum == checksum(key, descriptor, ByteBuffer.wrap(block))) {
         present.set(first, first + 1);
       }
     }
@@ -177,7 +179,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
       present.set(at, data);
       at = data;
       if (at < to) {
-        files.read(at * BLOCK, block, 0, BLOCK);
+        files.read(at * BLOCK, ByteBuffer.wrap(block));
         if (Zeros.isZero(block, 0, BLOCK)) {
           present.set(at, at + 1);
         }

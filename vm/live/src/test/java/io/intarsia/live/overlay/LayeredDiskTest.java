@@ -7,11 +7,15 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LayeredDiskTest {
   private static final int DISKS = Integer.getInteger("intarsia.disks", 3);
@@ -33,6 +37,56 @@ class LayeredDiskTest {
       model.close();
     }
     assertThat(directory).isNotEmptyDirectory();
+  }
+
+  @ParameterizedTest(name = "encrypted: {0}")
+  @ValueSource(booleans = {false, true})
+  void copiesAheadOfFlushedAppendsWithoutChangingTheDisk(boolean isEncrypted) throws IOException {
+    Random random = new Random(1);
+    byte[] key = new byte[isEncrypted ? BlockCipher.KEY_BYTES : 0];
+    random.nextBytes(key);
+    byte[] model = new byte[(1 << 20) + 100];
+    random.nextBytes(model);
+    MemorySource base = new MemorySource("base", model.clone());
+    LayeredDisk.create(directory, model.length, key);
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, key)) {
+      write(disk, model, 100_000, 5000, random); // the copy must stop here
+      long newBits = 0;
+      for (int at = 0; at < model.length; at += 3000) {
+        byte[] before = Files.readAllBytes(directory.resolve("0/blocks"));
+        write(disk, model, at, Math.min(3000, model.length - at), random);
+        disk.flush();
+        newBits += Arrays.equals(before, Files.readAllBytes(directory.resolve("0/blocks"))) ? 0 : 1;
+        assertThat(Arrays.mismatch(disk.read(0, model.length), model)).isEqualTo(-1);
+      }
+      assertThat(newBits).as("flushes of 256 new blocks that needed a second sync").isLessThan(20);
+    }
+  }
+
+  @Test
+  void keepsWritesWhoseSyncsWereSkipped() throws IOException {
+    byte[] noKey = {};
+    byte[] model = new byte[1 << 20];
+    MemorySource base = new MemorySource("base", new byte[0]);
+    LayeredDisk.create(directory, model.length, noKey);
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
+      disk.skipSyncs();
+      write(disk, model, 5000, 70_000, new Random(1));
+      disk.flush();
+      assertThat(disk.seal().read(0, model.length)).isEqualTo(model);
+    }
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
+      assertThat(disk.read(0, model.length)).isEqualTo(model);
+    }
+  }
+
+  /** Writes from a direct buffer, as the NBD server does. */
+  private static void write(LayeredDisk disk, byte[] model, int offset, int length, Random random)
+      throws IOException {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    disk.write(offset, ByteBuffer.allocateDirect(length + 7).put(7, bytes).position(7));
+    System.arraycopy(bytes, 0, model, offset, length);
   }
 
   /** Block status asks for a disk in many small ranges. */

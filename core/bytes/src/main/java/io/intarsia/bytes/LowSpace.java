@@ -1,4 +1,4 @@
-package io.intarsia.library.workspace;
+package io.intarsia.bytes;
 
 /** The point at which a store's disk counts as nearly full. */
 public final class LowSpace {
@@ -8,6 +8,11 @@ public final class LowSpace {
   private LowSpace() {}
 
   public static boolean isLow(long freeBytes, long totalBytes) {
-    return freeBytes < Math.min(PLENTY_BYTES, totalBytes / 100 * LOW_PERCENT);
+    return freeBytes < thresholdBytes(totalBytes);
+  }
+
+  /** The free space below which a disk of this size is nearly full. */
+  public static long thresholdBytes(long totalBytes) {
+    return Math.min(PLENTY_BYTES, totalBytes / 100 * LOW_PERCENT);
   }
 }

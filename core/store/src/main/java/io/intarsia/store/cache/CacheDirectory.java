@@ -1,0 +1,263 @@
+package io.intarsia.store.cache;
+
+import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.store.FrameId;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of a store's read cache: its size, and the deletion of its files. It needs no keys.
+ * Thread-safe, and shared with other processes.
+ */
+public final class CacheDirectory {
+  public static final String NAME = "read-cache";
+
+  static final String UNFINISHED = ".new";
+
+  private static final Pattern FRAME_FILE =
+      Pattern.compile("[0-9a-f]{24}-[0-9a-f]+(-[0-9]+)?(\\.new)?");
+  private static final int PACK_DIGITS = 24;
+  private static final int DISK_BLOCK_BYTES = 4096;
+
+  /** A crash may leave the total too low, so it is counted again from time to time. */
+  private static final long RECOUNT_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  /** A VM may be waiting for a reservation, which is optional. */
+  private static final long RESERVE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  private static final long DELETE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Path directory;
+  private final Path usageFile;
+  private final CacheLimit limit;
+
+  /** Takes the store's host-local directory. */
+  public CacheDirectory(Path store) {
+    this.directory = store.resolve(NAME);
+    this.usageFile = directory.resolve("usage");
+    this.limit = new CacheLimit(store);
+  }
+
+  /** A size in bytes, {@link CacheLimit#AUTOMATIC} or {@link CacheLimit#OFF}. */
+  public long setting() {
+    return limit.setting();
+  }
+
+  /** Changes the setting for all processes, and shrinks the cache to it. */
+  public void changeSetting(long setting) throws IOException {
+    limit.set(setting);
+    giveWay();
+  }
+
+  /** The size that the cache may reach at present. */
+  public long limitBytes() {
+    return isOnHost() ? limit.bytes(usedBytes()) : 0;
+  }
+
+  private long usedBytes() {
+    Usage usage = exists() ? usage() : null;
+    return usage != null ? usage.bytes() : countBytes();
+  }
+
+  /** The size of the cached frames, from a listing. */
+  public long countBytes() {
+    try {
+      return exists() ? list().stream().mapToLong(Entry::bytes).sum() : 0;
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  /** Deletes the frames of these packs, whose IDs are given as text. */
+  public void discard(Predicate<String> packs) {
+    if (exists()) {
+      delete(entry -> packs.test(entry.name().substring(0, PACK_DIGITS)), 0, Long.MAX_VALUE);
+    }
+  }
+
+  /** Shrinks the cache if it exceeds its limit. */
+  void giveWay() {
+    long used = usedBytes();
+    if (used > 0 && used > limit.bytes(used)) {
+      makeRoom(0, Long.MAX_VALUE);
+    }
+  }
+
+  /** The space that others can take before the cache must shrink; negative if it is too large. */
+  long slackBytes() {
+    return limit.spareBytes() - usedBytes();
+  }
+
+  /** The outcome of {@link #reserve}. */
+  enum Reservation {
+    GRANTED,
+    /** It can be granted after {@link #makeRoom}. */
+    NEEDS_ROOM,
+    DENIED
+  }
+
+  /** Adds a new file to the total. Files last used before the given time may make room for it. */
+  Reservation reserve(long fileBytes, long evictBeforeMillis) throws IOException {
+    if (!isOnHost() || (!exists() && !create(fileBytes))) {
+      return Reservation.DENIED;
+    }
+    try (CacheLock lock = CacheLock.take(directory, RESERVE_WAIT_NANOS)) {
+      if (lock == null) {
+        return Reservation.DENIED;
+      }
+      Usage usage = usage();
+      if (usage == null
+          || Math.abs(System.currentTimeMillis() - usage.countedMillis()) > RECOUNT_MILLIS) {
+        return Reservation.NEEDS_ROOM;
+      }
+      long limitBytes = limit.bytes(usage.bytes());
+      if (usage.bytes() + onDisk(fileBytes) <= limitBytes) {
+        usage.plus(onDisk(fileBytes)).write(usageFile);
+        return Reservation.GRANTED;
+      }
+      return onDisk(fileBytes) <= limitBytes && usage.oldestUseMillis() < evictBeforeMillis
+          ? Reservation.NEEDS_ROOM
+          : Reservation.DENIED;
+    }
+  }
+
+  /** Creates the directory, unless the file would not fit. */
+  private boolean create(long fileBytes) throws IOException {
+    if (onDisk(fileBytes) > limit.bytes(0)) {
+      return false;
+    }
+    Files.createDirectories(directory, permissions("rwx------"));
+    DirectoryOwner.give(directory);
+    makeRoom(0, 0);
+    return true;
+  }
+
+  /** Counts the files again, and evicts those last used before a time until one more fits. */
+  void makeRoom(long fileBytes, long evictBeforeMillis) {
+    delete(_ -> false, onDisk(fileBytes), evictBeforeMillis);
+  }
+
+  private void delete(Predicate<Entry> unwanted, long roomBytes, long evictBeforeMillis) {
+    // Without the lock, as on a full disk, the files must still go. Only the total may be wrong.
+    try (CacheLock _ = CacheLock.take(directory, DELETE_WAIT_NANOS)) {
+      long now = System.currentTimeMillis();
+      List<Entry> entries = list();
+      long used = entries.stream().mapToLong(Entry::bytes).sum();
+      long limitBytes = limit.bytes(used);
+      // Evicting a tenth at once spreads the cost of the listing.
+      long target = used + roomBytes <= limitBytes ? used : limitBytes / 10 * 9 - roomBytes;
+      long oldestUse = now;
+      boolean hasDeleted = false;
+      for (Entry entry : entries) {
+        if (unwanted.test(entry) || (used > target && entry.usedMillis() < evictBeforeMillis)) {
+          Files.deleteIfExists(directory.resolve(entry.name()));
+          used -= entry.bytes();
+          hasDeleted = true;
+        } else {
+          oldestUse = Math.min(oldestUse, entry.usedMillis());
+        }
+      }
+      Usage before = usage();
+      long deletions = before == null || hasDeleted ? System.nanoTime() : before.deletions();
+      new Usage(used, oldestUse, now, deletions).write(usageFile);
+    } catch (IOException e) {
+      return; // the directory is gone or read-only
+    }
+  }
+
+  private record Entry(String name, long bytes, long usedMillis) {}
+
+  /** The least recently used file comes first. */
+  private List<Entry> list() throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path file : files) {
+        String name = String.valueOf(file.getFileName());
+        BasicFileAttributes status = FRAME_FILE.matcher(name).matches() ? status(file) : null;
+        if (status != null && status.isRegularFile()) {
+          entries.add(new Entry(name, onDisk(status.size()), status.lastModifiedTime().toMillis()));
+        }
+      }
+    } catch (DirectoryIteratorException e) {
+      throw new IOException(e);
+    }
+    entries.sort(Comparator.comparingLong(Entry::usedMillis));
+    return entries;
+  }
+
+  /** Null if there is no such file. */
+  static @Nullable BasicFileAttributes status(Path file) throws IOException {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  static FileChannel openOrCreate(Path file) throws IOException {
+    try {
+      return FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    } catch (NoSuchFileException e) {
+      return createNew(file);
+    }
+  }
+
+  static FileChannel createNew(Path file) throws IOException {
+    Set<StandardOpenOption> options =
+        Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
+    FileChannel created = FileChannel.open(file, options, permissions("rw-------"));
+    try {
+      DirectoryOwner.give(file);
+      return created;
+    } catch (IOException e) {
+      created.close();
+      throw e;
+    }
+  }
+
+  private static FileAttribute<?> permissions(String text) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
+  }
+
+  private static long onDisk(long fileBytes) {
+    return Math.ceilDiv(fileBytes, DISK_BLOCK_BYTES) * DISK_BLOCK_BYTES;
+  }
+
+  @Nullable Usage usage() {
+    return Usage.read(usageFile);
+  }
+
+  /** A store in another file system of the JVM, such as a simulated one, has no cache. */
+  boolean isOnHost() {
+    return directory.getFileSystem().equals(FileSystems.getDefault());
+  }
+
+  public boolean exists() {
+    return isOnHost() && Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** The file of a frame under the keys of an epoch, which is 0 without encryption. */
+  Path file(FrameId frame, int epoch) {
+    String name = frame.pack() + "-" + Long.toHexString(frame.offset());
+    return directory.resolve(epoch == 0 ? name : name + "-" + epoch);
+  }
+}

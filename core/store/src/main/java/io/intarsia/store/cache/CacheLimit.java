@@ -1,0 +1,67 @@
+package io.intarsia.store.cache;
+
+import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.LowSpace;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** How large the read cache may be, given its setting and the free space of its file system. */
+public final class CacheLimit {
+  /** The setting that chooses a size by the free space. */
+  public static final long AUTOMATIC = 0;
+
+  /** The setting that turns the cache off. */
+  public static final long OFF = -1;
+
+  private static final String FILE = "read-cache-size";
+  private static final long MAX_AUTOMATIC_BYTES = 16L << 30;
+  private static final long MIN_RESERVED_BYTES = 512L << 20;
+  private static final int MAX_FILE_BYTES = 32;
+
+  private final Path store;
+
+  CacheLimit(Path store) {
+    this.store = store;
+  }
+
+  /** A size in bytes, {@link #AUTOMATIC} or {@link #OFF}. An unreadable setting is automatic. */
+  long setting() {
+    try (InputStream file = Files.newInputStream(store.resolve(FILE))) {
+      String text = new String(file.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII);
+      return Math.max(OFF, Long.parseLong(text.strip()));
+    } catch (IOException | NumberFormatException e) {
+      return AUTOMATIC;
+    }
+  }
+
+  /** Requires the commit lock. */
+  void set(long setting) throws IOException {
+    Path next = store.resolve(FILE + ".new");
+    Files.deleteIfExists(next);
+    Files.writeString(next, setting + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+    DirectoryOwner.give(next);
+    Files.move(next, store.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** The limit in bytes. It shrinks as other files fill the disk, and is 0 before that is full. */
+  long bytes(long usedBytes) {
+    long setting = setting();
+    long spare = Math.max(0, spareBytes() + usedBytes);
+    return setting == AUTOMATIC
+        ? Math.min(MAX_AUTOMATIC_BYTES, spare / 4)
+        : Math.clamp(setting, 0, spare / 2);
+  }
+
+  /** The free space above the level at which the disk counts as nearly full; may be negative. */
+  long spareBytes() {
+    File disk = store.toFile();
+    return disk.getUsableSpace()
+        - Math.max(MIN_RESERVED_BYTES, LowSpace.thresholdBytes(disk.getTotalSpace()));
+  }
+}

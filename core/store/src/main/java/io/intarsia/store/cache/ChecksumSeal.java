@@ -1,0 +1,44 @@
+package io.intarsia.store.cache;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.store.FrameId;
+import io.intarsia.store.frame.TwinCrc;
+import java.nio.ByteBuffer;
+
+/** The seal of an unencrypted store: a checksum. */
+final class ChecksumSeal implements BlockSeal {
+  static final int BLOCK_BYTES = 4 << 10;
+
+  private final long identity;
+
+  ChecksumSeal(FrameId frame) {
+    byte[] bytes = BlockSeal.identity(frame);
+    this.identity = TwinCrc.of(bytes, 0, bytes.length);
+  }
+
+  @Override
+  public int blockBytes() {
+    return BLOCK_BYTES;
+  }
+
+  @Override
+  public int tagBytes() {
+    return Long.BYTES;
+  }
+
+  @Override
+  public void seal(int number, byte[] plain, int offset, int length, ByteBuffer sealed) {
+    sealed
+        .put(plain, offset, length)
+        .putLong(Long.reverseBytes(tag(number, plain, offset, length)));
+  }
+
+  @Override
+  public boolean open(int number, byte[] bytes, int offset, int plainLength) {
+    return LittleEndian.i64(bytes, offset + plainLength) == tag(number, bytes, offset, plainLength);
+  }
+
+  private long tag(int number, byte[] bytes, int offset, int length) {
+    return TwinCrc.of(bytes, offset, length) + identity + number;
+  }
+}

@@ -1,0 +1,124 @@
+package io.intarsia.store.cache;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/** The open file of one cached frame: its blocks, each followed by a tag. Thread-safe. */
+final class FrameFile {
+  /** The plain bytes of one system call; they stay in the processor's cache until they are used. */
+  private static final int STEP_BYTES = 128 << 10;
+
+  private static final int BUFFER_BYTES = STEP_BYTES + (1 << 10);
+  private static final ConcurrentLinkedDeque<byte[]> BUFFERS = new ConcurrentLinkedDeque<>();
+
+  private final Path path;
+  private final FileChannel file;
+  private final BlockSeal seal;
+  private final int plainLength;
+
+  /** Whether it was read since {@link #recordUse}. A race loses one use at worst. */
+  private boolean isUsed;
+
+  FrameFile(Path path, BlockSeal seal, int plainLength) throws IOException {
+    this.path = path;
+    this.file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+    this.seal = seal;
+    this.plainLength = plainLength;
+  }
+
+  /** The size of the file for so many plain bytes. */
+  static int sealedBytes(BlockSeal seal, int plainLength) {
+    return plainLength + Math.ceilDiv(plainLength, seal.blockBytes()) * seal.tagBytes();
+  }
+
+  static void write(FileChannel file, BlockSeal seal, byte[] plain, int plainLength)
+      throws IOException {
+    byte[] buffer = takeBuffer();
+    try {
+      ByteBuffer sealed = ByteBuffer.wrap(buffer);
+      for (int at = 0; at < plainLength; ) {
+        int length = Math.min(seal.blockBytes(), plainLength - at);
+        seal.seal(at / seal.blockBytes(), plain, at, length, sealed);
+        at += length;
+        if (at % STEP_BYTES == 0 || at == plainLength) {
+          for (sealed.flip(); sealed.hasRemaining(); ) {
+            file.write(sealed);
+          }
+          sealed.clear();
+        }
+      }
+    } finally {
+      BUFFERS.addFirst(buffer);
+    }
+  }
+
+  /** Fills the rest of a buffer, whose position stays; false if the file is damaged. */
+  boolean read(int from, ByteBuffer into) throws IOException {
+    isUsed = true;
+    int end = from + into.remaining();
+    int blockBytes = seal.blockBytes();
+    byte[] buffer = takeBuffer();
+    try {
+      for (int start = from / blockBytes * blockBytes; start < end; start += STEP_BYTES) {
+        int stepEnd = Math.min(end, start + STEP_BYTES);
+        int blocksEnd = Math.min(plainLength, Math.ceilDiv(stepEnd, blockBytes) * blockBytes);
+        if (!readFully(sealedBytes(seal, start), buffer, sealedBytes(seal, blocksEnd - start))) {
+          return false;
+        }
+        int offset = 0;
+        for (int at = start; at < stepEnd; at += blockBytes) {
+          int length = Math.min(blockBytes, plainLength - at);
+          if (!seal.open(at / blockBytes, buffer, offset, length)) {
+            return false;
+          }
+          int first = Math.max(at, from);
+          int count = Math.min(at + length, end) - first;
+          into.put(into.position() + first - from, buffer, offset + first - at, count);
+          offset += length + seal.tagBytes();
+        }
+      }
+      return true;
+    } finally {
+      BUFFERS.addFirst(buffer);
+    }
+  }
+
+  private boolean readFully(long position, byte[] buffer, int length) throws IOException {
+    ByteBuffer target = ByteBuffer.wrap(buffer, 0, length);
+    while (target.hasRemaining()) {
+      if (file.read(target, position + target.position()) < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static byte[] takeBuffer() {
+    byte[] idle = BUFFERS.pollFirst();
+    return idle == null ? new byte[BUFFER_BYTES] : idle;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** Updates the file's time, by which files are evicted; false if it has not been used. */
+  boolean recordUse() {
+    boolean wasUsed = isUsed;
+    isUsed = false;
+    return wasUsed && path.toFile().setLastModified(System.currentTimeMillis());
+  }
+
+  void close() {
+    try {
+      file.close();
+    } catch (IOException e) {
+      return; // nothing was written
+    }
+  }
+}

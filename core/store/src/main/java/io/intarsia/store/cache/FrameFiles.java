@@ -1,0 +1,267 @@
+package io.intarsia.store.cache;
+
+import io.intarsia.bytes.KernelReadAhead;
+import io.intarsia.store.FrameId;
+import io.intarsia.store.crypt.KeyRing;
+import io.intarsia.store.crypt.StoreKeys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the read cache of one open store. Any failure is a miss. Thread-safe.
+ *
+ * <p>A writer claims a frame by creating its file under a temporary name, so that other threads and
+ * processes need not decompress it too.
+ */
+public final class FrameFiles {
+  /** A few times as long as decompressing and writing a frame takes. */
+  private static final long CLAIM_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
+
+  /** An older claim belongs to a dead process. */
+  private static final long CLAIM_MILLIS = TimeUnit.SECONDS.toMillis(30);
+
+  /** After this time without use, a frame yields its space to one that may never be used again. */
+  private static final long IDLE_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  private final CacheDirectory directory;
+  private final @Nullable KeyRing keys;
+  private final boolean isWritable;
+  private final OpenFrames open;
+  private final AtomicBoolean isMakingRoom = new AtomicBoolean();
+
+  /** Why a frame is written, which decides what it may evict. */
+  public enum Reason {
+    /** It had to be decompressed twice, and evicts the least recently used frames. */
+    REPEATED,
+    /** A VM has asked for it. It evicts only idle frames. */
+    REQUESTED,
+    /** A VM may ask for it. It evicts only idle frames, and nobody waits for it. */
+    PREFETCHED
+  }
+
+  public FrameFiles(CacheDirectory directory, StoreKeys keys, boolean isWritable) {
+    this.directory = directory;
+    this.keys = keys instanceof KeyRing ring ? ring : null;
+    this.isWritable = isWritable;
+    this.open = new OpenFrames(directory);
+  }
+
+  public CacheDirectory directory() {
+    return directory;
+  }
+
+  /** Like {@link #read}, but only if the frame's file is open already. */
+  public boolean readIfOpen(FrameId frame, int from, ByteBuffer into) {
+    FrameFile file = open.find(frame);
+    return file != null && read(frame, file, from, into);
+  }
+
+  /**
+   * Fills the rest of a buffer with verified bytes from an offset in a frame; false on a miss. The
+   * position stays. It waits briefly for a frame that another process is writing.
+   */
+  public boolean read(FrameId frame, int from, ByteBuffer into) {
+    try {
+      if (!directory.isOnHost() || !await(directory.file(frame, epoch()))) {
+        return false;
+      }
+      return read(frame, open(frame), from, into);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private FrameFile open(FrameId frame) throws IOException {
+    int epoch = epoch();
+    Path path = directory.file(frame, epoch);
+    return open.add(frame, new FrameFile(path, seal(frame, epoch), frame.plainLength()));
+  }
+
+  private static boolean await(Path file) throws IOException {
+    if (Files.isRegularFile(file)) {
+      return true;
+    }
+    Path claim = unfinished(file);
+    long deadline = System.nanoTime() + CLAIM_WAIT_NANOS;
+    while (Files.exists(claim) && !isAbandoned(claim) && deadline - System.nanoTime() > 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return Files.isRegularFile(file);
+  }
+
+  private boolean read(FrameId frame, FrameFile file, int from, ByteBuffer into) {
+    boolean isDamaged;
+    try {
+      if (file.read(from, into)) {
+        return true;
+      }
+      isDamaged = true;
+    } catch (IOException e) {
+      isDamaged = !(e instanceof ClosedChannelException);
+    }
+    open.close(frame, file);
+    if (isDamaged && isWritable) {
+      delete(file.path());
+    }
+    return false;
+  }
+
+  /** Whether the frame has a file, which may yet prove to be damaged. */
+  public boolean has(FrameId frame) {
+    return open.find(frame) != null
+        || (directory.isOnHost() && Files.exists(directory.file(frame, epoch())));
+  }
+
+  /** Like {@link #has}, but also opens the file and has the kernel read it ahead. */
+  public boolean expect(FrameId frame) {
+    if (open.find(frame) != null) {
+      return true;
+    }
+    try {
+      if (!has(frame)) {
+        return false;
+      }
+      KernelReadAhead.start(open(frame).path());
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Whether some thread or process is writing the frame. */
+  public boolean isClaimed(FrameId frame) {
+    return directory.isOnHost() && Files.exists(unfinished(directory.file(frame, epoch())));
+  }
+
+  /** Returns null if there is no room for the frame, or another writer has claimed it. */
+  public @Nullable Claim claim(FrameId frame, Reason reason) {
+    if (!isWritable || !directory.isOnHost()) {
+      return null;
+    }
+    try {
+      int epoch = epoch();
+      Path file = directory.file(frame, epoch);
+      if (Files.exists(unfinished(file))) {
+        if (!isAbandoned(unfinished(file))) {
+          return null;
+        }
+        delete(unfinished(file));
+      }
+      BlockSeal seal = seal(frame, epoch);
+      return reserve(FrameFile.sealedBytes(seal, frame.plainLength()), reason)
+          ? new Claim(file, seal, frame.plainLength())
+          : null;
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private static boolean isAbandoned(Path claim) throws IOException {
+    BasicFileAttributes status = CacheDirectory.status(claim);
+    return status == null
+        || Math.abs(System.currentTimeMillis() - status.lastModifiedTime().toMillis())
+            > CLAIM_MILLIS;
+  }
+
+  private boolean reserve(long fileBytes, Reason reason) throws IOException {
+    long evictBefore =
+        reason == Reason.REPEATED ? Long.MAX_VALUE : System.currentTimeMillis() - IDLE_MILLIS;
+    CacheDirectory.Reservation first = directory.reserve(fileBytes, evictBefore);
+    if (first != CacheDirectory.Reservation.NEEDS_ROOM) {
+      return first == CacheDirectory.Reservation.GRANTED;
+    }
+    if (reason == Reason.PREFETCHED) {
+      directory.makeRoom(fileBytes, evictBefore);
+      return directory.reserve(fileBytes, evictBefore) == CacheDirectory.Reservation.GRANTED;
+    }
+    if (isMakingRoom.compareAndSet(false, true)) {
+      Housekeeping.schedule(() -> makeRoom(fileBytes, evictBefore), 0);
+    }
+    return false;
+  }
+
+  private void makeRoom(long fileBytes, long evictBeforeMillis) {
+    try {
+      directory.makeRoom(fileBytes, evictBeforeMillis);
+    } finally {
+      isMakingRoom.set(false);
+    }
+  }
+
+  /** The right to write a frame. Closing it without {@link #write} gives it up. */
+  public static final class Claim implements AutoCloseable {
+    private final Path file;
+    private final BlockSeal seal;
+    private final int plainLength;
+    private final FileChannel channel;
+    private boolean isWritten;
+
+    private Claim(Path file, BlockSeal seal, int plainLength) throws IOException {
+      this.file = file;
+      this.seal = seal;
+      this.plainLength = plainLength;
+      this.channel = CacheDirectory.createNew(unfinished(file));
+    }
+
+    /** Returns whether it succeeded. The file is not synced: its tags reveal any loss. */
+    public boolean write(byte[] plain) {
+      try (channel) {
+        FrameFile.write(channel, seal, plain, plainLength);
+        Files.move(unfinished(file), file, StandardCopyOption.ATOMIC_MOVE);
+        isWritten = true;
+      } catch (IOException e) {
+        return false;
+      }
+      return true;
+    }
+
+    @Override
+    public void close() {
+      try (channel) {
+        if (!isWritten) {
+          delete(unfinished(file));
+        }
+      } catch (IOException e) {
+        return; // its bytes are not needed
+      }
+    }
+  }
+
+  private static Path unfinished(Path file) {
+    return file.resolveSibling(file.getFileName() + CacheDirectory.UNFINISHED);
+  }
+
+  /** The total stays too high until the files are next counted. */
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      return; // it remains a miss
+    }
+  }
+
+  private int epoch() {
+    return keys == null ? 0 : keys.epoch();
+  }
+
+  private BlockSeal seal(FrameId frame, int epoch) throws IOException {
+    return keys == null ? new ChecksumSeal(frame) : new CipherSeal(keys, epoch, frame);
+  }
+
+  /** Closes the open files. */
+  public void close() {
+    open.closeAll();
+  }
+}

@@ -1,0 +1,315 @@
+package io.intarsia.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.bytes.FileTrees;
+import io.intarsia.store.cache.CacheDirectory;
+import io.intarsia.store.cache.CacheLimit;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.crypt.Secret;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.gc.Gc;
+import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.read.FrameCache;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The files in which processes share decompressed frames. A new reader stands for a new process.
+ */
+@Tag("slow")
+class ReadCacheTest {
+  private static final int HEAP_BYTES = 64 << 10;
+  private static final int CHUNKS = 300;
+
+  /** Frames of several blocks, also of the larger encrypted ones. */
+  private static final StoreOptions OPTIONS = new StoreOptions(4 << 10, 40 << 10, 256 << 10, 3);
+
+  @TempDir private Path directory;
+  private final Random random =
+      new Random(Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1)));
+  private final Map<Fingerprint, byte[]> chunks = new LinkedHashMap<>();
+
+  @SuppressWarnings("NullAway.Init") // each test begins with create
+  private Store store;
+
+  private void create(boolean isEncrypted) throws IOException {
+    StoreLocation location = StoreLocation.of(directory.resolve("store"));
+    Secret key = Secret.of("01".repeat(32).getBytes(StandardCharsets.US_ASCII));
+    store =
+        isEncrypted
+            ? Store.createEncrypted(location, OPTIONS, key).store()
+            : Store.create(location, OPTIONS);
+    try (Inserter inserter = store.inserter()) {
+      for (int i = 0; i < CHUNKS; i++) {
+        byte[] chunk = Samples.chunk(random);
+        Fingerprint name = store.fingerprints().ofChunk(chunk, 0, chunk.length);
+        chunks.put(name, chunk);
+        inserter.putChunk(name, chunk, 0, chunk.length);
+      }
+      inserter.seal();
+    }
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
+
+  private CacheDirectory cache() {
+    return new CacheDirectory(store.directory());
+  }
+
+  private Store reopen(Access access) throws IOException {
+    return Store.open(store.location(), access, store.parts().keys());
+  }
+
+  private static ChunkReader reader(Store opened, boolean isVm) {
+    FrameCache frames = new FrameCache(HEAP_BYTES);
+    frames.useFiles();
+    if (isVm) {
+      frames.addVm(false);
+    }
+    return opened.reader(frames);
+  }
+
+  private void read(ChunkReader reader, Fingerprint name) throws IOException {
+    byte[] chunk = Objects.requireNonNull(chunks.get(name));
+    int from = random.nextInt(chunk.length);
+    ByteBuffer part = ByteBuffer.allocate(chunk.length + 3).position(3 + from);
+    reader.readChunk(name, from, part);
+    assertThat(part).isEqualTo(ByteBuffer.wrap(chunk, from, chunk.length - from));
+  }
+
+  private void readAll(Access access, boolean isVm) throws IOException {
+    try (Store opened = reopen(access)) {
+      ChunkReader reader = reader(opened, isVm);
+      for (Fingerprint name : chunks.keySet()) {
+        read(reader, name);
+      }
+    }
+  }
+
+  /** Unlike a VM's reads, this never skips a frame because the cache is busy counting. */
+  private void prefetchAll() throws IOException {
+    ChunkReader reader = reader(store, false);
+    for (Fingerprint name : chunks.keySet()) {
+      while (!reader.prefetch(name)) {
+        assertThat(cache().limitBytes()).as("room for the cache").isGreaterThan(64L << 20);
+      }
+    }
+  }
+
+  private List<Path> files(String folder) throws IOException {
+    Path top = store.directory().resolve(folder);
+    try (Stream<Path> files = Files.exists(top) ? Files.walk(top) : Stream.empty()) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && file.getFileName().toString().length() > 24)
+          .sorted()
+          .toList();
+    }
+  }
+
+  private void destroyPacks() throws IOException {
+    for (Path file : files("packs")) {
+      Files.write(file, new byte[(int) Files.size(file)]);
+      Samples.deleteParity(file);
+    }
+  }
+
+  @ParameterizedTest(name = "encrypted: {0}")
+  @ValueSource(booleans = {false, true})
+  void anotherProcessReadsCachedFramesWithoutTheirPacks(boolean isEncrypted) throws IOException {
+    create(isEncrypted);
+    prefetchAll();
+    destroyPacks();
+    readAll(Access.READ, false);
+    assertThatThrownBy(() -> store.reader().readChunk(chunks.keySet().iterator().next()))
+        .as("readers that do not serve disks examine the packs")
+        .isInstanceOf(DamagedException.class);
+  }
+
+  @Test
+  void admitsTheFramesOfAVmAtOnceAndOthersAtTheirSecondLoad() throws IOException {
+    create(false);
+    readAll(Access.WRITE, false);
+    assertThat(files(CacheDirectory.NAME)).isEmpty();
+
+    ChunkReader reader = reader(store, false);
+    for (int pass = 0; pass < 2; pass++) {
+      for (Fingerprint name : chunks.keySet()) {
+        read(reader, name);
+      }
+    }
+    assertThat(files(CacheDirectory.NAME)).isNotEmpty();
+
+    FileTrees.delete(store.directory().resolve(CacheDirectory.NAME));
+    readAll(Access.WRITE, true);
+    assertThat(files(CacheDirectory.NAME)).isNotEmpty();
+  }
+
+  @ParameterizedTest(name = "encrypted: {0}")
+  @ValueSource(booleans = {false, true})
+  void ignoresAndReplacesDamagedFiles(boolean isEncrypted) throws IOException {
+    create(isEncrypted);
+    prefetchAll();
+    List<Path> files = files(CacheDirectory.NAME);
+    assertThat(files).hasSizeGreaterThan(8);
+    byte[] previous = Files.readAllBytes(files.getLast());
+    Map<Path, byte[]> intact = new HashMap<>();
+    for (int i = 0; i < files.size(); i++) {
+      byte[] bytes = Files.readAllBytes(files.get(i));
+      intact.put(files.get(i), bytes);
+      byte[] flipped = bytes.clone();
+      flipped[random.nextInt(bytes.length)] ^= 1;
+      Files.write(
+          files.get(i),
+          switch (i % 4) {
+            case 0 -> flipped;
+            case 1 -> Arrays.copyOf(bytes, random.nextInt(bytes.length));
+            case 2 -> new byte[bytes.length];
+            default -> previous; // intact, but of another frame
+          });
+      previous = bytes;
+    }
+    Files.writeString(store.directory().resolve(CacheDirectory.NAME + "/usage"), "damaged");
+    try (Store opened = reopen(Access.WRITE)) {
+      ChunkReader reader = reader(opened, true);
+      for (Fingerprint name : chunks.keySet()) {
+        assertThat(reader.readChunk(name)).isEqualTo(chunks.get(name));
+      }
+    }
+    prefetchAll();
+    intact.forEach((file, bytes) -> assertThat(file).hasBinaryContent(bytes));
+  }
+
+  @ParameterizedTest(name = "encrypted: {0}")
+  @ValueSource(booleans = {false, true})
+  void holdsPlainTextOnlyForAPlainStore(boolean isEncrypted) throws IOException {
+    create(isEncrypted);
+    prefetchAll();
+    StringBuilder cached = new StringBuilder();
+    for (Path file : files(CacheDirectory.NAME)) {
+      cached.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+    }
+    boolean showsData =
+        chunks.values().stream()
+            .filter(chunk -> chunk.length >= 32)
+            .anyMatch(chunk ->
+                cached.indexOf(new String(chunk, 0, 32, StandardCharsets.ISO_8859_1)) >= 0);
+    assertThat(showsData).isEqualTo(!isEncrypted);
+  }
+
+  @Test
+  void staysWithinItsSizeUnderConcurrentReaders() throws Exception {
+    create(false);
+    long size = 300 << 10;
+    cache().changeSetting(size);
+    List<Fingerprint> names = List.copyOf(chunks.keySet());
+    Callable<Long> vm =
+        () -> {
+          try (Store opened = reopen(Access.WRITE)) {
+            ChunkReader reader = reader(opened, true);
+            for (int i = 0; i < 2 * CHUNKS; i++) {
+              reader.expect(names.get(random.nextInt(CHUNKS)));
+              read(reader, names.get(random.nextInt(CHUNKS)));
+            }
+          }
+          return 0L;
+        };
+    try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+      for (Future<Long> each : threads.invokeAll(Collections.nCopies(3, vm))) {
+        each.get();
+      }
+    }
+    assertThat(cache().countBytes()).isPositive().isLessThanOrEqualTo(size);
+  }
+
+  @Test
+  void evictsTheLeastRecentlyUsedFramesWhenItsSizeShrinks() throws IOException {
+    create(false);
+    prefetchAll();
+    List<Path> files = files(CacheDirectory.NAME);
+    Files.setLastModifiedTime(files.getLast(), FileTime.fromMillis(0));
+    Files.setLastModifiedTime(files.getFirst(), FileTime.from(Instant.now().plusSeconds(9)));
+    long half = cache().countBytes() / 2;
+    cache().changeSetting(half);
+    assertThat(cache().countBytes()).isLessThanOrEqualTo(half);
+    assertThat(files(CacheDirectory.NAME))
+        .contains(files.getFirst())
+        .doesNotContain(files.getLast());
+
+    cache().changeSetting(CacheLimit.OFF);
+    readAll(Access.WRITE, true);
+    assertThat(files(CacheDirectory.NAME)).isEmpty();
+  }
+
+  @Test
+  void writesNothingToAStoreThatIsOpenForReading() throws IOException {
+    create(false);
+    readAll(Access.READ, true);
+    assertThat(store.directory().resolve(CacheDirectory.NAME)).doesNotExist();
+  }
+
+  @Test
+  void worksWithoutItsDirectory() throws IOException {
+    create(false);
+    Path obstacle = Files.writeString(store.directory().resolve(CacheDirectory.NAME), "a file");
+    readAll(Access.WRITE, true);
+    assertThat(obstacle).hasContent("a file");
+  }
+
+  @Test
+  void takesOverTheClaimOfADeadProcess() throws IOException {
+    create(false);
+    prefetchAll();
+    Path file = files(CacheDirectory.NAME).getFirst();
+    Path claim = Files.move(file, file.resolveSibling(file.getFileName() + ".new"));
+    readAll(Access.WRITE, true);
+    assertThat(file).as("while its writer may be alive").doesNotExist();
+
+    Files.setLastModifiedTime(claim, FileTime.from(Instant.now().minusSeconds(60)));
+    prefetchAll();
+    assertThat(file).exists();
+    assertThat(claim).doesNotExist();
+  }
+
+  @Test
+  void gcRemovesTheFramesOfFreedPacks() throws IOException {
+    create(false);
+    prefetchAll();
+    store.close();
+    store = reopen(Access.WRITE);
+    Gc.run(store, () -> new RootsSource.Roots(List.of(), 0));
+    assertThat(files("packs")).isEmpty();
+    assertThat(files(CacheDirectory.NAME)).isEmpty();
+  }
+}
