@@ -82,7 +82,7 @@ class DirtyJournalTest {
     Stored.assertIs(store, "image", image);
   }
 
-  /** An image copied while the kernel writes to it, as after a power failure. */
+  /** A crash-consistent image: it is copied while the kernel writes to it. */
   @ParameterizedTest
   @ValueSource(strings = {"data=ordered", "data=journal", "data=writeback,journal_async_commit"})
   @Tag("root")
