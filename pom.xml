@@ -11,6 +11,7 @@
   <modules>
     <module>core/bytes</module>
     <module>core/formats</module>
+    <module>core/filesystems</module>
     <module>core/store</module>
     <module>core/sqlite</module>
     <module>core/catalog</module>
@@ -148,6 +149,7 @@
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-formats</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-sqlite</artifactId><version>${project.version}</version></dependency>

@@ -4,12 +4,10 @@
   <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>intarsia-formats</artifactId>
   <name>Intarsia: formats</name>
-  <description>Readers of disk image formats, partition tables and file systems</description>
+  <description>Readers and writers of disk image formats</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
-    <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
-    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>

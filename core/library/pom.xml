@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-formats</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-catalog</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-packages</artifactId></dependency>

@@ -20,11 +20,11 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * ReiserFS is stored by files, lists as in Linux, and comes back. Newer kernels cannot mount it, so
- * the disks and their listings are those that Linux 6.1 made for the tests of {@code formats}.
+ * the disks and their listings are those that Linux 6.1 made for the tests of its reader.
  */
 class ReiserListingTest {
   private static final Path FIXTURES =
-      Path.of("../core/formats/src/test/resources/io/intarsia/formats/filesystem/reiserfs");
+      Path.of("../core/filesystems/src/test/resources/io/intarsia/formats/filesystem/reiserfs");
 
   @TempDir static Path directory = Path.of("");
   private static Cli cli = Cli.at(Path.of(""));
