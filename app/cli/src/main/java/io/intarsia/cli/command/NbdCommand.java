@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -42,6 +43,12 @@ final class NbdCommand extends LibraryCommand {
           NbdCommand::address,
           "The address to listen on. Default: the socket passed by systemd, if any; otherwise"
               + " a Unix socket that only you can access.");
+  private final Argument<String> command =
+      option(
+          "--run",
+          "COMMAND",
+          "Serve only while this shell command runs, and exit with its status. In COMMAND, $uri is the"
+              + " URI of the first export, and $unixsocket or $port is the server's address.");
   private final Argument<String> socketUser =
       option(
           "--socket-user",
@@ -53,7 +60,8 @@ final class NbdCommand extends LibraryCommand {
   private final Argument<Boolean> commitOnClose =
       flag(
           "--commit-on-close",
-          "When this NBD server exits, commit each live image that was modified.");
+          "When this NBD server exits, commit each live image that was modified. With --run, do so only if"
+              + " the command succeeds.");
   private final Argument<Path> certificate =
       fileOption(
           "--tls-cert",
@@ -70,10 +78,12 @@ final class NbdCommand extends LibraryCommand {
         program,
         "nbd",
         "Serve versions and live images to QEMU and other NBD clients.",
-        "The server runs until you press Ctrl-C or send SIGTERM. It flushes all writes to disk before it exits.");
+        "The server runs until you press Ctrl-C or send SIGTERM, or until the command of --run ends. It flushes all"
+            + " writes to disk before it exits.");
     examples(
         "intarsia nbd live/vm1  # Serve a writable disk to a VM",
         "intarsia nbd debian --listen unix:debian.sock",
+        "intarsia nbd debian --run 'nbdinfo --map \"$uri\"'",
         "intarsia nbd --listen 0.0.0.0:10809 --tls-cert server.pem --tls-key server.key",
         "nbdcopy 'nbd+unix:///debian?socket=debian.sock' debian.raw");
   }
@@ -84,6 +94,9 @@ final class NbdCommand extends LibraryCommand {
 
   @Override
   protected void check() {
+    if (!command.isAbsent()) {
+      program.refuseJson("nbd --run prints the command's output");
+    }
     refuseIf(
         certificate.isAbsent() != key.isAbsent(), "--tls-cert and --tls-key must be used together");
     refuseIf(
@@ -116,14 +129,6 @@ final class NbdCommand extends LibraryCommand {
             : TlsIdentity.load(certificate.get(), key.get(), authority.orNull(), program::note);
     AtomicInteger status = new AtomicInteger(ExitStatus.DONE);
     try (LiveImages live = new LiveImages(library)) {
-      if (commitOnClose.get()) {
-        live.commitOnClose(version -> {
-          program.hint("committed " + version.image() + "@" + version.version());
-          version.notes().forEach(program::note);
-          status.accumulateAndGet(ExitStatus.of(version), Math::max);
-          new DefaultVersion(library).afterCommit(version).forEach(program::note);
-        });
-      }
       LibraryExports offered =
           new LibraryExports(library, live, exports.get(), readOnly.get(), single.get());
       for (String name : exports.get()) {
@@ -132,35 +137,58 @@ final class NbdCommand extends LibraryCommand {
       if (program.stores().server() == null) {
         try (BootedExports booted =
             new BootedExports(offered, Libraries.boots(library), live, false)) {
-          listen(booted, identity);
+          status.set(listen(booted, identity));
         }
       } else {
-        listen(offered, identity);
+        status.set(listen(offered, identity));
+      }
+      if (commitOnClose.get() && status.get() == ExitStatus.DONE) {
+        live.commitOnClose(version -> {
+          program.hint("committed " + version.image() + "@" + version.version());
+          version.notes().forEach(program::note);
+          status.accumulateAndGet(ExitStatus.of(version), Math::max);
+          new DefaultVersion(library).afterCommit(version).forEach(program::note);
+        });
+      } else if (commitOnClose.get()) {
+        program.note("nothing was committed, because the command failed");
       }
     }
     return status.get();
   }
 
-  private void listen(Exports offered, @Nullable TlsIdentity identity) throws IOException {
-    ServerSocketChannel given =
-        listen.isAbsent() ? SystemdSocket.take(program.streams().environment()) : null;
-    if (given != null) {
-      serve(given, offered, identity);
-      return;
+  /** Serves on the address that applies, and returns the exit status. */
+  private int listen(Exports offered, @Nullable TlsIdentity identity) throws IOException {
+    if (!listen.isAbsent()) {
+      return listen(listen.get(), offered, identity);
     }
-    ListenAddress address = listen.isAbsent() ? ownSocket(program) : listen.get();
+    if (!command.isAbsent()) {
+      Path directory = Files.createTempDirectory("intarsia-nbd");
+      try {
+        return listen(ListenAddress.ofSocket(directory.resolve("socket")), offered, identity);
+      } finally {
+        FileTrees.delete(directory);
+      }
+    }
+    ServerSocketChannel given = SystemdSocket.take(program.streams().environment());
+    return given == null
+        ? listen(ownSocket(program), offered, identity)
+        : serve(given, offered, identity);
+  }
+
+  private int listen(ListenAddress address, Exports offered, @Nullable TlsIdentity identity)
+      throws IOException {
     ServerSocketChannel own = address.bind();
     try (own) {
       if (!socketUser.isAbsent()) {
         address.giveTo(socketUser.get());
       }
-      serve(own, offered, identity);
+      return serve(own, offered, identity);
     } finally {
       address.remove();
     }
   }
 
-  private void serve(ServerSocketChannel listener, Exports offered, @Nullable TlsIdentity identity)
+  private int serve(ServerSocketChannel listener, Exports offered, @Nullable TlsIdentity identity)
       throws IOException {
     ListenAddress address = new ListenAddress(listener.getLocalAddress());
     checkAddress(address);
@@ -168,8 +196,13 @@ final class NbdCommand extends LibraryCommand {
       warnIfOpenToAllUsers(program, address);
     }
     try (NbdServer _ = NbdServer.start(listener, offered, identity, program::note)) {
+      if (!command.isAbsent()) {
+        String first = exports.get().isEmpty() ? "" : exports.get().getFirst();
+        return CaptiveCommand.run(command.get(), address, first, identity != null);
+      }
       printAddresses(address, offered.names(), identity != null);
       Signals.await();
+      return ExitStatus.DONE;
     }
   }
 

@@ -3,6 +3,11 @@ package io.intarsia.fuse.kernel;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Runs a user's program from a disk-serving process. The program alone receives Ctrl-C, and does
@@ -10,6 +15,7 @@ import java.lang.foreign.ValueLayout;
  */
 public final class ForeignProgram {
   private static final int SIGINT = 2;
+  private static final Duration GRACE = Duration.ofSeconds(10);
 
   /** The size of the C library's {@code struct sigaction}. */
   private static final int ACTION_BYTES = 152;
@@ -19,8 +25,18 @@ public final class ForeignProgram {
 
   private ForeignProgram() {}
 
-  /** Returns the exit status. Interrupting this thread kills the program. */
+  /** Returns the exit status. Interrupting this thread kills the program and its descendants. */
   public static int run(ProcessBuilder builder) throws IOException, InterruptedException {
+    return run(builder, Duration.ZERO);
+  }
+
+  /** Like {@code run}, but the processes first get SIGTERM, and some time to clean up. */
+  public static int runGracefully(ProcessBuilder builder) throws IOException, InterruptedException {
+    return run(builder, GRACE);
+  }
+
+  private static int run(ProcessBuilder builder, Duration grace)
+      throws IOException, InterruptedException {
     try (Native system = new Native()) {
       MemorySegment action = Native.function("sigaction");
       MemorySegment before = system.allocate(ACTION_BYTES);
@@ -30,13 +46,27 @@ public final class ForeignProgram {
         try {
           return process.waitFor();
         } catch (InterruptedException e) {
-          process.destroyForcibly().onExit().join();
+          stop(process, grace);
           throw e;
         }
       } finally {
         system.call(action, SIGINT, before.address(), 0);
       }
     }
+  }
+
+  private static void stop(Process process, Duration grace) {
+    List<ProcessHandle> all =
+        Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    if (grace.isPositive()) {
+      all.forEach(ProcessHandle::destroy);
+      CompletableFuture.allOf(
+              all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+          .completeOnTimeout(null, grace.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
+    all.forEach(ProcessHandle::destroyForcibly);
+    process.onExit().join();
   }
 
   /** A no-op handler, because child processes inherit ignored signals but not handlers. */
