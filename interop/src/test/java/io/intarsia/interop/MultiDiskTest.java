@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** An appliance of two disks is one version: both come back, each by its name or its number. */
 class MultiDiskTest {
-  private static final String OVF =
+  static final String OVF =
       """
       <?xml version="1.0"?>
       <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1"

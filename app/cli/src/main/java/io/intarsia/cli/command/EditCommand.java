@@ -14,6 +14,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.edit.DiskCommand;
 import io.intarsia.maintain.edit.EditImage;
 import io.intarsia.maintain.edit.EditMany;
 import io.intarsia.maintain.edit.EditOutcome;
@@ -35,7 +36,7 @@ final class EditCommand extends DiskServingCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command. Without --chroot, the command runs on the host, with the"
+          "The images to edit, then '--', then the command. By default, the command runs on the host, with the"
               + " mounted image as its working directory. Use relative paths for files in the image. With --all or"
               + " --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
@@ -60,6 +61,12 @@ final class EditCommand extends DiskServingCommand {
           "--chroot",
           "Run the command in a chroot, using the image's own programs. The command has access to /proc, /dev and the"
               + " host's network. Services are not started. Requires root.");
+  private final Argument<Boolean> noMount =
+      flag(
+          "--no-mount",
+          "Pass the disks to the command as raw files, instead of mounting their file systems. An argument {} or"
+              + " --OPTION={} is repeated for each disk, with its path. Use this for libguestfs tools, which need no"
+              + " root and can edit untrusted, encrypted and Windows images.");
   private final Argument<String> part =
       option("--part", "PART", "Mount only this partition or volume, such as p1.");
   private final Argument<String> target =
@@ -105,6 +112,7 @@ final class EditCommand extends DiskServingCommand {
         "sudo intarsia edit debian --chroot -- apt-get purge -y telnetd",
         "sudo intarsia edit debian --as web --chroot -- apt-get install -y nginx",
         "intarsia edit web db mail -- cp /tmp/ca.crt usr/local/share/ca-certificates/",
+        "intarsia edit debian --no-mount -- virt-customize --format=raw --add={} --hostname web",
         "sudo intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
   }
 
@@ -128,6 +136,17 @@ final class EditCommand extends DiskServingCommand {
 
   private List<String> names() {
     return words.get().subList(0, commandStart());
+  }
+
+  private List<String> command() {
+    return words.get().subList(commandStart(), words.get().size());
+  }
+
+  private EditRequest.Access access() {
+    if (noMount.get()) {
+      return EditRequest.Access.DISKS;
+    }
+    return inside.get() ? EditRequest.Access.CHROOT : EditRequest.Access.DIRECTORY;
   }
 
   /** Whether the images are selected by an option rather than by name. */
@@ -164,6 +183,13 @@ final class EditCommand extends DiskServingCommand {
       // We would consume the option, and 'grep -v' without it does the opposite.
       throw program.wrongUsage("put '--' before the command, as in 'edit debian -- rm -f FILE'");
     }
+    refuseIf(
+        noMount.get() && (inside.get() || !part.isAbsent() || hasOwnChanges()),
+        "--no-mount cannot be combined with --chroot, --part, --grow, --ssh-key or --password");
+    refuseIf(
+        noMount.get() && !DiskCommand.hasPlaceholder(command()),
+        "with --no-mount, the command needs an argument {} or --OPTION={} for the disks, as in"
+            + " 'virt-customize --format=raw --add={}'");
     refuseIf(retry.get() && !isBatch(), "--retry requires several images, --all or --derived-from");
     refuseIf(!target.isAbsent() && isBatch(), "--as requires a single image to edit");
     refuseIf( // an image's first version is its default, whatever the test finds
@@ -205,13 +231,12 @@ final class EditCommand extends DiskServingCommand {
   @Override
   protected int run(Library library) throws IOException {
     BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
-    List<String> command = words.get().subList(commandStart(), words.get().size());
     EditRequest request =
         new EditRequest(
             size.orNull(),
-            command,
+            command(),
             logins(),
-            inside.get(),
+            access(),
             part.orNull(),
             target.orNull(),
             message.orNull(),

@@ -26,6 +26,7 @@ record Operations(Nodes nodes, OpenFiles files) {
   private static final int PARALLEL_DIRECT_WRITES = 1 << 6;
 
   private static final int WRITE_ACCESS = 3;
+  private static final int O_TRUNC = 01000;
   private static final int MAY_WRITE = 2;
   private static final int SET_MODE_OR_OWNER = 7;
   private static final int SET_SIZE = 8;
@@ -114,8 +115,8 @@ record Operations(Nodes nodes, OpenFiles files) {
       throw new ErrnoException(ErrnoException.EROFS);
     }
     long size = message.getLong(16);
-    if ((valid & SET_MODE_OR_OWNER) != 0
-        || ((valid & SET_SIZE) != 0 && size != 0 && size != node.attributes().size())) {
+    boolean keepsSize = size == node.attributes().size() || (size == 0 && node.ignoresTruncation());
+    if ((valid & SET_MODE_OR_OWNER) != 0 || ((valid & SET_SIZE) != 0 && !keepsSize)) {
       throw new ErrnoException(ErrnoException.EPERM);
     }
     attributes(message);
@@ -167,6 +168,9 @@ record Operations(Nodes nodes, OpenFiles files) {
     Node node = nodes.node(message.node());
     if ((message.getInt(0) & WRITE_ACCESS) != 0 && !node.isWritable()) {
       throw new ErrnoException(ErrnoException.EROFS);
+    }
+    if ((message.getInt(0) & O_TRUNC) != 0 && !node.ignoresTruncation()) {
+      throw new ErrnoException(ErrnoException.EPERM);
     }
     message.putLong(files.add(node.open()));
     message.putInt(node.isWritable() ? DIRECT_IO | PARALLEL_DIRECT_WRITES : KEEP_CACHE);

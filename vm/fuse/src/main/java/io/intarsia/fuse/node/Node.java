@@ -25,6 +25,11 @@ public interface Node {
     return false;
   }
 
+  /** Whether truncating a writable file succeeds without effect, as on a block device. */
+  default boolean ignoresTruncation() {
+    return true;
+  }
+
   /** The bytes of a regular file, to be closed after use. */
   default ByteSource open() throws IOException {
     throw new ErrnoException(ErrnoException.EINVAL);

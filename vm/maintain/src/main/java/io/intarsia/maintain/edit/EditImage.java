@@ -7,7 +7,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
-import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.mount.DiskGrowth;
@@ -18,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Edits an image: a command changes a mounted live image, which becomes the next version. */
+/** Edits an image: a command changes a live image, which becomes the next version. */
 public final class EditImage {
   private final Library library;
   private final LiveImages images;
@@ -48,6 +47,21 @@ public final class EditImage {
       throws IOException {
     DefaultVersion defaultVersion = new DefaultVersion(library);
     defaultVersion.beforeWorkOn(image).forEach(notes);
+    CheckInResult result =
+        request.access() == EditRequest.Access.DISKS
+            ? new UnmountedEdit(library, images, library.show(image), request).run(progress)
+            : editMounted(image, request, progress);
+    if (result != null) {
+      result.notes().forEach(notes);
+      if (gate.admit(result)) {
+        defaultVersion.after(result).forEach(notes);
+      }
+    }
+    return result;
+  }
+
+  private @Nullable CheckInResult editMounted(
+      ImageReference image, EditRequest request, Progress progress) throws IOException {
     DiskGrowth growth = growth(image, request.size());
     Long diskBytes = growth == null ? null : growth.diskBytes();
     try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image, diskBytes)) {
@@ -61,19 +75,7 @@ public final class EditImage {
       if (grown == null && !hasChangedFiles) {
         return null;
       }
-      CheckInResult result =
-          images.commit(
-              live.name(),
-              new CommitRequest(
-                  request.target(), request.messageOrCommand(), null, request.keepDefault()),
-              progress);
-      if (result != null) {
-        result.notes().forEach(notes);
-        if (gate.admit(result)) {
-          defaultVersion.after(result).forEach(notes);
-        }
-      }
-      return result;
+      return images.commit(live.name(), request.commit(), progress);
     }
   }
 
@@ -101,11 +103,9 @@ public final class EditImage {
     try (MountedImage mounted = MountedImage.open(library, images, live, request.part(), layout)) {
       mounted.notes().forEach(notes);
       if (!request.command().isEmpty()) {
-        int status = mounted.run(request.command(), request.inside(), request.redirectsOutput());
-        if (status != 0) {
-          throw new LibraryException(
-              "the command exited with status " + status + "; the image was not changed");
-        }
+        boolean inside = request.access() == EditRequest.Access.CHROOT;
+        EditRequest.requireSuccess(
+            mounted.run(request.command(), inside, request.redirectsOutput()));
       }
       for (Login login : request.logins()) {
         login.addTo(mounted.root(), notes);

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.edit;
 
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.live.CommitRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param size the disk's new size, applied before the command runs; null to keep it
  * @param command empty for none
  * @param logins added after the command, which may create their users
- * @param inside whether to chroot into the image, instead of only running in its root directory
  * @param part the place to mount alone, as {@code show} lists it; null for the whole system
  * @param target the image to add the version to; null for the image that is edited
  * @param message for the version; null to describe the changes
@@ -21,7 +22,7 @@ public record EditRequest(
     @Nullable NewSize size,
     List<String> command,
     List<Login> logins,
-    boolean inside,
+    Access access,
     @Nullable String part,
     @Nullable String target,
     @Nullable String message,
@@ -30,6 +31,26 @@ public record EditRequest(
   public EditRequest {
     command = List.copyOf(command);
     logins = List.copyOf(logins);
+  }
+
+  /** How the command gets at the image. */
+  public enum Access {
+    /** It runs on the host, in the root directory of the mounted image. */
+    DIRECTORY,
+    CHROOT,
+    /** It gets the disks as files. The request then has no size, logins or part. */
+    DISKS
+  }
+
+  static void requireSuccess(int status) throws LibraryException {
+    if (status != 0) {
+      throw new LibraryException(
+          "the command exited with status " + status + "; the image was not changed");
+    }
+  }
+
+  CommitRequest commit() {
+    return new CommitRequest(target, messageOrCommand(), null, keepDefault);
   }
 
   /**
@@ -41,7 +62,7 @@ public record EditRequest(
         null,
         List.of(),
         logins,
-        inside,
+        access,
         part,
         target,
         messageOrCommand(),

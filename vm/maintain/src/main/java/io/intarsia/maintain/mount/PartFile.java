@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.Attributes;
-import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.FixedDirectory;
 import io.intarsia.fuse.node.Node;
 import io.intarsia.live.LiveImages;
@@ -43,14 +42,7 @@ record PartFile(Part part, long inode, long uid, Opener opener) implements Node 
     for (Part part : parts) {
       files.put(part.fileName(), new PartFile(part, files.size() + 2L, uid, opener));
     }
-    return new RootDirectory(uid, new FixedDirectory(files));
-  }
-
-  private record RootDirectory(long uid, Directory directory) implements Node {
-    @Override
-    public Attributes attributes() {
-      return new Attributes(1, FileType.DIRECTORY, 0700, uid, 0, 0, 0);
-    }
+    return new PrivateRoot(uid, new FixedDirectory(files));
   }
 
   @Override

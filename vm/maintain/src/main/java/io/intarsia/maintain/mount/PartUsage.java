@@ -1,5 +1,8 @@
 package io.intarsia.maintain.mount;
 
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
 /** Counts the open files of each part of a live image, and the writes to them. Thread-safe. */
 final class PartUsage {
   private int open;
@@ -27,5 +30,14 @@ final class PartUsage {
     while (open > 0) {
       wait();
     }
+  }
+
+  /** Returns false if a part is still open after the timeout. */
+  synchronized boolean awaitClosed(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (open > 0 && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    }
+    return open == 0;
   }
 }

@@ -1,0 +1,92 @@
+package io.intarsia.maintain.edit;
+
+import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.WritableDisk;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
+import io.intarsia.live.LiveImages;
+import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.mount.DiskFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One edit whose command gets clones of the version's disks as files. */
+final class UnmountedEdit {
+  private final Library library;
+  private final LiveImages images;
+  private final VersionDetails base;
+  private final ImageReference version;
+  private final EditRequest request;
+  private final List<String> names = new ArrayList<>();
+  private final List<WritableDisk> disks = new ArrayList<>();
+
+  UnmountedEdit(Library library, LiveImages images, VersionDetails base, EditRequest request) {
+    this.library = library;
+    this.images = images;
+    this.base = base;
+    this.version = new ImageReference(base.summary().image(), base.summary().version());
+    this.request = request;
+  }
+
+  /** Returns the new version, or null if nothing was written. Each level clones one more disk. */
+  @Nullable CheckInResult run(Progress progress) throws IOException {
+    if (disks.size() == base.disks().size()) {
+      return commit(runCommand(), progress);
+    }
+    try (TemporaryImage clone =
+            images.createTemporary("edit-" + version.name(), version, disks.size(), null);
+        WritableDisk disk = images.open(clone.name())) {
+      clone.skipSyncs();
+      names.add(clone.name());
+      disks.add(disk);
+      return run(progress);
+    }
+  }
+
+  private List<RangeList> runCommand() throws IOException {
+    try (DiskFiles files = DiskFiles.open("live/" + names.getFirst(), disks)) {
+      int status = DiskCommand.run(request.command(), files.paths(), request.redirectsOutput());
+      files.requireNoErrors(); // more telling than the status
+      EditRequest.requireSuccess(status);
+      return files.finish();
+    }
+  }
+
+  private @Nullable CheckInResult commit(List<RangeList> written, Progress progress)
+      throws IOException {
+    if (written.stream().allMatch(ranges -> ranges.count() == 0)) {
+      return null;
+    }
+    if (disks.size() == 1) {
+      return images.commit(names.getFirst(), request.commit(), progress);
+    }
+    List<GivenMachine.Disk> changed = new ArrayList<>();
+    for (int i = 0; i < disks.size(); i++) {
+      ChangedRanges ranges = ChangedRanges.of(written.get(i), disks.get(i).size());
+      changed.add(
+          new GivenMachine.Disk(
+              disks.get(i),
+              base.disks().get(i).sectorBytes(),
+              new GivenMachine.Changes(i, ranges)));
+    }
+    CheckInRequest checkIn =
+        CheckInRequest.builder(Objects.requireNonNullElse(request.target(), version.name()))
+            .derivedFrom(version)
+            .message(request.messageOrCommand())
+            .keepDefault(request.keepDefault())
+            .build();
+    // No attachments: with a backup's metadata, the next incremental backup would build on the
+    // edit.
+    return library.checkIn(
+        new GivenMachine(changed, List.of(), base.summary().id()), checkIn, progress);
+  }
+}
