@@ -8,5 +8,16 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- FuzzInputs comes from the bytes module's test jar, which is not built when tests are skipped. -->
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

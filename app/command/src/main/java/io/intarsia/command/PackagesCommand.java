@@ -46,7 +46,7 @@ final class PackagesCommand extends LibraryCommand {
         program,
         "packages",
         "List the packages installed in an image version.",
-        "Includes system packages as well as" + " Python, Node, Java, Ruby and Go packages.");
+        "Includes system packages and Windows programs, as well as Python, Node, Java, Ruby and Go packages.");
     withoutOtherStoreWarning();
     examples(
         "intarsia packages debian",

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A package that is installed in a system, as its package manager states it.
  *
- * @param manager {@code dpkg}, {@code rpm}, {@code apk}, {@code pacman}, {@code python}, {@code
- *     node}, {@code java}, {@code ruby} or {@code go}
+ * @param manager {@code dpkg}, {@code rpm}, {@code apk}, {@code pacman}, {@code opkg}, {@code
+ *     windows}, {@code python}, {@code node}, {@code java}, {@code ruby} or {@code go}
  * @param version in the manager's own form, with epoch and revision; "" where none is stated
  * @param architecture as the manager names it, or "" where it names none
  * @param source name of the source package where it differs, or null

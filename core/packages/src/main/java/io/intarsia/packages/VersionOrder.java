@@ -8,6 +8,7 @@ import io.intarsia.packages.order.PythonOrder;
 import io.intarsia.packages.order.RpmOrder;
 import io.intarsia.packages.order.RubyOrder;
 import io.intarsia.packages.order.SemanticOrder;
+import io.intarsia.packages.order.WindowsOrder;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -24,7 +25,9 @@ public enum VersionOrder implements Comparator<String> {
   NODE,
   JAVA,
   RUBY,
-  GO;
+  GO,
+  OPKG,
+  WINDOWS;
 
   /** The order of a package manager; throws {@link IllegalArgumentException} if it is unknown. */
   public static VersionOrder of(String manager) {
@@ -45,7 +48,7 @@ public enum VersionOrder implements Comparator<String> {
   @Override
   public int compare(String a, String b) {
     return switch (this) {
-      case DPKG -> DebianOrder.compare(a, b);
+      case DPKG, OPKG -> DebianOrder.compare(a, b);
       case RPM -> RpmOrder.compare(a, b);
       case APK -> ApkOrder.compare(a, b);
       case PACMAN -> PacmanOrder.compare(a, b);
@@ -53,6 +56,7 @@ public enum VersionOrder implements Comparator<String> {
       case NODE, GO -> SemanticOrder.compare(a, b);
       case JAVA -> MavenOrder.compare(a, b);
       case RUBY -> RubyOrder.compare(a, b);
+      case WINDOWS -> WindowsOrder.compare(a, b);
     };
   }
 }

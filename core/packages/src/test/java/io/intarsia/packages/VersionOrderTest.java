@@ -21,6 +21,8 @@ class VersionOrderTest {
     "java, 1.0-alpha-1 = 1.0a1 1.0-rc1 1.0-SNAPSHOT 1.0 = 1.0.Final 1.0-sp 1.0-x 1.0-1 1.0.1",
     "ruby, 1.0.a 1.0.b1 1.0.b2 1.0 = 1 1.0.1 1.0.10",
     "go, v0.0.0-20200101000000-abcdef v0.1.0 = 0.1.0 v1.2.0 1.21rc2 = 1.21.0-rc.2 go1.21.0",
+    "opkg, 2024.86~rc1 2024.86-r1 2024.86-r2 2024.86-r10 2024.100-r1 1:0.1",
+    "windows, 1.0-beta2 = 1.0Beta2 1.0-rc1 1.0 = 1.0.0.0 = v1 1.2 1.10 9.20 24.09 = 24.9.0 24.10",
   })
   void ascending(String manager, String versions) {
     VersionOrder order = VersionOrder.of(manager);

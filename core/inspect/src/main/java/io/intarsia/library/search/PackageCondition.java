@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param manager the package manager, or null for any
  * @param name the name of the package or its source package; may contain {@code *}, {@code ?} and
- *     {@code [...]}
+ *     {@code [...]}. Case is ignored for Windows programs
  * @param bounds version constraints, all of which must hold
  */
 public record PackageCondition(@Nullable VersionOrder manager, String name, List<Bound> bounds) {
@@ -93,14 +93,14 @@ public record PackageCondition(@Nullable VersionOrder manager, String name, List
     }
     String source = found.source();
     String sourceVersion = found.sourceVersion();
-    return (isNamed(found.name()) && satisfiesBounds(order, found.version()))
+    return (isNamed(order, found.name()) && satisfiesBounds(order, found.version()))
         || (source != null
-            && isNamed(source)
+            && isNamed(order, source)
             && satisfiesBounds(order, sourceVersion == null ? found.version() : sourceVersion));
   }
 
-  private boolean isNamed(String other) {
-    return new Glob(name.getBytes(StandardCharsets.UTF_8), false)
+  private boolean isNamed(VersionOrder order, String other) {
+    return new Glob(name.getBytes(StandardCharsets.UTF_8), order == VersionOrder.WINDOWS)
         .matches(other.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /** Finds language packages that the distribution ships and patches without a new version. */
 final class DistributionPackages {
-  private static final Set<String> SYSTEM = Set.of("dpkg", "rpm", "apk", "pacman");
+  private static final Set<String> SYSTEM =
+      Set.of("dpkg", "rpm", "apk", "pacman", "opkg", "windows");
   private static final Set<String> PATCHED_BY_DISTRIBUTION = Set.of("python", "node", "ruby");
 
   /** Where {@code npm --global} installs, too, if Node does not come from the distribution. */

@@ -24,6 +24,9 @@ final class Gaps {
   }
 
   private String reason(InstalledPackage each, List<Subject> names) {
+    if (each.manager().equals("windows")) {
+      return "Windows (not covered by the advisories)";
+    }
     if (each.version().isEmpty()) {
       return each.manager() + " (no version is recorded)";
     }

@@ -54,7 +54,7 @@ public final class DpkgStatus {
         "");
   }
 
-  private static @Nullable String ifDifferent(String value, String usual) {
+  static @Nullable String ifDifferent(String value, String usual) {
     return value.isEmpty() || value.equals(usual) ? null : value;
   }
 }

@@ -3,12 +3,16 @@ package io.intarsia.packages.reader;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.packages.database.ApkDatabase;
 import io.intarsia.packages.database.DpkgStatus;
+import io.intarsia.packages.database.OpkgDatabase;
 import io.intarsia.packages.database.PacmanPackage;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
 import io.intarsia.packages.rpm.RpmDatabase;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 /** Where package managers of systems keep their databases. */
 record Databases(SystemTree tree, FoundPackages found) {
@@ -17,14 +21,34 @@ record Databases(SystemTree tree, FoundPackages found) {
   private static final List<String> APK =
       List.of("/lib/apk/db/installed", "/usr/lib/apk/db/installed");
 
-  /** Reads them, and the licences that Debian has in files of their own. */
-  void readWithLicences() throws IOException {
+  /** The directories of OpenWrt, Yocto and Entware. */
+  private static final List<String> OPKG =
+      List.of("/usr/lib/opkg/", "/var/lib/opkg/", "/opt/lib/opkg/");
+
+  /** Reads all of them, and the details that dpkg and opkg keep in separate files. */
+  void readAll() throws IOException {
     int before = found.count();
-    read();
+    readCached();
     found.readDebianLicences(tree, before);
+    readOpkg();
   }
 
-  void read() throws IOException {
+  /** Not cached by content: the files are small, and the same bytes could be a status of dpkg. */
+  private void readOpkg() throws IOException {
+    Set<String> seen = new HashSet<>();
+    for (String directory : OPKG) {
+      SystemFile status = tree.file(directory + "status");
+      // One directory can be a link to another.
+      if (status != null && seen.add(Objects.requireNonNullElse(status.id(), directory))) {
+        int before = found.count();
+        found.read(status, null, directory + "status", OpkgDatabase::readStatus);
+        found.readOpkgControls(tree, directory + "info/", before);
+      }
+    }
+  }
+
+  /** Reads those whose results are cached by content. */
+  void readCached() throws IOException {
     SystemFile status = tree.file(DPKG + "status");
     if (status != null) {
       found.read(status, DPKG + "status", DpkgStatus::read);

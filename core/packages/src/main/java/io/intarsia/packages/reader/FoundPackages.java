@@ -5,6 +5,7 @@ import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.database.DebianCopyright;
+import io.intarsia.packages.database.OpkgDatabase;
 import io.intarsia.packages.files.InvalidFileException;
 import io.intarsia.packages.files.LostFileException;
 import io.intarsia.packages.files.SystemFile;
@@ -13,7 +14,9 @@ import io.intarsia.packages.files.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects packages from files, cached by content. Unreadable files become notes. */
@@ -113,13 +116,31 @@ final class FoundPackages {
     }
   }
 
+  /**
+   * Adds the details in a directory's control files to the packages from index {@code first} on.
+   */
+  void readOpkgControls(SystemTree tree, String directory, int first) throws IOException {
+    Map<String, SystemFile> files = new HashMap<>();
+    tree.list(directory).forEach(file -> files.put(file.name(), file));
+    for (int i = first; i < packages.size(); i++) {
+      InstalledPackage each = packages.get(i);
+      SystemFile file = files.remove(each.name() + ".control");
+      if (file != null && file.kind() == SystemFile.Kind.FILE) {
+        PackageFormat format = (source, sink) -> OpkgDatabase.readControl(each, source, sink);
+        List<InstalledPackage> detailed =
+            content(file, null, directory + file.name(), format).packages();
+        packages.set(i, detailed.isEmpty() ? each : detailed.getFirst());
+      }
+    }
+  }
+
   /** Records that a file is temporarily unavailable. */
   void lost(String path, LostFileException loss) {
     isWhole = false;
     note(path, loss.getMessage());
   }
 
-  private void note(String path, @Nullable String problem) {
+  void note(String path, @Nullable String problem) {
     if (notes.size() < MAX_NOTES) {
       notes.add(TextFile.printable(path + ": " + problem));
     }

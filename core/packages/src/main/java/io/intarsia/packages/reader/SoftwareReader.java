@@ -36,10 +36,10 @@ public final class SoftwareReader {
     }
   }
 
-  /** Warms the cache for {@link #read}, except for Debian's scattered and slow licence files. */
+  /** Warms the cache for {@link #read}, except for the registry and the scattered licence files. */
   public void prepare(List<SystemFile> fileSystems) throws IOException {
     for (SystemTree tree : trees) {
-      read(() -> new Databases(tree, found).read());
+      read(() -> new Databases(tree, found).readCached());
     }
     readLanguages(fileSystems);
   }
@@ -54,8 +54,12 @@ public final class SoftwareReader {
   public InstalledSoftware read(List<SystemFile> fileSystems, @Nullable String boot)
       throws IOException {
     for (SystemTree tree : trees) {
-      read(() -> new Databases(tree, found).readWithLicences());
+      read(() -> new Databases(tree, found).readAll());
       read(() -> system = system == null ? SystemReader.read(tree, boot) : system);
+      read(() -> {
+        OperatingSystem windows = new WindowsInstallation(tree, found).read(boot);
+        system = system == null ? windows : system;
+      });
     }
     readLanguages(fileSystems);
     return new InstalledSoftware(system, found.packages(), found.notes());

@@ -23,6 +23,13 @@ public final class PackageUrl {
       case "rpm" -> ofSystem("rpm", "", each, system);
       case "apk" -> ofSystem("apk", "alpine", each, system);
       case "pacman" -> ofSystem("alpm", "arch", each, system);
+      // The specification has no type for opkg yet; this one is proposed.
+      case "opkg" -> ofSystem("opkg", "", each, system);
+      case "windows" ->
+          "pkg:generic/"
+              + encode(name)
+              + (version.isEmpty() ? "" : "@" + encode(version))
+              + (each.architecture().isEmpty() ? "" : "?arch=" + encode(each.architecture()));
       case "python" -> url("pypi", name.toLowerCase(Locale.ROOT).replace('_', '-'), version);
       case "node" -> url("npm", name, version);
       case "ruby" -> url("gem", name, version);

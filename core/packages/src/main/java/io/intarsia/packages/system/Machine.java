@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Detects a system's architecture from one of its programs, using Debian's names. */
-final class Machine {
+public final class Machine {
   private static final List<String> PROGRAMS =
       List.of(
           "/bin/sh",
           "/usr/bin/env",
           "/sbin/init",
           "/lib64/ld-linux-x86-64.so.2",
-          "/lib/ld-linux-aarch64.so.1",
-          "/Windows/System32/ntoskrnl.exe");
+          "/lib/ld-linux-aarch64.so.1");
 
   private static final int HEADER_BYTES = 64;
   private static final int ELF = 0x7f | 'E' << 8 | 'L' << 16 | 'F' << 24;
@@ -27,7 +26,12 @@ final class Machine {
   private Machine() {}
 
   static @Nullable String of(SystemTree tree) throws IOException {
-    for (String path : PROGRAMS) {
+    return of(tree, PROGRAMS);
+  }
+
+  /** The architecture of the first of these files that is a known kind of program, or null. */
+  public static @Nullable String of(SystemTree tree, List<String> programs) throws IOException {
+    for (String path : programs) {
       SystemFile program = tree.file(path);
       if (program != null && program.size() > HEADER_BYTES) {
         try (ByteSource source = program.open()) {

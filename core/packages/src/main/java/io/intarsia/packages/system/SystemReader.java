@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which operating system a tree of files is. */
+/** Reads which Linux distribution a tree of files is. */
 public final class SystemReader {
   private static final List<String> OS_RELEASES = List.of("/etc/os-release", "/usr/lib/os-release");
   private static final String RELEASE = " release ";
@@ -33,9 +33,7 @@ public final class SystemReader {
         return linux(tree, id, line, word(line.substring(release + RELEASE.length())), boot);
       }
     }
-    return tree.file("/Windows/System32/ntoskrnl.exe") == null
-        ? null
-        : new OperatingSystem("windows", "Windows", null, Machine.of(tree), List.of(), boot, null);
+    return null;
   }
 
   private static OperatingSystem linux(

@@ -196,6 +196,24 @@ class FindingsTest {
   }
 
   @Test
+  void windowsAndOpkgAreNeverClean() throws IOException {
+    write("thing", "Debian:12", "{\"introduced\": \"0\"}");
+    OperatingSystem windows = system("windows", "Windows 11 Pro", "10.0.26100");
+    InstalledPackage program = new InstalledPackage("windows", "7-Zip", "24.09");
+    String gap = "1 package from Windows (not covered by the advisories)";
+    assertThat(compare(windows).gaps()).isNotEmpty();
+    assertThat(compare(windows, program).gaps()).containsExactly(gap);
+    assertThat(compare(DEBIAN, new InstalledPackage("dpkg", "other", "1.0"), program).gaps())
+        .containsExactly(gap);
+    assertThat(
+            compare(
+                    system("openwrt", "OpenWrt 24.10", "24.10"),
+                    new InstalledPackage("opkg", "thing", "1.0"))
+                .gaps())
+        .containsExactly("1 package from OpenWrt 24.10 (not covered by the advisories)");
+  }
+
+  @Test
   void filesAsPeopleSaveThem() throws IOException {
     String introduced = "{\"introduced\": \"0\"}";
     String one = osv("X-CVE-1", "PyPI", "thing", introduced);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.packages.HostFile;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OperatingSystem;
+import io.intarsia.packages.sbom.PackageUrl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,9 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as package managers document them, and as people and tools leave them. */
 class SoftwareReaderTest {
@@ -167,6 +170,48 @@ class SoftwareReaderTest {
         .containsExactly("pacman mariadb 1:11.6.2-1 x86_64, GPL-2.0-only and LGPL-2.1-only");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"usr", "var", "opt"})
+  void opkg(String top) throws IOException {
+    write(
+        top + "/lib/opkg/status",
+        """
+        Package: libopenssl3
+        ABIVersion: 3
+        Version: 3.0.15-r1
+        Status: install ok installed
+        Architecture: x86_64
+        Conffiles:
+         /etc/ssl/openssl.cnf 5a0f0b1c
+
+        Package: gone
+        Version: 1
+        Status: install prefer,user not-installed
+
+        Package: dropbear
+        Version: 2024.86-r1
+        Status: install user installed
+        Architecture: x86_64
+        """);
+    write(
+        top + "/lib/opkg/info/libopenssl3.control",
+        """
+        Package: libopenssl3
+        Source: package/libs/openssl
+        SourceName: libopenssl
+        License: Apache-2.0
+        Section: libs
+        """);
+    assertThat(packages())
+        .containsExactly(
+            "opkg dropbear 2024.86-r1 x86_64",
+            "opkg libopenssl3 3.0.15-r1 x86_64, libopenssl, in libs, Apache-2.0");
+    OperatingSystem openWrt =
+        new OperatingSystem("openwrt", "OpenWrt", "24.10.4", null, List.of(), null, null);
+    assertThat(PackageUrl.of(read().packages().getFirst(), openWrt))
+        .isEqualTo("pkg:opkg/openwrt/dropbear@2024.86-r1?arch=x86_64&distro=openwrt-24.10.4");
+  }
+
   @Test
   void languages() throws IOException {
     write(
@@ -219,15 +264,5 @@ class SoftwareReaderTest {
     assertThat(software.notes())
         .containsExactly(
             "/var/lib/rpm/Packages: not an rpm database", "/srv/app.jar: not a ZIP archive");
-  }
-
-  private static final class NoFacts implements Facts {
-    @Override
-    public byte @Nullable [] find(String id) {
-      return null;
-    }
-
-    @Override
-    public void keep(String id, byte[] fact) {}
   }
 }

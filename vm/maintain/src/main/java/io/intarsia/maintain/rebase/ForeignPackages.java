@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** Package databases that only one side may change, because no supported manager can merge them. */
 final class ForeignPackages {
   private static final List<String> OTHERS =
-      List.of("/lib/apk/db/installed", "/usr/lib/apk/db/installed", "/var/lib/pacman/local");
+      List.of(
+          "/lib/apk/db/installed",
+          "/usr/lib/apk/db/installed",
+          "/var/lib/pacman/local",
+          "/usr/lib/opkg/status",
+          "/var/lib/opkg/status");
 
   private ForeignPackages() {}
 

@@ -1,0 +1,119 @@
+package io.intarsia.packages.reader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FuzzInputs;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
+import io.intarsia.packages.InstalledPackage;
+import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.VersionOrder;
+import io.intarsia.packages.database.OpkgDatabase;
+import io.intarsia.packages.files.InvalidFileException;
+import io.intarsia.packages.registry.Hive;
+import io.intarsia.packages.registry.TestHive;
+import io.intarsia.packages.sbom.PackageUrl;
+import io.intarsia.packages.windows.Edition;
+import io.intarsia.packages.windows.HostName;
+import io.intarsia.packages.windows.Programs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whatever a database holds, it is refused or yields packages that can be stored and compared. */
+class DatabasesFuzzTest {
+  @RegisterExtension static final FuzzInputs INPUTS = new FuzzInputs();
+
+  static Stream<byte[]> hives() {
+    TestHive hive =
+        new TestHive()
+            .set(
+                "Microsoft\\Windows NT\\CurrentVersion",
+                "ProductName",
+                "Windows 10",
+                "CurrentBuild",
+                "22000")
+            .set(
+                "Microsoft\\Windows\\CurrentVersion\\Uninstall\\A",
+                "DisplayName",
+                "A",
+                "DisplayVersion",
+                2)
+            .set(
+                "Microsoft\\Windows\\CurrentVersion\\Uninstall\\名", "DisplayName", "B".repeat(8200))
+            .set("Select", "Current", 1)
+            .set("ControlSet001\\Services\\Tcpip\\Parameters", "Hostname", "host");
+    return Stream.of("li", "lf", "lh", "ri").map(hive::bytes);
+  }
+
+  static Stream<byte[]> opkgFiles() {
+    return Stream.of(
+        "Package: a\nVersion: 1:2~b-r3\nStatus: install user installed\nLicense: MIT\nSourceName: b\n"
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @MethodSource("hives")
+  @FuzzTest(maxDuration = "3h")
+  void registry(byte[] bytes) throws IOException {
+    readHive(bytes);
+  }
+
+  @Test
+  void survivesRandomDamageToHives() throws IOException {
+    Random random = SeededRandom.create();
+    for (byte[] intact : hives().toList()) {
+      for (int i = Boolean.getBoolean("intarsia.long") ? 20_000 : 300; i > 0; i--) {
+        byte[] bytes = intact.clone();
+        for (int j = 0; j < 40; j++) {
+          bytes[4096 + random.nextInt(bytes.length - 4096)] = (byte) random.nextInt(256);
+        }
+        readHive(bytes);
+      }
+    }
+  }
+
+  private static void readHive(byte[] bytes) throws IOException {
+    List<InstalledPackage> found = new ArrayList<>();
+    try {
+      Hive hive = new Hive(new MemorySource("hive", bytes));
+      Programs.ofMachine(hive, found::add);
+      Programs.ofUser(hive, found::add);
+      assertThat(Edition.of(hive).name()).isNotEmpty();
+      assertThat(HostName.of(hive)).isNotEqualTo("");
+    } catch (InvalidFileException e) {
+      assertThat(e.getMessage()).contains("hive");
+    }
+    check(found);
+  }
+
+  @MethodSource("opkgFiles")
+  @FuzzTest(maxDuration = "3h")
+  void opkg(byte[] bytes) throws IOException {
+    ByteSource source = new MemorySource("status", bytes);
+    List<InstalledPackage> found = new ArrayList<>();
+    OpkgDatabase.readStatus(source, found::add);
+    if (!found.isEmpty()) {
+      OpkgDatabase.readControl(found.getFirst(), source, found::add);
+    }
+    check(found);
+  }
+
+  private static void check(List<InstalledPackage> found) throws IOException {
+    INPUTS.parsed(!found.isEmpty());
+    InstalledSoftware software = new InstalledSoftware(null, found, List.of());
+    assertThat(SoftwareCodec.decode(SoftwareCodec.encode(software))).isEqualTo(software);
+    for (InstalledPackage each : found) {
+      assertThat((each.name() + each.version()).chars()).noneMatch(Character::isISOControl);
+      assertThat(VersionOrder.of(each.manager()).compare(each.version(), each.version())).isZero();
+      assertThat(PackageUrl.of(each, null)).matches("pkg:[!-~]+");
+    }
+  }
+}
