@@ -3,9 +3,11 @@ package io.intarsia.nbd;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed pool of direct request buffers for all clients. Holding at most one prevents deadlock.
+ * A fixed pool of direct request buffers for all clients. A thread that holds one never waits for
+ * another, which prevents deadlock.
  */
 final class Buffers {
   /** Bytes reserved before the data for the reply header. */
@@ -14,16 +16,27 @@ final class Buffers {
   /** Bytes of data in one buffer. */
   static final int DATA = 256 << 10;
 
+  private final int count;
   private final Semaphore free;
   private final ConcurrentLinkedDeque<ByteBuffer> idle = new ConcurrentLinkedDeque<>();
 
   Buffers(int count) {
-    free = new Semaphore(count, true);
+    this.count = count;
+    this.free = new Semaphore(count, true);
   }
 
   /** Waits for a buffer, which must be returned with {@link #release}. */
   ByteBuffer take() {
     free.acquireUninterruptibly();
+    return reuseOrAllocate();
+  }
+
+  /** Like {@link #take}, but returns null unless most buffers are free. */
+  @Nullable ByteBuffer takeSpare() {
+    return free.availablePermits() > count / 2 && free.tryAcquire() ? reuseOrAllocate() : null;
+  }
+
+  private ByteBuffer reuseOrAllocate() {
     ByteBuffer buffer = idle.pollFirst();
     try {
       return buffer == null ? ByteBuffer.allocateDirect(HEAD + DATA) : buffer;

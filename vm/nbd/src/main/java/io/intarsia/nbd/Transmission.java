@@ -2,6 +2,8 @@ package io.intarsia.nbd;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,9 @@ final class Transmission {
 
   /** Longer than a small read from the page cache, and shorter than one from an SSD. */
   private static final long SLOW_NANOS = TimeUnit.MICROSECONDS.toNanos(70);
+
+  /** Enough for the longest write that a Linux guest sends by default. */
+  private static final int MAX_WRITE_BUFFERS = 5;
 
   private static final int RECENT_REQUESTS = 64;
   private static final long PAUSE_NANOS = 1_000_000;
@@ -148,31 +153,51 @@ final class Transmission {
     }
   }
 
-  /** Writes in pieces, and offers the turn as soon as the last one has been received. */
+  /** Receives a long write into several buffers if it can, so that the next one overlaps it. */
   private long write(Request request) throws IOException {
-    ByteBuffer buffer = buffers.take();
+    List<ByteBuffer> held = new ArrayList<>(MAX_WRITE_BUFFERS);
     try {
-      RequestException failure = null;
-      long ticket = 0;
-      long started = 0;
-      for (long done = 0; done < request.length(); ) {
-        int piece = (int) Math.min(request.length() - done, Buffers.DATA);
-        wire.receive(buffer.slice(Buffers.HEAD, piece));
-        if (done + piece == request.length()) {
-          ticket = offerTurn(request, wasSlow || request.has(Protocol.CMD_FLAG_FUA));
-          started = System.nanoTime();
-        }
-        if (failure == null) {
-          failure = handler.write(request.offset() + done, buffer, piece);
-        }
-        done += piece;
+      long wanted = Math.min(Math.ceilDiv(request.length(), Buffers.DATA), MAX_WRITE_BUFFERS);
+      for (ByteBuffer buffer = buffers.take(); buffer != null; ) {
+        held.add(buffer);
+        buffer = held.size() < wanted ? buffers.takeSpare() : null;
       }
-      wasSlow = System.nanoTime() - started > SLOW_NANOS;
-      handler.written(request, failure);
-      return ticket;
+      return write(request, held);
     } finally {
-      buffers.release(buffer);
+      held.forEach(buffers::release);
     }
+  }
+
+  /**
+   * Fills the buffers and writes them, repeatedly. Offers the turn once all data has been received.
+   */
+  private long write(Request request, List<ByteBuffer> held) throws IOException {
+    RequestException failure = null;
+    long ticket = 0;
+    long started = 0;
+    for (long done = 0; done < request.length(); ) {
+      long end = Math.min(request.length(), done + (long) held.size() * Buffers.DATA);
+      for (int i = 0; done + (long) i * Buffers.DATA < end; i++) {
+        wire.receive(held.get(i).slice(Buffers.HEAD, piece(done + (long) i * Buffers.DATA, end)));
+      }
+      if (end == request.length()) {
+        ticket = offerTurn(request, wasSlow || request.has(Protocol.CMD_FLAG_FUA));
+        started = System.nanoTime();
+      }
+      for (int i = 0; done < end; i++) {
+        if (failure == null) {
+          failure = handler.write(request.offset() + done, held.get(i), piece(done, end));
+        }
+        done += piece(done, end);
+      }
+    }
+    wasSlow = System.nanoTime() - started > SLOW_NANOS;
+    handler.written(request, failure);
+    return ticket;
+  }
+
+  private static int piece(long from, long end) {
+    return (int) Math.min(end - from, Buffers.DATA);
   }
 
   /** Handing over at once is pointless for a client that waits for each answer. */

@@ -6,11 +6,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records the reads from a disk during the first two minutes after it was opened, and the time of
- * its last flush. Thread-safe.
+ * Records the reads from a disk during the first two minutes after it was opened, and the times of
+ * its last request and its last flush. Thread-safe.
  */
 public final class BootRecorder implements Prefetch.Vm {
   private static final long BOOT_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long ACTIVE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long FLUSHING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final long startNanos;
@@ -21,16 +22,19 @@ public final class BootRecorder implements Prefetch.Vm {
   private boolean isCopy;
 
   private volatile boolean isOpen = true;
+  private volatile long requestNanos;
   private volatile long flushedNanos;
 
   /** Takes the opening time, on the clock of the reads, and the disk size in bytes. */
   public BootRecorder(long now, long size) {
     this.startNanos = now;
+    this.requestNanos = now - ACTIVE_NANOS;
     this.flushedNanos = now - FLUSHING_NANOS;
     this.maxBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
   public void read(long offset, long length, long now) {
+    requestNanos = now;
     if (length > 0 && now - startNanos <= BOOT_NANOS) {
       add(offset / BootTrace.BLOCK_BYTES, (offset + length - 1) / BootTrace.BLOCK_BYTES);
     }
@@ -43,6 +47,15 @@ public final class BootRecorder implements Prefetch.Vm {
   @Override
   public boolean isRunning() {
     return isOpen;
+  }
+
+  void writes() {
+    requestNanos = System.nanoTime();
+  }
+
+  @Override
+  public boolean isActive() {
+    return System.nanoTime() - requestNanos < ACTIVE_NANOS;
   }
 
   void flushes() {

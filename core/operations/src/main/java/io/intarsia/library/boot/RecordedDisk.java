@@ -57,11 +57,13 @@ public class RecordedDisk extends ForwardingSource {
 
     @Override
     public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
+      super.recorder.writes();
       disk.write(offset, source, sourceOffset, length);
     }
 
     @Override
     public void write(long offset, ByteBuffer source) throws IOException {
+      super.recorder.writes();
       disk.write(offset, source);
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,15 @@ public final class FrameCache {
   /** Concurrent loads, each of which needs memory outside the cache. */
   static final int MAX_LOADING = 8;
 
+  private static final long COLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final Semaphore loadPermits = new Semaphore(MAX_LOADING);
   private final Map<FrameId, CompletableFuture<Boolean>> loading = new ConcurrentHashMap<>();
   private final ScratchBuffers buffers = new ScratchBuffers();
   private final Admission admission = new Admission();
   private final HeapFrames heap;
   private volatile boolean usesFiles;
+  private volatile long loadedNanos = System.nanoTime() - COLD_NANOS;
 
   /** Where a store's frames come from. */
   record Source(PackReader packs, @Nullable FrameFiles files) {}
@@ -116,6 +120,11 @@ public final class FrameCache {
     return loading.size() >= Budget.threadLimit();
   }
 
+  /** Whether a request has just missed, so that the next ones probably will too. */
+  public boolean isCold() {
+    return System.nanoTime() - loadedNanos < COLD_NANOS;
+  }
+
   /**
    * Writes a frame to the read cache; false if it was refused. Requests do not share this load,
    * since its thread has a low priority.
@@ -163,6 +172,7 @@ public final class FrameCache {
 
   private void load(FrameId frame, Source source, boolean isAhead, Consumer<byte[]> user)
       throws IOException {
+    loadedNanos = System.nanoTime();
     loadPermits.acquireUninterruptibly();
     try (FrameFiles.Claim claim = claim(frame, files(source), isAhead)) {
       byte[] plain =

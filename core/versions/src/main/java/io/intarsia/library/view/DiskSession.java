@@ -122,6 +122,11 @@ public final class DiskSession {
       return FRAMES.isBusy();
     }
 
+    /** Whether requests are missing the read cache. */
+    boolean isCold() {
+      return FRAMES.isCold();
+    }
+
     /** To be called after the last read. */
     @Override
     public void close() throws IOException {

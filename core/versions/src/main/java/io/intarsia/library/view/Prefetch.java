@@ -27,6 +27,9 @@ public final class Prefetch {
   public interface Vm {
     boolean isRunning();
 
+    /** Whether it has just read or written. */
+    boolean isActive();
+
     /** Whether it is waiting for syncs, which writes to the cache would delay. */
     boolean isFlushing();
   }
@@ -66,8 +69,13 @@ public final class Prefetch {
     return vm.isRunning() && refusals < MAX_REFUSALS_IN_A_ROW;
   }
 
+  /** While an active VM finds its data in the cache, prefetching only takes its processors. */
+  private boolean wouldDelayVm() {
+    return use.isBusy() || vm.isFlushing() || (vm.isActive() && !use.isCold());
+  }
+
   private void fetch(Fingerprint chunk) throws IOException {
-    while (isWanted() && (use.isBusy() || vm.isFlushing())) {
+    while (isWanted() && wouldDelayVm()) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
     if (!isWanted()) {

@@ -2,6 +2,7 @@ package io.intarsia.live.overlay;
 
 import io.intarsia.bytes.LittleEndian;
 import java.security.GeneralSecurityException;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -17,6 +18,9 @@ final class BlockCipher {
   private final SecretKeySpec dataKey;
   private final SecretKeySpec tweakKey;
 
+  /** Creating an engine takes longer than encrypting a block. */
+  private final ConcurrentLinkedDeque<Engine> idle = new ConcurrentLinkedDeque<>();
+
   BlockCipher(byte[] key) {
     this.dataKey = new SecretKeySpec(key, 0, KEY_BYTES / 2, "AES");
     this.tweakKey = new SecretKeySpec(key, KEY_BYTES / 2, KEY_BYTES / 2, "AES");
@@ -24,55 +28,76 @@ final class BlockCipher {
 
   /** Encrypts consecutive blocks in place. */
   void encrypt(long firstBlock, int blockBytes, byte[] bytes) {
-    apply(Cipher.ENCRYPT_MODE, firstBlock, blockBytes, bytes);
+    apply(true, firstBlock, blockBytes, bytes);
   }
 
   /** Decrypts consecutive blocks in place. */
   void decrypt(long firstBlock, int blockBytes, byte[] bytes) {
-    apply(Cipher.DECRYPT_MODE, firstBlock, blockBytes, bytes);
+    apply(false, firstBlock, blockBytes, bytes);
   }
 
-  private void apply(int mode, long firstBlock, int blockBytes, byte[] bytes) {
+  private void apply(boolean encrypts, long firstBlock, int blockBytes, byte[] bytes) {
     try {
-      byte[] tweaks = tweaks(firstBlock, blockBytes, bytes.length);
-      xor(tweaks, bytes);
-      Cipher cipher = Cipher.getInstance("AES/ECB/NoPadding");
-      cipher.init(mode, dataKey);
-      cipher.doFinal(bytes, 0, bytes.length, bytes, 0);
-      xor(tweaks, bytes);
+      Engine pooled = idle.pollFirst();
+      Engine engine = pooled == null ? new Engine(dataKey, tweakKey) : pooled;
+      for (int at = 0; at < bytes.length; at += blockBytes) {
+        engine.apply(encrypts, firstBlock + at / blockBytes, bytes, at, blockBytes);
+      }
+      idle.addFirst(engine);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES is not available", e);
     }
   }
 
-  private static void xor(byte[] tweaks, byte[] bytes) {
-    for (int i = 0; i < bytes.length; i += Long.BYTES) {
-      LittleEndian.put64(bytes, i, LittleEndian.i64(bytes, i) ^ LittleEndian.i64(tweaks, i));
-    }
-  }
+  /** The ciphers and buffers of one thread, for blocks of up to {@link Layer#BLOCK} bytes. */
+  private static final class Engine {
+    private final Cipher encryptor;
+    private final Cipher decryptor;
+    private final Cipher tweaker;
+    private final byte[] number = new byte[UNIT];
+    private final byte[] tweaks = new byte[Layer.BLOCK];
+    private final byte[] masked = new byte[Layer.BLOCK];
 
-  /** A block's first tweak is its encrypted number; each further one doubles the previous. */
-  private byte[] tweaks(long firstBlock, int blockBytes, int length)
-      throws GeneralSecurityException {
-    byte[] numbers = new byte[length / blockBytes * UNIT];
-    for (int i = 0; i < numbers.length; i += UNIT) {
-      LittleEndian.put64(numbers, i, firstBlock + i / UNIT);
+    Engine(SecretKeySpec dataKey, SecretKeySpec tweakKey) throws GeneralSecurityException {
+      this.encryptor = aes(Cipher.ENCRYPT_MODE, dataKey);
+      this.decryptor = aes(Cipher.DECRYPT_MODE, dataKey);
+      this.tweaker = aes(Cipher.ENCRYPT_MODE, tweakKey);
     }
-    Cipher cipher = Cipher.getInstance("AES/ECB/NoPadding");
-    cipher.init(Cipher.ENCRYPT_MODE, tweakKey);
-    byte[] first = cipher.doFinal(numbers);
-    byte[] tweaks = new byte[length];
-    for (int at = 0; at < length; at += blockBytes) {
-      long low = LittleEndian.i64(first, at / blockBytes * UNIT);
-      long high = LittleEndian.i64(first, at / blockBytes * UNIT + Long.BYTES);
-      for (int i = at; i < at + blockBytes; i += UNIT) {
-        LittleEndian.put64(tweaks, i, low);
-        LittleEndian.put64(tweaks, i + Long.BYTES, high);
+
+    private static Cipher aes(int mode, SecretKeySpec key) throws GeneralSecurityException {
+      Cipher cipher = Cipher.getInstance("AES/ECB/NoPadding");
+      cipher.init(mode, key);
+      return cipher;
+    }
+
+    void apply(boolean encrypts, long block, byte[] bytes, int at, int length)
+        throws GeneralSecurityException {
+      computeTweaks(block, length);
+      xorTweaks(bytes, at, masked, 0, length);
+      (encrypts ? encryptor : decryptor).update(masked, 0, length, bytes, at);
+      xorTweaks(bytes, at, bytes, at, length);
+    }
+
+    /** A block's first tweak is its encrypted number; each further one doubles the previous. */
+    private void computeTweaks(long block, int length) throws GeneralSecurityException {
+      LittleEndian.put64(number, 0, block);
+      tweaker.update(number, 0, UNIT, tweaks, 0);
+      long low = LittleEndian.i64(tweaks, 0);
+      long high = LittleEndian.i64(tweaks, Long.BYTES);
+      for (int i = UNIT; i < length; i += UNIT) {
         long carry = high >> 63 & CARRY;
         high = high << 1 | low >>> 63;
         low = low << 1 ^ carry;
+        LittleEndian.put64(tweaks, i, low);
+        LittleEndian.put64(tweaks, i + Long.BYTES, high);
       }
     }
-    return tweaks;
+
+    private void xorTweaks(byte[] source, int from, byte[] target, int to, int length) {
+      for (int i = 0; i < length; i += Long.BYTES) {
+        LittleEndian.put64(
+            target, to + i, LittleEndian.i64(source, from + i) ^ LittleEndian.i64(tweaks, i));
+      }
+    }
   }
 }
