@@ -206,7 +206,7 @@ final class ChangedBase {
     List<BaseLayout.Disk> placed = placed(image);
     RangeList changed = changedRanges(placed.getLast().end());
     if (changed == null || places.inFiles().size() >= PlanLimits.MAX_NESTED) {
-      return _ -> null;
+      return ReuseFinder.NONE;
     }
     Catalog catalog = workspace.catalog();
     VersionId id = version(catalog);
@@ -218,7 +218,7 @@ final class ChangedBase {
     boolean narrows =
         placed.stream().allMatch(ChangedBase::hasBaseOfSameSize)
             && DifferingBlocks.isWorthwhile(changed, files);
-    return surveyed -> {
+    return (surveyed, copies) -> {
       DiskSession.cacheTaskFrames(); // directory blocks may be scattered over all frames
       List<ByteSource> before = new ArrayList<>();
       List<ByteSource> opened = new ArrayList<>();
@@ -233,7 +233,9 @@ final class ChangedBase {
         }
         ByteSource stored = JoinedDisks.of(before);
         RangeList differing = narrows ? narrow(changed, stored) : changed;
-        return new KeptImage(reader::readObject, layout, stored, differing).compare(surveyed);
+        layout.locateThinVolumes(before);
+        return new KeptImage(reader::readObject, layout, stored, differing)
+            .compare(surveyed, copies);
       } finally {
         for (ByteSource disk : opened) {
           disk.close();

@@ -30,7 +30,7 @@ final class Planning implements AutoCloseable {
   private final Future<Long> dataBytes;
 
   Planning(List<ByteSource> disks, PlanOptions options) {
-    this(disks, options, _ -> null, () -> DataBytes.of(disks));
+    this(disks, options, ReuseFinder.NONE, () -> DataBytes.of(disks));
   }
 
   /** Skips what {@code reuseFinder} finds; {@code dataBytes} counts the bytes to be read. */

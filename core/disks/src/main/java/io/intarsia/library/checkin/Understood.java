@@ -41,7 +41,7 @@ public record Understood(
               place.name(),
               plan.signature(),
               files == null ? 0 : files.fileCount(),
-              NoteText.of(plan.problem())));
+              NoteText.of(NoteText.withoutPlace(place.name(), plan.problem()))));
     }
     return understood;
   }

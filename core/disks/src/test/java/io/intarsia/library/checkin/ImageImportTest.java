@@ -6,9 +6,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.partition.Partition;
+import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
-import io.intarsia.formats.partition.lvm.LogicalVolume;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Place;
@@ -172,8 +172,8 @@ class ImageImportTest {
     FakeFileSystem fs = new FakeFileSystem(volume);
     fs.file("a", 50_000, List.of(FakeFileSystem.plain(0, 50_000, 3_000)));
     fs.file("b", 20_500, List.of(FakeFileSystem.plain(500, 20_000, 60_000)));
-    LogicalVolume logical =
-        new LogicalVolume("vg/lv", "uuid", "linear+striped", volume.size(), map, null);
+    Volume logical =
+        new Volume("vg/lv", "uuid", "linear+striped", volume.size(), map, null, Set.of(), null);
     Map<Place, FakeFileSystem> places = Map.of(new Place.OfVolume(0, logical), fs);
 
     store(TestPlans.planPlaces(disk, places, false));

@@ -45,7 +45,8 @@ public final class PartitionTables {
     return table;
   }
 
-  private static boolean holdsSomethingKnown(ByteSource disk, PartitionTable table)
+  /** Whether any partition has a known signature. */
+  public static boolean holdsSomethingKnown(ByteSource disk, PartitionTable table)
       throws IOException {
     for (Partition partition : table.partitions()) {
       ByteSource source = disk.slice(partition.name(), partition.offset(), partition.length());

@@ -4,6 +4,7 @@ import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
+import java.util.Arrays;
 
 /** Reads a volume from an address space, through its map. */
 public final class VolumeSource extends AbstractSource {
@@ -32,11 +33,16 @@ public final class VolumeSource extends AbstractSource {
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     Ranges.check(this, offset, length);
-    map.visit(
-        offset,
-        length,
-        (from, address, bytes) ->
-            space.read(address, target, targetOffset + (int) (from - offset), (int) bytes));
+    for (int done = 0; done < length; ) {
+      VolumeMap.Run run = map.runAt(offset + done);
+      int bytes = (int) Math.min(run.length(), length - done);
+      if (run.isMapped()) {
+        space.read(run.address(), target, targetOffset + done, bytes);
+      } else {
+        Arrays.fill(target, targetOffset + done, targetOffset + done + bytes, (byte) 0);
+      }
+      done += bytes;
+    }
   }
 
   @Override
@@ -52,9 +58,14 @@ public final class VolumeSource extends AbstractSource {
   private long next(boolean data, long offset) throws IOException {
     for (long pos = offset; pos < size; ) {
       VolumeMap.Run run = map.runAt(pos);
-      long found = data ? space.nextData(run.address()) : space.nextHole(run.address());
-      if (found < run.address() + run.length()) {
-        return pos + (found - run.address());
+      if (run.isMapped()) {
+        long end = run.address() + run.length();
+        long found = space.seek(data, run.address(), end);
+        if (found < end) {
+          return pos + (found - run.address());
+        }
+      } else if (!data) {
+        return pos;
       }
       pos += run.length();
     }

@@ -1,4 +1,7 @@
-/** Partition tables: from a disk to the ranges of its partitions. */
+/**
+ * Partition tables, and the types through which a {@link
+ * io.intarsia.formats.partition.VolumeManager} contributes volumes.
+ */
 @NullMarked
 package io.intarsia.formats.partition;
 

@@ -57,6 +57,42 @@ class VolumeMapTest {
   }
 
   @Test
+  void composedMapsReadLikeTheirParts() throws IOException {
+    Random random = SeededRandom.create();
+    byte[] bytes = new byte[SPACE];
+    random.nextBytes(bytes);
+    ByteSource space = new MemorySource("space", bytes);
+    for (int round = 0; round < 300; round++) {
+      VolumeMap map = VolumeMap.of(0, SPACE);
+      byte[] expected = bytes;
+      for (int level = 0; level < 3; level++) {
+        int unit = 1 + random.nextInt(20);
+        int length = unit * (1 + random.nextInt(10));
+        List<VolumeMap> columns = new ArrayList<>();
+        int count = 1 + random.nextInt(3);
+        byte[] next = new byte[count * length + 200];
+        while (columns.size() < count) {
+          int from = random.nextInt(expected.length - length + 1);
+          for (int at = 0; at < length; at += unit) {
+            System.arraycopy(expected, from + at, next, at * count + columns.size() * unit, unit);
+          }
+          columns.add(map.slice(from, length));
+        }
+        VolumeMapBuilder zeros = new VolumeMapBuilder();
+        zeros.addUnmapped(200);
+        map = VolumeMap.concat(List.of(VolumeMap.striped(unit, columns), zeros.build()));
+        expected = next;
+        byte[] read = new byte[next.length];
+        Arrays.fill(read, (byte) 1);
+        ByteSource volume = VolumeSource.open(space, "volume", map);
+        volume.read(0, read, 0, read.length);
+        assertThat(read).isEqualTo(expected);
+        assertThat(volume.nextData(next.length - 200)).isEqualTo(next.length);
+      }
+    }
+  }
+
+  @Test
   void aPartitionIsOneRun() throws IOException {
     VolumeMap map = VolumeMap.of(500, 100);
     assertThat(map.isContiguous()).isTrue();

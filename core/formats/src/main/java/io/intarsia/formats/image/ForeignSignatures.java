@@ -25,6 +25,9 @@ enum ForeignSignatures {
   PARTCLONE("partclone-image", "a partclone image; restore it to a raw file first"),
   EWF("EVF\t\r\n\u00FF\0", "a forensic image (EWF); convert it to a raw disk with 'ewfexport'"),
   APPLE_SPARSE("sprs\0\0", "a macOS sparse image; convert it to a raw disk with 'hdiutil convert'"),
+  SESPARSE(
+      "\u00BE\u00BA\u00FE\u00CA\0\0\0\0",
+      "a SESPARSE extent, which holds only the changes of a VMware snapshot; convert its .vmdk descriptor with qemu-img first"),
   BOCHS("Bochs Virtual HD Image", "a Bochs image; convert it with qemu-img first");
 
   /** The last 512 bytes of Apple's disk images begin with this. */

@@ -135,26 +135,16 @@ class KeptVolumesTest {
       ByteBuffer pv = ByteBuffer.wrap(disk).order(ByteOrder.LITTLE_ENDIAN);
       pv.put(512, ascii("LABELONE")).putLong(520, 1).putInt(532, 32).put(536, ascii("LVM2 001"));
       pv.put(544, ascii(String.valueOf(i).repeat(32))).putLong(576, disk.length).putLong(584, DATA);
-      pv.putLong(616, 4096).putLong(624, 16384).putInt(528, crc(disk, 532, 1024));
+      pv.putLong(616, 4096).putLong(624, 16384).putInt(528, VolumeWriter.lvmCrc(disk, 532, 1024));
       pv.put(4100, ascii(" LVM2 x[5A%r0N*>")).putInt(4116, 1).putLong(4120, 4096);
       pv.putLong(4128, 16384).putLong(4136, 512).putLong(4144, text.length).put(4608, text);
-      pv.putInt(4152, crc(text, 0, text.length)).putInt(4096, crc(disk, 4100, 4608));
+      pv.putInt(4152, VolumeWriter.lvmCrc(text, 0, text.length))
+          .putInt(4096, VolumeWriter.lvmCrc(disk, 4100, 4608));
     }
   }
 
   private static byte[] ascii(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private static int crc(byte[] bytes, int from, int to) {
-    int crc = 0xF597A6CF;
-    for (int i = from; i < to; i++) {
-      crc ^= bytes[i] & 0xFF;
-      for (int bit = 0; bit < 8; bit++) {
-        crc = (crc >>> 1) ^ ((crc & 1) == 0 ? 0 : 0xEDB88320);
-      }
-    }
-    return crc;
   }
 
   private void writeStriped(byte[] fileSystem) {

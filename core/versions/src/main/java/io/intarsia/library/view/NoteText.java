@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,13 @@ public final class NoteText {
   /** The text to show for a stored note or problem, or null if there is none. */
   public static @Nullable String of(@Nullable String note) {
     return note == null ? null : apply("shown-notes.txt", note, "");
+  }
+
+  /** Removes the references to its own place from a problem, which is shown after the name. */
+  public static @Nullable String withoutPlace(String place, @Nullable String problem) {
+    return problem == null
+        ? null
+        : problem.replaceAll("(?<=^|[:;] )(?:[\\w+ ]+ > )?" + Pattern.quote(place) + ": ", "");
   }
 
   /**

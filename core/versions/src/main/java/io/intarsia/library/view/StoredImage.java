@@ -69,8 +69,9 @@ public record StoredImage(
   private static StoredPlace partition(
       ObjectSource objects, int disk, DiskManifest.PartitionEntry entry) throws IOException {
     Partition partition = entry.partition();
+    String name = (disk == 0 ? "" : "d" + disk + "/") + partition.name();
     return new StoredPlace(
-        (disk == 0 ? "" : "d" + disk + "/") + partition.name(),
+        name,
         StoredPlace.Kind.PARTITION,
         disk,
         partition.offset(),
@@ -80,7 +81,7 @@ public record StoredImage(
         partition.label(),
         List.of(),
         entry.signature(),
-        entry.problem(),
+        NoteText.withoutPlace(name, entry.problem()),
         fileSystem(objects, entry.fileSystem()));
   }
 
@@ -99,7 +100,7 @@ public record StoredImage(
         null,
         entry.segments(),
         entry.signature(),
-        entry.problem(),
+        NoteText.withoutPlace(entry.name(), entry.problem()),
         fileSystem(objects, entry.fileSystem()));
   }
 

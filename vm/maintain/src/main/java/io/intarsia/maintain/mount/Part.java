@@ -70,8 +70,11 @@ record Part(PartitionDetails details, List<Piece> pieces) {
         && (fileSystem.type().endsWith("_member") || fileSystem.type().startsWith("bcache"));
   }
 
-  /** Returns null for files and for compressed, striped or multi-disk volumes. */
+  /** Returns null for files, and for volumes that are not plain linear ones on this disk. */
   static @Nullable Part of(PartitionDetails details, int disk) {
+    if (details.kind() == StoredPlace.Kind.VOLUME && !details.type().equals("linear")) {
+      return null; // writing to one side of a mirror would corrupt it
+    }
     Long offset = details.offset();
     if (offset != null && details.kind() != StoredPlace.Kind.FILE) {
       return new Part(details, List.of(new Piece(offset, details.length())));
@@ -83,7 +86,7 @@ record Part(PartitionDetails details, List<Piece> pieces) {
       }
       pieces.add(new Piece(segment.areas().getFirst().offset(), segment.length()));
     }
-    return pieces.isEmpty() || !details.type().equals("linear") ? null : new Part(details, pieces);
+    return pieces.isEmpty() ? null : new Part(details, pieces);
   }
 
   /** An error that includes the problems and notes that {@code show} lists for these places. */

@@ -1,10 +1,10 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
-import io.intarsia.formats.partition.lvm.LogicalVolume;
 import io.intarsia.formats.partition.lvm.LvmReader;
-import io.intarsia.formats.partition.lvm.PhysicalVolume;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.manifest.PlaceEntry.Area;
@@ -65,8 +65,8 @@ final class VolumeGrowth {
   /** Reads where a volume lies now, from a physical volume at an offset of the first disk. */
   static List<Segment> segments(ByteSource physical, long offsetBytes, String volume)
       throws IOException {
-    for (LogicalVolume each :
-        LvmReader.read(List.of(new PhysicalVolume(physical, offsetBytes))).volumes()) {
+    Member member = new Member("pv", physical, VolumeMap.of(0, physical.size()), null, null);
+    for (Volume each : LvmReader.read(physical, List.of(member)).volumes()) {
       VolumeMap map = each.map();
       if (each.name().equals(volume) && each.kind().equals("linear") && map != null) {
         return map.segments().stream()
@@ -74,7 +74,7 @@ final class VolumeGrowth {
                 new Segment(
                     segment.length(),
                     segment.stripeBytes(),
-                    List.of(new Area(0, segment.areas().getFirst()))))
+                    List.of(new Area(0, offsetBytes + segment.areas().getFirst()))))
             .toList();
       }
     }

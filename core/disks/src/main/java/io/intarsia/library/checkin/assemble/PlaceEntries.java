@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
-import io.intarsia.formats.partition.lvm.LogicalVolume;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlacePlan;
@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 record PlaceEntries(List<ImagePlan.Disk> disks) {
 
   PlaceEntry.Volume volume(PlacePlan plan, @Nullable Fingerprint fileSystem) {
-    LogicalVolume volume = ((Place.OfVolume) plan.place()).volume();
+    Place.OfVolume place = (Place.OfVolume) plan.place();
+    Volume volume = place.volume();
     VolumeMap map = volume.map();
     List<PlaceEntry.Segment> segments = new ArrayList<>();
-    if (map != null) {
+    if (map != null && place.isMapStored()) {
       for (VolumeMap.Segment segment : map.segments()) {
         List<PlaceEntry.Area> areas = segment.areas().stream().map(this::area).toList();
         segments.add(new PlaceEntry.Segment(segment.length(), segment.stripeBytes(), areas));

@@ -1,6 +1,8 @@
 package io.intarsia.library.checkin.cut;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.formats.partition.VolumeMap;
+import io.intarsia.library.checkin.plan.Copies;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlacePlan;
 import java.util.ArrayList;
@@ -33,6 +35,30 @@ final class Grids {
       disks.add(new Zone(disk.start(), disk.end(), new Run.Grid(disk.start(), chunkSize)));
     }
     overlay(disks);
+    List<Zone> own = zones;
+    zones = new ArrayList<>();
+    overlay(ofCopies(plan.copies(), own));
+    overlay(own);
+  }
+
+  /** A mirror's copy gets the grids of its original, so that both yield the same chunks. */
+  private static List<Zone> ofCopies(Copies copies, List<Zone> zones) {
+    List<Zone> shifted = new ArrayList<>();
+    for (Copies.Run run : copies.runs()) {
+      long shift = run.copy() - run.original();
+      long end = run.original() + run.length();
+      int first = BinarySearch.first(0, zones.size(), i -> zones.get(i).to() > run.original());
+      for (int i = first; i < zones.size() && zones.get(i).from() < end; i++) {
+        Zone zone = zones.get(i);
+        Run.Grid grid = new Run.Grid(zone.grid().base() + shift, zone.grid().cell());
+        shifted.add(
+            new Zone(
+                Math.max(run.original(), zone.from()) + shift,
+                Math.min(end, zone.to()) + shift,
+                grid));
+      }
+    }
+    return shifted;
   }
 
   private static void addAreas(@Nullable VolumeMap map, int cell, List<Zone> into) {

@@ -1,17 +1,22 @@
 package io.intarsia.library.checkin.kept;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.library.checkin.plan.Place;
+import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.PlanOptions;
+import io.intarsia.library.checkin.plan.Planner;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Locates the base version's file systems on the disks of a new image. They are matched by the disk
- * ranges that they occupy, never by name, so disks may be reordered and volumes renamed.
+ * ranges that they occupy, not by name, so disks may be reordered and volumes renamed. Thin volumes
+ * have no fixed ranges, and are the exception.
  */
 public final class BaseLayout {
   /** A disk of the new image, at {@code start} in its address space, and its base if it has one. */
@@ -46,6 +52,15 @@ public final class BaseLayout {
   private final List<Disk> disks;
   private final Map<List<PlaceEntry.Segment>, Indexed> indexed = new HashMap<>();
 
+  /** The file systems of volumes whose segments the manifest omits, by name and UUID. */
+  private final Map<List<String>, Indexed> thin = new HashMap<>();
+
+  private final Map<List<String>, VolumeMap> thinMaps = new HashMap<>();
+  private final int storedDisks;
+
+  /** A file system of the base version, and where it lay. */
+  record Located(Indexed indexed, VolumeMap map) {}
+
   /** Takes the base version's manifest, its disks, and its file systems in the catalog. */
   public BaseLayout(
       List<Disk> disks,
@@ -53,6 +68,7 @@ public final class BaseLayout {
       List<StoredDisk> stored,
       List<VersionFileSystem> recorded) {
     this.disks = disks;
+    this.storedDisks = stored.size();
     Map<String, Long> contents = new HashMap<>();
     recorded.forEach(fs -> contents.put(fs.disk() + " " + fs.partition(), fs.files()));
     for (StoredDisk disk : stored) {
@@ -72,13 +88,17 @@ public final class BaseLayout {
     }
     for (PlaceEntry.Volume volume : image.volumes()) {
       if (volume.fileSystem() != null) {
-        indexed.put(
-            volume.segments(),
+        Indexed found =
             new Indexed(
                 volume.fileSystem(),
                 volume.problem() == null,
                 contents.get(volume.disk() + " " + volume.name()),
-                nested(image, volume.name())));
+                nested(image, volume.name()));
+        if (volume.segments().isEmpty()) {
+          thin.put(List.of(volume.name(), volume.uuid()), found);
+        } else {
+          indexed.put(volume.segments(), found);
+        }
       }
     }
   }
@@ -87,8 +107,49 @@ public final class BaseLayout {
     return image.inFiles().stream().filter(file -> file.around().equals(place)).toList();
   }
 
-  /** The file system that had exactly the same ranges in the same order, or null. */
-  @Nullable Indexed at(VolumeMap map) {
+  /**
+   * Reads the maps of the base's thin volumes from its disks. The result is that of the base's own
+   * check-in only if the disks have the same order and sizes; otherwise nothing is located.
+   */
+  public void locateThinVolumes(List<ByteSource> stored) throws IOException {
+    boolean isSame = !thin.isEmpty() && disks.size() == storedDisks;
+    for (int i = 0; isSame && i < disks.size(); i++) {
+      StoredDisk base = disks.get(i).base;
+      isSame = base != null && base.number() == i && base.manifest().size() == disks.get(i).size;
+    }
+    try {
+      for (PlacePlan each :
+          isSame ? new Planner(stored, PlanOptions.exact()).survey() : List.<PlacePlan>of()) {
+        VolumeMap map = each.place().map();
+        if (each.place() instanceof Place.OfVolume at && map != null && thin.containsKey(key(at))) {
+          thinMaps.put(key(at), map);
+        }
+      }
+    } catch (StoreException e) {
+      // The volumes are listed again.
+    }
+  }
+
+  private static List<String> key(Place.OfVolume place) {
+    return List.of(place.name(), place.volume().uuid());
+  }
+
+  /**
+   * The base's file system in the same ranges, or in the same thin volume; null if there is none.
+   */
+  @Nullable Located find(Place place, VolumeMap map) {
+    if (place instanceof Place.OfVolume at && !at.isMapStored()) {
+      Indexed found = thin.get(key(at));
+      VolumeMap before = thinMaps.get(key(at));
+      return found == null || before == null || before.size() != map.size()
+          ? null
+          : new Located(found, before);
+    }
+    Indexed found = at(map);
+    return found == null ? null : new Located(found, map);
+  }
+
+  private @Nullable Indexed at(VolumeMap map) {
     List<PlaceEntry.Segment> segments = new ArrayList<>();
     for (VolumeMap.Segment segment : map.segments()) {
       List<PlaceEntry.Area> areas = new ArrayList<>();
@@ -104,9 +165,13 @@ public final class BaseLayout {
     return indexed.get(segments);
   }
 
-  /** The ranges of the new image in which the base version has file systems. */
+  /** The ranges of the new image in which the base version may have file systems. */
   RangeList fileSystemAreas() {
     RangeCollector ranges = new RangeCollector();
+    thinMaps.values().forEach(map -> map.addAreasTo(ranges));
+    if (thinMaps.size() < thin.size()) {
+      ranges.add(0, disks.getLast().end());
+    }
     for (PlaceEntry.Segment segment : indexed.keySet().stream().flatMap(List::stream).toList()) {
       for (PlaceEntry.Area area : segment.areas()) {
         for (Disk disk : disks) {

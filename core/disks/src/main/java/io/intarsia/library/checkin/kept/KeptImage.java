@@ -16,6 +16,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
+import io.intarsia.library.checkin.plan.Copies;
 import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.RemappedRanges;
@@ -52,32 +53,35 @@ public final class KeptImage {
   }
 
   /** Finds the files of the surveyed places that need not be listed again. */
-  public ReuseFinder.Kept compare(List<PlacePlan> places) throws IOException {
+  public ReuseFinder.Kept compare(List<PlacePlan> places, Copies copies) throws IOException {
     List<@Nullable KeptFiles> files = new ArrayList<>();
     RangeCollector keptAreas = new RangeCollector();
     for (PlacePlan place : places) {
       VolumeMap map = place.place().map();
       KeptFiles kept = null;
       if (place.files() != null && map != null) {
-        kept = kept(place.files(), map);
-        for (VolumeMap.Segment segment : map.segments()) {
-          for (long area : segment.areas()) {
-            (kept == null ? remapped : keptAreas).add(area, area + segment.areaBytes());
-          }
+        BaseLayout.Located before = base.find(place.place(), map);
+        kept = before == null ? null : kept(place.files(), map, before);
+        if (before != null && kept != null) {
+          before.map().addAreasTo(keptAreas);
+        } else {
+          map.addAreasTo(remapped);
         }
       }
       files.add(kept);
     }
     old.add(base.fileSystemAreas().without(keptAreas.list()));
-    RangeList vacated = old.list();
+    RangeList vacated = copies.including(old.list());
     remapped.add(changed);
     remapped.add(vacated);
-    return new ReuseFinder.Kept(files, new RemappedRanges(base.segments(remapped.list()), vacated));
+    return new ReuseFinder.Kept(
+        files, new RemappedRanges(base.segments(remapped.list()), vacated), changed);
   }
 
-  private @Nullable KeptFiles kept(PlacePlan.FilePlan files, VolumeMap map) throws IOException {
-    BaseLayout.Indexed indexed = base.at(map);
-    if (indexed == null || !indexed.isComplete()) {
+  private @Nullable KeptFiles kept(
+      PlacePlan.FilePlan files, VolumeMap map, BaseLayout.Located before) throws IOException {
+    BaseLayout.Indexed indexed = before.indexed();
+    if (!indexed.isComplete()) {
       return null;
     }
     try {
@@ -85,20 +89,25 @@ public final class KeptImage {
       if (!known.reader().equals(files.readerVersion())) {
         return null;
       }
-      RangeList inside = changedIn(map);
+      RangeList inside = changedIn(map, before.map());
       if (inside.count() == 0) {
         return new KeptWhole(objects).of(files.fileSystem(), indexed, known);
       }
       // Only a full listing finds nested file systems in their usual order.
-      return indexed.nested().isEmpty() ? compare(files.fileSystem(), map, known, inside) : null;
+      return indexed.nested().isEmpty()
+          ? compare(files.fileSystem(), map, before.map(), known, inside)
+          : null;
     } catch (MalformedException | UnsupportedException | OutOfRangeException | StoreException e) {
       return null; // the full listing will report the problem
     }
   }
 
-  /** The changed ranges as offsets in a partition or volume. */
-  private RangeList changedIn(VolumeMap map) throws IOException {
+  /** The ranges of a partition or volume that have changed or moved, as offsets in it. */
+  private RangeList changedIn(VolumeMap map, VolumeMap oldMap) throws IOException {
     RangeCollector inside = new RangeCollector();
+    if (!map.segments().equals(oldMap.segments())) {
+      inside.add(map.differences(oldMap));
+    }
     for (VolumeMap.Segment segment : map.segments()) {
       int stripes = segment.areas().size();
       long unit = stripes == 1 ? segment.length() : segment.stripeBytes();
@@ -122,9 +131,9 @@ public final class KeptImage {
   }
 
   private @Nullable KeptFiles compare(
-      FileSystem now, VolumeMap map, FileSystemManifest known, RangeList inside)
+      FileSystem now, VolumeMap map, VolumeMap oldMap, FileSystemManifest known, RangeList inside)
       throws IOException {
-    ByteSource source = VolumeSource.open(stored, known.type(), map);
+    ByteSource source = VolumeSource.open(stored, known.type(), oldMap);
     Optional<FileSystemReader> reader = FileSystems.recognise(source);
     if (reader.isEmpty() || !reader.get().version().equals(known.reader())) {
       return null;
@@ -141,7 +150,7 @@ public final class KeptImage {
     }
     changes.changed(inode -> {
       addExtents(now, inode, map, remapped);
-      addExtents(before, inode, map, old);
+      addExtents(before, inode, oldMap, old);
     });
     return kept;
   }

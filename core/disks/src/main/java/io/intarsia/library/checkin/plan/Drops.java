@@ -13,7 +13,8 @@ import java.util.List;
 /**
  * Collects the ranges that may be stored as zeros: swap space, disposable files and free blocks.
  * Free blocks qualify only if the file system was read without problems and its allocation map is
- * consistent with the files found. Ranges shared with another place or file are kept.
+ * consistent with the files found. Ranges shared with another file are kept, and so are places
+ * whose {@link Ownership} is in doubt.
  *
  * @param places receives the reason why any data cannot be dropped
  * @param dropped receives what is dropped
@@ -50,7 +51,7 @@ record Drops(
                 throw new MalformedException(
                     plan.place().name(), "parts of the file system could not be read");
               }
-              requireNoOverlap(plan.place(), map);
+              requireOwnership(plan, map);
               files.fileSystem().freeSpace(free);
             });
       }
@@ -72,7 +73,7 @@ record Drops(
           if (swap.lastPage() == 0) {
             throw new MalformedException(place.name(), "its header has an invalid size");
           }
-          requireNoOverlap(place, map);
+          requireOwnership(places.get(number), map);
           map.visit(
               swap.pageBytes(),
               swap.lastPage() * swap.pageBytes(),
@@ -93,7 +94,7 @@ record Drops(
           if (map == null || contents.isIndirect(file.content())) {
             throw new UnsupportedException(where, "it is not stored as plain disk blocks");
           }
-          requireNoOverlap(place, map);
+          requireOwnership(places.get(number), map);
           if (owned.hasOverlap(file.content())) {
             throw new MalformedException(where, "it shares blocks with another file");
           }
@@ -122,21 +123,7 @@ record Drops(
     }
   }
 
-  /** Physical volumes contain the logical volumes, so that overlap does not count. */
-  private void requireNoOverlap(Place place, VolumeMap map) throws MalformedException {
-    if (Areas.overlapsItself(map)) {
-      throw new MalformedException(place.name(), "its extents overlap");
-    }
-    for (PlacePlan other : places) {
-      VolumeMap otherMap = other.place().map();
-      boolean isOwnPhysicalVolume =
-          place instanceof Place.OfVolume && Planner.PHYSICAL_VOLUME.equals(other.signature());
-      if (otherMap != null
-          && !isOwnPhysicalVolume
-          && !other.place().equals(place)
-          && Areas.overlap(map, otherMap)) {
-        throw new MalformedException(place.name(), "it overlaps " + other.place().name());
-      }
-    }
+  private void requireOwnership(PlacePlan plan, VolumeMap map) throws IOException {
+    new Ownership(disk, places).require(plan, map);
   }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param places partitions in table order, then volumes, then file systems inside files
  * @param contents the regular files that are stored as contents
  * @param owned the ranges that belong to contents
+ * @param copies the ranges that mirror others
  * @param dropped what {@code bytes} hides
  * @param droppedBytes the number of hidden bytes, excluding holes
  * @param remapped the parts of the disks that are mapped again; null if everything is planned
@@ -26,6 +27,7 @@ public record ImagePlan(
     List<PlacePlan> places,
     Contents contents,
     OwnedRanges owned,
+    Copies copies,
     List<Dropped> dropped,
     long droppedBytes,
     @Nullable RemappedRanges remapped) {
@@ -56,7 +58,8 @@ public record ImagePlan(
     for (Disk disk : disks) {
       sized.add(new Disk(disk.start, disk.size, disk.table, sizes.get(sized.size())));
     }
-    return new ImagePlan(bytes, sized, places, contents, owned, dropped, droppedBytes, remapped);
+    return new ImagePlan(
+        bytes, sized, places, contents, owned, copies, dropped, droppedBytes, remapped);
   }
 
   /** A disk at {@code start} in the address space; {@code sectorBytes} is as in its manifest. */

@@ -7,12 +7,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.filesystem.signature.Signatures;
-import io.intarsia.formats.partition.Partition;
-import io.intarsia.formats.partition.PartitionTable;
-import io.intarsia.formats.partition.PartitionTables;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -30,23 +25,14 @@ final class IsoDisks {
 
   private IsoDisks() {}
 
-  /** The partitions of a disk; before them the disk itself, where that is an ISO image. */
-  static PartitionTable table(ByteSource disk) throws IOException {
-    PartitionTable table = PartitionTables.read(disk);
-    boolean partitioned = table.partitions().stream().anyMatch(p -> p.number() != 0);
-    if (!partitioned || !ISO.equals(Signatures.name(disk))) {
-      return table;
-    }
-    List<Partition> partitions = new ArrayList<>(PartitionTables.whole(disk).partitions());
-    partitions.addAll(table.partitions());
-    return new PartitionTable(
-        table.scheme(), partitions, table.problems(), table.sectorBytes(), table.neededBytes());
+  static boolean isIso(ByteSource disk) throws IOException {
+    return ISO.equals(Signatures.name(disk));
   }
 
   /** Whether a partition shows its disk's ISO 9660 volume, judging by the creation time. */
   static boolean isSameVolume(FileSystem ofDisk, ByteSource partition) throws IOException {
     Optional<FileSystemReader> reader = FileSystems.recognise(partition);
-    if (!ofDisk.type().equals(ISO) || reader.isEmpty() || !ISO.equals(Signatures.name(partition))) {
+    if (!ofDisk.type().equals(ISO) || reader.isEmpty() || !isIso(partition)) {
       return false;
     }
     try {

@@ -3,6 +3,7 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.RangeList;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * The disk ranges that belong to contents: ascending, disjoint, and each with its offset in one
@@ -50,6 +51,19 @@ public final class OwnedRanges extends Claims {
     }
     inside.overlapping.or(overlapping);
     return inside;
+  }
+
+  /** The union of these ranges with others. */
+  OwnedRanges with(OwnedRanges others) {
+    Claims both = new Claims(Math.max(16, size() + others.size()));
+    for (OwnedRanges each : List.of(this, others)) {
+      for (int i = 0; i < each.size(); i++) {
+        both.add(each.content(i), each.file(i), each.disk(i), each.length(i));
+      }
+    }
+    OwnedRanges union = settle(both);
+    union.overlapping.or(overlapping);
+    return union;
   }
 
   private void append(long diskOffset, long fileOffset, long bytes, int contentIndex) {

@@ -1,8 +1,9 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.formats.partition.Partition;
+import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
-import io.intarsia.formats.partition.lvm.LogicalVolume;
+import io.intarsia.library.manifest.PlaceEntry;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,10 @@ public sealed interface Place {
     }
   }
 
-  /** A logical volume: {@code group/volume}. */
-  record OfVolume(int disk, LogicalVolume volume) implements Place {
+  /**
+   * A volume, such as {@code group/volume} or {@code md/0}, or a partition inside another place.
+   */
+  record OfVolume(int disk, Volume volume) implements Place {
     @Override
     public String name() {
       return volume.name();
@@ -53,6 +56,19 @@ public sealed interface Place {
     @Override
     public @Nullable VolumeMap map() {
       return volume.map();
+    }
+
+    /**
+     * Whether the manifest lists its segments. A thin volume's are many, and change all the time.
+     */
+    public boolean isMapStored() {
+      VolumeMap map = volume.map();
+      return map != null
+          && !volume.kind().contains("thin")
+          && map.segments().size() <= PlaceEntry.MAX_SEGMENTS
+          && map.segments().stream()
+              .allMatch(
+                  each -> !each.areas().isEmpty() && each.areas().size() <= PlaceEntry.MAX_AREAS);
     }
   }
 

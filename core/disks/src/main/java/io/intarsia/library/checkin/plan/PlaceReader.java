@@ -7,7 +7,13 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
+import io.intarsia.formats.filesystem.signature.Containers;
 import io.intarsia.formats.filesystem.signature.Signatures;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.Partition;
+import io.intarsia.formats.partition.PartitionTable;
+import io.intarsia.formats.partition.PartitionTables;
+import io.intarsia.formats.partition.PartitionTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the places one by one. A failure in one does not affect the others. */
 final class PlaceReader {
+  /** The signatures of places that hold a partition table. */
+  private static final String GPT = "gpt";
+
+  private static final String MBR = "dos";
+
   private final PlanState state;
   private final Set<Junk> wanted;
   private final List<SpecialFiles.Nested> nested = new ArrayList<>();
@@ -44,7 +55,57 @@ final class PlaceReader {
     return junk.getOrDefault(place, List.of());
   }
 
-  /** Identifies a place's contents, and opens its file system without listing files. */
+  /**
+   * Identifies a partition or volume. A container takes precedence over any file system that it
+   * shows, and counts as unread until {@link VolumeStack} has opened it.
+   */
+  PlacePlan probe(Place place, Member member) throws IOException {
+    String container = container(member);
+    return container != null ? unread(place, container) : probe(place, member.source());
+  }
+
+  private static @Nullable String container(Member member) throws IOException {
+    ByteSource source = member.source();
+    Partition partition = member.partition();
+    String byType = partition == null ? null : PartitionTypes.container(partition.type());
+    if (byType != null) {
+      return byType;
+    }
+    Containers.Match match = Containers.find(source);
+    PartitionTable table =
+        partition != null && partition.number() == 0 ? null : nestedTable(source);
+    if (match != null && (table == null || !table.covers(match.offset(), source.size()))) {
+      return match.name();
+    }
+    // Either of a table and a signature may be stale. A volume is often reused as a VM's disk.
+    boolean isPartitioned =
+        table != null
+            && (match != null
+                || Signatures.name(source) == null
+                || (partition == null
+                    && !IsoDisks.isIso(source)
+                    && PartitionTables.holdsSomethingKnown(source, table)));
+    return table == null || !isPartitioned ? null : table.scheme().equals(GPT) ? GPT : MBR;
+  }
+
+  /** The table inside a place, or null. Boot sectors may have an entry for the place itself. */
+  static @Nullable PartitionTable nestedTable(ByteSource source) throws IOException {
+    PartitionTable table = PartitionTables.read(source);
+    boolean isReal =
+        (table.hasPartitions() || table.scheme().equals(GPT))
+            && table.partitions().stream().allMatch(each -> each.offset() > 0);
+    return isReal ? table : null;
+  }
+
+  static boolean isTable(@Nullable String signature) {
+    return GPT.equals(signature) || MBR.equals(signature);
+  }
+
+  private static PlacePlan unread(Place place, String signature) {
+    return new PlacePlan(place, signature, null, signature + " is not read; stored as blocks");
+  }
+
+  /** Identifies the contents of a place that is no container, without listing files. */
   PlacePlan probe(Place place, ByteSource source) throws IOException {
     Optional<FileSystemReader> reader = FileSystems.recognise(source);
     if (reader.isPresent()) {
@@ -55,10 +116,9 @@ final class PlaceReader {
     if (swap != null && isSwap(signature)) {
       swapSpaces.put(place, swap);
     }
-    boolean known =
-        signature == null || isSwap(signature) || signature.equals(Planner.PHYSICAL_VOLUME);
-    return new PlacePlan(
-        place, signature, null, known ? null : signature + " is not read; stored as blocks");
+    return signature == null || isSwap(signature)
+        ? new PlacePlan(place, signature, null, null)
+        : unread(place, signature);
   }
 
   private static boolean isSwap(@Nullable String signature) {

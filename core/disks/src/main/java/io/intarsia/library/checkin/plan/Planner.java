@@ -2,22 +2,19 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.JoinedDisks;
-import io.intarsia.formats.filesystem.signature.Signatures;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.filesystem.signature.Containers;
+import io.intarsia.formats.partition.Member;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
-import io.intarsia.formats.partition.lvm.LogicalVolume;
-import io.intarsia.formats.partition.lvm.LvmReader;
-import io.intarsia.formats.partition.lvm.PhysicalVolume;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * records the reason.
  */
 public final class Planner {
-  /** The name of an LVM physical volume in {@link Signatures}. */
-  static final String PHYSICAL_VOLUME = "LVM2_member";
-
   private final ByteSource space;
   private final PlanOptions options;
   private final HiddenRanges hidden = new HiddenRanges();
@@ -42,6 +36,7 @@ public final class Planner {
   private final List<PlacePlan> places = new ArrayList<>();
   private final PlanTotals totals;
   private final PlaceReader reader;
+  private Copies copies = Copies.NONE;
 
   public Planner(List<ByteSource> disks, PlanOptions options) {
     this.sources = NamedDisk.all(disks);
@@ -64,26 +59,25 @@ public final class Planner {
 
   /** Identifies partitions, volumes and their file systems, without listing files. Call it once. */
   public List<PlacePlan> survey() throws IOException {
-    long start = 0;
+    VolumeStack stack = new VolumeStack(space, disks, reader);
     for (ByteSource source : sources) {
-      PartitionTable table =
-          options.index() ? IsoDisks.table(source) : PartitionTables.whole(source);
-      disks.add(new ImagePlan.Disk(start, source.size(), table, 0));
-      addPartitions(start, table);
-      start += source.size();
+      addDisk(source, stack);
     }
-    addVolumes();
+    VolumeStack.Result found = stack.assemble();
+    places.addAll(found.places());
+    copies = Copies.of(found.mirrors(), space.size());
     return List.copyOf(places);
   }
 
   /** Plans once, after {@link #survey}; throws {@link PlanStoppedException} if stopped. */
   public ImagePlan plan() throws IOException {
-    return plan(_ -> null);
+    return plan(ReuseFinder.NONE);
   }
 
   /** Skips the files that {@code reuseFinder} finds, unless something is dropped. */
   public ImagePlan plan(ReuseFinder reuseFinder) throws IOException {
-    ReuseFinder.Kept kept = options.equals(PlanOptions.exact()) ? reuseFinder.of(places) : null;
+    ReuseFinder.Kept kept =
+        options.equals(PlanOptions.exact()) ? reuseFinder.of(places, copies) : null;
     try (ExecutorService readers = Threads.start("inodes", 1)) {
       for (int i = 0; i < places.size(); i++) {
         totals.requireNotStopped();
@@ -95,14 +89,26 @@ public final class Planner {
       }
     }
     totals.requireNotStopped();
-    OwnedRanges owned = OwnedRanges.settle(claims);
+    RangeList everything = new RangeList();
+    everything.add(0, space.size());
+    OwnedRanges owned =
+        copies.claim(
+            OwnedRanges.settle(claims), kept == null ? everything : kept.changed(), space, totals);
     RemappedRanges remapped = kept == null ? null : kept.remapped();
     if (remapped != null) {
       owned = owned.within(remapped.ranges());
     }
     List<Dropped> dropped = options.drops() ? drop(owned) : List.of();
     return new ImagePlan(
-        filtered, disks, places, contents, owned, dropped, hidden.dataBytes(space, 0), remapped);
+        filtered,
+        disks,
+        places,
+        contents,
+        owned,
+        copies,
+        dropped,
+        hidden.dataBytes(space, 0),
+        remapped);
   }
 
   /** Cancels planning; running work ends soon. May be called from any thread. */
@@ -115,19 +121,52 @@ public final class Planner {
     return disks.stream().map(ImagePlan.Disk::table).toList();
   }
 
-  private void addPartitions(long diskStart, PartitionTable table) throws IOException {
+  /**
+   * A partitioned disk is itself place {@code p0} if it is an ISO image or belongs to a container.
+   */
+  private void addDisk(ByteSource source, VolumeStack stack) throws IOException {
+    long start = disks.isEmpty() ? 0 : disks.getLast().end();
+    PartitionTable table =
+        options.index() ? PartitionTables.read(source) : PartitionTables.whole(source);
+    String container = table.scheme().equals("none") ? null : container(source, table);
+    if (container != null || (table.hasPartitions() && IsoDisks.isIso(source))) {
+      table = table.withWholeDisk(source.size());
+    }
+    disks.add(new ImagePlan.Disk(start, source.size(), table, 0));
+    Member disk =
+        new Member(source.description(), source, VolumeMap.of(start, source.size()), null, null);
     PlacePlan.FilePlan ofDisk = null;
     for (Partition partition : table.partitions()) {
-      Place place = new Place.OfPartition(disks.size() - 1, diskStart, partition);
-      if (ofDisk != null && IsoDisks.isSameVolume(ofDisk.fileSystem(), partitionOf(place))) {
-        places.add(new PlacePlan(place, IsoDisks.ISO, null, IsoDisks.LISTED_ON_THE_DISK));
-        continue;
-      }
-      addPlace(place);
-      if (partition.number() == 0) {
-        ofDisk = places.getLast().files();
+      Place.OfPartition place = new Place.OfPartition(disks.size() - 1, start, partition);
+      if (!options.index()) {
+        stack.add(new PlacePlan(place, null, null, "not looked into (--no-index)"));
+      } else if (stack.size() >= PlanLimits.MAX_PLACES) {
+        String problem =
+            "one of more than "
+                + PlanLimits.MAX_PLACES
+                + " partitions and volumes; stored as blocks";
+        stack.add(new PlacePlan(place, null, null, problem));
+      } else if (partition.number() == 0) {
+        ofDisk = stack.probe(place, disk).files();
+      } else if (container != null) {
+        stack.add(new PlacePlan(place, container, null, null)); // p0 accounts for its bytes
+      } else if (ofDisk != null && IsoDisks.isSameVolume(ofDisk.fileSystem(), partitionOf(place))) {
+        stack.add(new PlacePlan(place, IsoDisks.ISO, null, IsoDisks.LISTED_ON_THE_DISK));
+      } else {
+        stack.probe(place, disk);
       }
     }
+  }
+
+  /** The container that owns a disk in spite of its table, or null. LVM ignores such disks. */
+  private static @Nullable String container(ByteSource disk, PartitionTable table)
+      throws IOException {
+    Containers.Match match = Containers.find(disk);
+    return match == null
+            || match.name().equals(Containers.LVM)
+            || table.covers(match.offset(), disk.size())
+        ? null
+        : match.name();
   }
 
   /** If a hybrid ISO's own file system cannot be listed, falls back to its partition. */
@@ -150,80 +189,6 @@ public final class Planner {
   private ByteSource partitionOf(Place place) throws IOException {
     VolumeMap map = Objects.requireNonNull(place.map());
     return VolumeSource.open(space, place.name(), map);
-  }
-
-  private void addPlace(Place place) throws IOException {
-    VolumeMap map = place.map();
-    if (!options.index()) {
-      places.add(new PlacePlan(place, null, null, "not looked into (--no-index)"));
-    } else if (places.size() >= PlanLimits.MAX_PLACES) {
-      places.add(
-          new PlacePlan(
-              place,
-              null,
-              null,
-              "one of more than "
-                  + PlanLimits.MAX_PLACES
-                  + " partitions and volumes; stored as blocks"));
-    } else if (map != null) {
-      places.add(reader.probe(place, VolumeSource.open(space, place.name(), map)));
-    }
-  }
-
-  /**
-   * A volume whose name is already taken gets a name that LVM does not allow. Collisions occur
-   * because volume groups on two disks may have the same name, and a group may be called {@code
-   * d1}.
-   */
-  private void addVolumes() throws IOException {
-    List<PhysicalVolume> physical = new ArrayList<>();
-    List<Integer> numbers = new ArrayList<>();
-    for (int i = 0; i < places.size(); i++) {
-      VolumeMap map = places.get(i).place().map();
-      if (PHYSICAL_VOLUME.equals(places.get(i).signature()) && map != null) {
-        ByteSource source = VolumeSource.open(space, places.get(i).place().name(), map);
-        physical.add(new PhysicalVolume(source, map.segments().getFirst().areas().getFirst()));
-        numbers.add(i);
-      }
-    }
-    if (physical.isEmpty()) {
-      return;
-    }
-    LvmReader.Result found = LvmReader.read(physical);
-    for (int i = 0; i < numbers.size(); i++) {
-      addProblem(numbers.get(i), found.volumeProblems().get(i));
-    }
-    for (String problem : found.groupProblems()) {
-      addProblem(numbers.getFirst(), problem);
-    }
-    Map<String, Integer> names = new HashMap<>();
-    places.forEach(each -> names.put(each.place().name(), 1));
-    for (LogicalVolume volume : found.volumes()) {
-      String name = volume.name();
-      int same = names.merge(name, 1, Integer::sum);
-      addVolume(
-          same == 1 ? volume : volume.named(name + "~" + same),
-          places.get(numbers.getFirst()).place().disk());
-    }
-  }
-
-  private void addProblem(int number, @Nullable String problem) {
-    places.set(number, places.get(number).withProblem(problem));
-  }
-
-  private void addVolume(LogicalVolume volume, int fallbackDisk) throws IOException {
-    VolumeMap map = volume.map();
-    if (map == null) {
-      String problem = volume.problem() + "; stored as blocks";
-      places.add(new PlacePlan(new Place.OfVolume(fallbackDisk, volume), null, null, problem));
-      return;
-    }
-    long first = map.segments().getFirst().areas().getFirst();
-    int disk = 0;
-    while (disks.get(disk).end() <= first) {
-      disk++;
-    }
-    addPlace(new Place.OfVolume(disk, volume));
   }
 
   private List<Dropped> drop(OwnedRanges owned) throws IOException {

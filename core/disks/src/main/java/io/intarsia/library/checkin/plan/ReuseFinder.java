@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.RangeList;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,10 +8,17 @@ import org.jspecify.annotations.Nullable;
 /** Determines which files a plan need not list because a stored version already has them. */
 @FunctionalInterface
 public interface ReuseFinder {
+  ReuseFinder NONE = (_, _) -> null;
 
-  /** The kept files of each place (null to list all), and the ranges that are mapped again. */
-  record Kept(List<@Nullable KeptFiles> files, RemappedRanges remapped) {}
+  /**
+   * What need not be planned.
+   *
+   * @param files the kept files of each place; null to list all
+   * @param remapped the ranges that are mapped again
+   * @param changed the ranges that may differ from the stored disks
+   */
+  record Kept(List<@Nullable KeptFiles> files, RemappedRanges remapped, RangeList changed) {}
 
   /** Compares an image's places with the stored ones; null if everything must be planned. */
-  @Nullable Kept of(List<PlacePlan> places) throws IOException;
+  @Nullable Kept of(List<PlacePlan> places, Copies copies) throws IOException;
 }

@@ -75,6 +75,7 @@ public final class TestPlans {
         places,
         contents,
         owned,
+        Copies.NONE,
         List.of(),
         hidden.dataBytes(disk, 0),
         null);

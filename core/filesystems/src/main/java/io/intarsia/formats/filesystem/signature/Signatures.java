@@ -4,90 +4,97 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.fat.FatSignature;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies a partition's contents by magic, with {@code blkid}'s names, for display only. */
+/** Identifies a partition's contents by magic, with {@code blkid}'s names. */
 public final class Signatures {
-
-  /** Magic bytes at a fixed offset. */
-  private record Signature(String name, long offset, byte[] magic) {
-    Signature(String name, long offset, String magic) {
-      this(name, offset, magic.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    boolean isOn(ByteSource source) throws IOException {
-      return has(source, offset, magic);
-    }
-  }
-
-  /** Containers come first, because the signatures of their contents may be visible too. */
-  private static final List<Signature> FIXED =
+  private static final List<Magic> FIXED =
       List.of(
-          new Signature("crypto_LUKS", 0, "LUKS\u00BA\u00BE"),
-          new Signature("BitLocker", 3, "-FVE-FS-"),
-          new Signature("xfs", 0, "XFSB"),
-          new Signature("squashfs", 0, "hsqs"),
-          new Signature("erofs", 1024, "\u00E2\u00E1\u00F5\u00E0"),
-          new Signature("btrfs", 65600, "_BHRfS_M"),
-          new Signature("f2fs", 1024, "\u0010 \u00F5\u00F2"),
-          new Signature("ntfs", 3, "NTFS    "),
-          new Signature("exfat", 3, "EXFAT   "),
-          new Signature("iso9660", 32769, "CD001"),
-          new Signature("udf", 32769, "BEA01"),
-          new Signature("hfsplus", 1024, "H+"),
-          new Signature("hfsplus", 1024, "HX"),
-          new Signature("ReFS", 0, "\0\0\0ReFS\0"),
-          new Signature("DM_snapshot_cow", 0, "SnAp"),
-          new Signature("DM_verity_hash", 0, "verity\0\0"),
-          new Signature("DM_integrity", 0, "integrt\0"),
-          new Signature("ceph_bluestore", 0, "bluestore block device"),
-          new Signature("vdo", 0, "dmvdo001"),
-          new Signature("apfs", 32, "NXSB"),
-          new Signature("stratis", 512, "!Stra0tis\u0086\u00FF\u0002^Arh"),
-          new Signature("befs", 544, "BFS1"),
-          new Signature("nilfs2", 1030, "44"),
-          new Signature(
-              "bcache", 4120, "\u00C6\u0085s\u00F6N\u001AE\u00CA\u0082e\u00F5\u007FH\u00BAm\u0081"),
-          new Signature(
+          new Magic("xfs", 0, "XFSB"),
+          new Magic("squashfs", 0, "hsqs"),
+          new Magic("erofs", 1024, "\u00E2\u00E1\u00F5\u00E0"),
+          new Magic("btrfs", 65600, "_BHRfS_M"),
+          new Magic("f2fs", 1024, "\u0010 \u00F5\u00F2"),
+          new Magic("ntfs", 3, "NTFS    "),
+          new Magic("exfat", 3, "EXFAT   "),
+          new Magic("iso9660", 32769, "CD001"),
+          new Magic("udf", 32769, "BEA01"),
+          new Magic("ReFS", 0, "\0\0\0ReFS\0"),
+          new Magic("apfs", 32, "NXSB"),
+          new Magic("befs", 544, "BFS1", "1SFB"),
+          new Magic(
               "bcachefs",
               4120,
               "\u00C6\u0085s\u00F6f\u00CE\u0090\u00A9\u00D9j`\u00CF\u0080=\u00F7\u00EF"),
-          new Signature("jfs", 32768, "JFS1"),
-          new Signature("ocfs2", 1024, "OCFSV2"),
-          new Signature("ocfs2", 2048, "OCFSV2"),
-          new Signature("ocfs2", 4096, "OCFSV2"),
-          new Signature("ocfs2", 8192, "OCFSV2"),
-          new Signature("reiserfs", 65588, "ReIsErFs"),
-          new Signature("reiserfs", 65588, "ReIsEr2Fs"),
-          new Signature("reiserfs", 65588, "ReIsEr3Fs"),
-          new Signature("reiserfs", 8244, "ReIsErFs"),
-          new Signature("reiserfs", 8244, "ReIsEr2Fs"),
-          new Signature("reiser4", 65536, "ReIsEr4"),
-          new Signature("gfs2", 65536, "\u0001\u0016\u0019p"),
-          new Signature("ufs", 66908, "\u0019\u0001T\u0019"),
-          new Signature("ufs", 66908, "\u0019T\u0001\u0019"),
-          new Signature("ufs", 9564, "T\u0019\u0001\0"),
-          new Signature("ufs", 9564, "\0\u0001\u0019T"),
-          new Signature("VMFS_volume_member", 1 << 20, "\r\u00D0\u0001\u00C0"),
-          new Signature("VMFS", 2 << 20, "^\u00F1\u00AB/"));
+          new Magic("jfs", 32768, "JFS1"),
+          new Magic("ocfs2", 1024, "OCFSV2"),
+          new Magic("ocfs2", 2048, "OCFSV2"),
+          new Magic("ocfs2", 4096, "OCFSV2"),
+          new Magic("ocfs2", 8192, "OCFSV2"),
+          new Magic("reiserfs", 65588, "ReIsErFs", "ReIsEr2Fs", "ReIsEr3Fs"),
+          new Magic("reiserfs", 8244, "ReIsErFs", "ReIsEr2Fs"),
+          new Magic("reiser4", 65536, "ReIsEr4"),
+          new Magic("gfs2", 65536, "\u0001\u0016\u0019p"),
+          ufs(8 << 10),
+          ufs(64 << 10),
+          new Magic("VMFS_volume_member", 1 << 20, "\r\u00D0\u0001\u00C0"),
+          new Magic("VMFS", 2 << 20, "^\u00F1\u00AB/"));
 
-  private static final int SECTOR = 512;
-  private static final int LVM_LABEL_SECTORS = 4;
-  private static final byte[] LVM_LABEL = ascii("LABELONE");
-  private static final byte[] LVM_TYPE = ascii("LVM2 001");
-  private static final int LVM_TYPE_OFFSET = 24;
+  /** Rare or short magic numbers, and other systems' partition tables. They are tried last. */
+  private static final List<Magic> RARE =
+      List.of(
+          ufs(0),
+          ufs(256 << 10),
+          new Magic("xfs_external_log", 0, "\u00FE\u00ED\u00BA\u00BE"),
+          new Magic("squashfs3", 0, "sqsh"),
+          new Magic("cramfs", 0, "E=\u00CD(", "(\u00CD=E"),
+          new Magic("romfs", 0, "-rom1fs-"),
+          new Magic("ubi", 0, "UBI#"),
+          new Magic("ubifs", 0, "1\u0018\u0010\u0006"),
+          new Magic("bfs", 0, "\u00CE\u00FA\u00AD\u001B"),
+          new Magic("exfs", 0, "EXFS"),
+          new Magic("zonefs", 0, "SFOZ"),
+          new Magic("mpool", 0, "mpoolDev"),
+          new Magic("drbdmanage_control_volume", 0, "$DRBDmgr=q"),
+          new Magic("drbdproxy_datalog", 0, "DRBDdlh*"),
+          new Magic("swsuspend", 0, "\u00ED\u00C3\u0002\u00E9\u0098V\u00E5\f"),
+          new Magic("befs", 32, "BFS1", "1SFB"),
+          new Magic("vxfs", 1024, "\u00F5\u00FC\u0001\u00A5"),
+          new Magic("vxfs", 8192, "\u00A5\u0001\u00FC\u00F5"),
+          new Magic("nss", 4096, "SPB5"),
+          new Magic("hpfs", 8192, "I\u00E8\u0095\u00F9"),
+          new Magic("ocfs", 8192, "OracleCFS"),
+          new Magic("scoutfs", 65540, "\u008BB<\u0010"),
+          new Magic("sysv", 1016, " ~\u0018\u00FD", "\u00FD\u0018~ "),
+          new Magic("xenix", 2048, "+UD", "DU+"),
+          new Magic("aix", 0, "\u00C9\u00C2\u00D4\u00C1"),
+          new Magic("sgi", 0, "\u000B\u00E5\u00A9A"),
+          new Magic("mac", 512, "PM\0\0"),
+          new Magic("bsd", 512, "WEV\u0082"),
+          new Magic("solaris", 524, "\u00EE\u00DE\r`"),
+          new Magic("hfsplus", 1024, "H+", "HX"),
+          new Magic("hfs", 1024, "BD"),
+          new Magic("nilfs2", 1030, "44"),
+          new Magic("minix", 1040, "\u007F\u0013", "\u008F\u0013", "h$", "x$"),
+          new Magic("minix", 1048, "ZM"),
+          new Magic("LVM1_member", 0, "HM\u0001\0", "HM\u0002\0"),
+          new Magic("sun", 508, "\u00DA\u00BE"));
 
-  private static final byte[] SWAP = ascii("SWAPSPACE2");
-  private static final byte[] OLD_SWAP = ascii("SWAP-SPACE");
-  private static final byte[] SUSPEND = ascii("S1SUSPEND");
-  private static final int[] PAGE_SIZES = {4096, 8192, 16384, 65536};
+  private static final Set<String> WITHOUT_FILES =
+      Set.of(
+          "swap",
+          "swsuspend",
+          "jbd",
+          "xfs_external_log",
+          "DM_verity_hash",
+          "drbdmanage_control_volume");
 
-  private static final long RAID_MAGIC = 0xA92B4EFCL;
-  private static final int RAID_BLOCK = 4096;
-  private static final long OLD_RAID_ALIGNMENT = 65536;
+  /** The magic of swap space ends the first page, whatever the machine's page size was. */
+  private static final int[] PAGE_SIZES = {4096, 8192, 16384, 32768, 65536};
+
+  private static final int SWAP_MAGIC_BYTES = 10;
 
   /** The ring of uberblocks in the first label of a ZFS pool's member. */
   private static final int UBERBLOCKS = 128 << 10;
@@ -100,38 +107,46 @@ public final class Signatures {
 
   private Signatures() {}
 
-  /** The content type, or null. Reads a few hundred bytes, or 128 KiB if nothing is found. */
+  /** UFS2 and UFS1 in both byte orders, with the superblock at the given offset. */
+  private static Magic ufs(int superblock) {
+    return new Magic(
+        "ufs",
+        superblock + 1372,
+        "\u0019\u0001T\u0019",
+        "\u0019T\u0001\u0019",
+        "T\u0019\u0001\0",
+        "\0\u0001\u0019T");
+  }
+
+  /** The content type, or null. Reads a few pages, and 128 KiB more if nothing common is found. */
   public static @Nullable String name(ByteSource source) throws IOException {
-    if (isRaid(source)) {
-      return "linux_raid_member";
+    Pages pages = new Pages(source);
+    Containers.Match container = Containers.find(pages);
+    if (container != null) {
+      return container.name();
     }
-    if (isLvm(source)) {
-      return "LVM2_member";
-    }
-    String swap = swap(source);
-    if (swap != null) {
-      return swap;
-    }
-    if (FatSignature.isBitLockerToGo(source)) {
-      return "BitLocker";
-    }
-    for (Signature signature : FIXED) {
-      if (signature.isOn(source)) {
-        return signature.name();
-      }
-    }
-    String ext = ext(source);
-    if (ext != null) {
-      return ext;
+    String name = swap(pages);
+    name = name != null ? name : Magic.first(FIXED, pages);
+    name = name != null ? name : ext(source);
+    if (name != null) {
+      return name;
     }
     if (FatSignature.recognises(source)) {
       return "vfat";
     }
-    return isZfs(source) ? "zfs_member" : null;
+    return isZfs(source) ? "zfs_member" : Magic.first(RARE, pages);
   }
 
-  /** A rarely written pool has few uberblocks, anywhere in the ring. */
-  private static boolean isZfs(ByteSource source) throws IOException {
+  /** Whether places of this type never hold a user's files. */
+  public static boolean holdsNoFiles(String name) {
+    return WITHOUT_FILES.contains(name);
+  }
+
+  /**
+   * Whether the source has a ZFS label, which may be beside the stale superblock of a file system.
+   * A rarely written pool has few uberblocks, anywhere in the ring.
+   */
+  public static boolean isZfs(ByteSource source) throws IOException {
     if (source.size() < 2 * UBERBLOCKS) {
       return false;
     }
@@ -145,45 +160,17 @@ public final class Signatures {
     return false;
   }
 
-  private static boolean isLvm(ByteSource source) throws IOException {
-    for (long at = 0; at < LVM_LABEL_SECTORS * SECTOR; at += SECTOR) {
-      if (has(source, at, LVM_LABEL) && has(source, at + LVM_TYPE_OFFSET, LVM_TYPE)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** The magic ends the first page, whatever the machine's page size was. */
-  private static @Nullable String swap(ByteSource source) throws IOException {
+  private static @Nullable String swap(Pages pages) throws IOException {
     for (int page : PAGE_SIZES) {
-      if (has(source, page - SWAP.length, SWAP) || has(source, page - SWAP.length, OLD_SWAP)) {
+      int at = page - SWAP_MAGIC_BYTES;
+      if (pages.has(at, "SWAPSPACE2", "SWAP-SPACE")) {
         return "swap";
       }
-      if (has(source, page - SWAP.length, SUSPEND)) {
+      if (pages.has(at, "S1SUSPEND", "S2SUSPEND", "ULSUSPEND", "LINHIB0001")) {
         return "swsuspend";
       }
     }
     return null;
-  }
-
-  /** Superblock 1.1 at the start, 1.2 at 4 KiB, 1.0 and 0.90 near the end. */
-  private static boolean isRaid(ByteSource source) throws IOException {
-    long size = source.size();
-    long sectors = size / SECTOR;
-    long v10 = ((sectors - 16) & ~7L) * SECTOR;
-    long v09 = (size & -OLD_RAID_ALIGNMENT) - OLD_RAID_ALIGNMENT;
-    return isRaidAt(source, 0)
-        || isRaidAt(source, RAID_BLOCK)
-        || isRaidAt(source, v10)
-        || isRaidAt(source, v09);
-  }
-
-  private static boolean isRaidAt(ByteSource source, long offset) throws IOException {
-    if (offset < 0 || offset > source.size() - RAID_BLOCK) {
-      return false;
-    }
-    return LittleEndian.u32(source.read(offset, Integer.BYTES), 0) == RAID_MAGIC;
   }
 
   /** As in {@code blkid}: a journal implies ext3, and a feature that ext3 lacks implies ext4. */
@@ -207,17 +194,5 @@ public final class Signatures {
       return "ext4";
     }
     return (compatible & 0x4) != 0 ? "ext3" : "ext2";
-  }
-
-  private static boolean has(ByteSource source, long offset, byte[] magic) throws IOException {
-    if (offset > source.size() - magic.length) {
-      return false;
-    }
-    byte[] there = source.read(offset, magic.length);
-    return Arrays.equals(there, magic);
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
   }
 }

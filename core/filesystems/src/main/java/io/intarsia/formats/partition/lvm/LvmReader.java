@@ -1,87 +1,77 @@
 package io.intarsia.formats.partition.lvm;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.partition.Assembly;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.Volume;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the volume groups that physical volumes of one image make up. */
 public final class LvmReader {
-  private final Map<String, PhysicalVolume> present = new HashMap<>();
+  private final Devices devices;
   private final Map<String, Text> newest = new TreeMap<>();
-  private final List<@Nullable String> problems = new ArrayList<>();
 
-  /** The newest metadata of a volume group. */
-  private record Text(String name, long number, Section section) {}
+  /** The newest metadata of a volume group, and the physical volume that has it. */
+  private record Text(String name, long number, Section section, Member member) {}
+
+  private LvmReader(ByteSource space) {
+    this.devices = new Devices(space);
+  }
 
   /**
-   * What was found.
+   * Reads the labels and metadata. Throws only on I/O errors; damage is in the result.
    *
-   * @param volumes by group, each group's in the order of its text
-   * @param groupProblems what is wrong with groups, one sentence each
-   * @param volumeProblems for each physical volume in the order given what is wrong with it, or
-   *     null
+   * @param space the address space of the members' maps
    */
-  public record Result(
-      List<LogicalVolume> volumes,
-      List<String> groupProblems,
-      List<@Nullable String> volumeProblems) {}
-
-  private LvmReader() {}
-
-  /** Reads the labels and metadata. Throws only on I/O errors; damage is in the result. */
-  public static Result read(List<PhysicalVolume> physical) throws IOException {
-    return new LvmReader().readAll(physical);
+  public static Assembly read(ByteSource space, List<Member> physical) throws IOException {
+    return new LvmReader(space).readAll(physical);
   }
 
-  private Result readAll(List<PhysicalVolume> physical) throws IOException {
-    for (PhysicalVolume volume : physical) {
-      problems.add(readVolume(volume));
+  private Assembly readAll(List<Member> physical) throws IOException {
+    for (Member member : physical) {
+      String problem = readMember(member);
+      if (problem != null) {
+        devices.problem(member.name(), problem);
+      }
     }
-    List<LogicalVolume> volumes = new ArrayList<>();
-    List<String> groupProblems = new ArrayList<>();
-    Set<String> names = new HashSet<>();
+    List<Volume> volumes = new ArrayList<>();
     for (Text text : newest.values()) {
       try {
-        if (!names.add(text.name())) {
-          throw new MalformedException(text.name(), "duplicate volume group name");
-        }
         volumes.addAll(
-            new VolumeGroup(text.name(), text.section(), present).volumes(groupProblems));
+            new VolumeGroup(text.name, text.section, text.member.name(), devices).volumes());
       } catch (MalformedException e) {
-        groupProblems.add(e.getMessage() + ".");
+        devices.problem(text.member.name(), e.getMessage() + ".");
       }
     }
-    return new Result(volumes, groupProblems, problems);
+    return devices.assembly(volumes);
   }
 
-  private @Nullable String readVolume(PhysicalVolume volume) throws IOException {
+  private @Nullable String readMember(Member member) throws IOException {
     try {
-      PvHeader header = PvHeader.read(volume.source());
-      if (present.putIfAbsent(header.uuid(), volume) != null) {
-        return "another physical volume has the same UUID";
-      }
-      return readTexts(volume, header);
+      PvHeader header = PvHeader.read(member.source());
+      return devices.add(header.uuid(), member)
+          ? readTexts(member, header)
+          : "another physical volume has the same UUID";
     } catch (MalformedException | OutOfRangeException e) {
       return e.getMessage();
     }
   }
 
   /** Reads all metadata areas; returns the error of the last unreadable one, or null. */
-  private @Nullable String readTexts(PhysicalVolume volume, PvHeader header) throws IOException {
+  private @Nullable String readTexts(Member member, PvHeader header) throws IOException {
     String problem = null;
     for (PvHeader.Area area : header.metadataAreas()) {
       try {
-        String text = MetadataArea.read(volume.source(), area);
+        String text = MetadataArea.read(member.source(), area);
         if (text != null) {
-          take(volume.source().description(), text);
+          take(member, text);
         }
       } catch (MalformedException | OutOfRangeException e) {
         problem = e.getMessage();
@@ -90,7 +80,8 @@ public final class LvmReader {
     return problem;
   }
 
-  private void take(String where, String text) throws MalformedException {
+  private void take(Member member, String text) throws MalformedException {
+    String where = member.source().description();
     Section root = TextParser.parse(where, text);
     for (String name : root.names()) {
       if (root.isSection(name)) {
@@ -98,7 +89,7 @@ public final class LvmReader {
         if (!VolumeGroup.isValidName(name)) {
           throw new MalformedException(where, "invalid volume group name in LVM metadata");
         }
-        Text found = new Text(name, group.number("seqno", Long.MAX_VALUE), group);
+        Text found = new Text(name, group.number("seqno", Long.MAX_VALUE), group, member);
         newest.merge(group.text("id"), found, (a, b) -> b.number() > a.number() ? b : a);
       }
     }

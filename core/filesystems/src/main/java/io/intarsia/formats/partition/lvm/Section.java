@@ -1,10 +1,12 @@
 package io.intarsia.formats.partition.lvm;
 
 import io.intarsia.formats.MalformedException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A section of the text: values and sections by name, in order. */
 final class Section {
@@ -58,6 +60,23 @@ final class Section {
       return text;
     }
     throw missing("text", name);
+  }
+
+  @Nullable String optionalText(String name) {
+    return values.get(name) instanceof Value.Text(String text) ? text : null;
+  }
+
+  /** The texts in a list; none if there is no such list. */
+  List<String> texts(String name) {
+    List<String> texts = new ArrayList<>();
+    if (values.get(name) instanceof Value.Array(List<Value> array)) {
+      for (Value each : array) {
+        if (each instanceof Value.Text(String text)) {
+          texts.add(text);
+        }
+      }
+    }
+    return texts;
   }
 
   List<Value> array(String name) throws MalformedException {

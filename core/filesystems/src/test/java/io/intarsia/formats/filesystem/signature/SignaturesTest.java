@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.formats.filesystem.DiskTool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,29 @@ class SignaturesTest {
   void namesWhatIsNotRead(String type, int offset, String magic) throws IOException {
     assertThat(name(with(offset, new String(HexFormat.of().parseHex(magic), ISO_8859_1))))
         .isEqualTo(type);
+  }
+
+  /** A negative offset counts from the end. */
+  @ParameterizedTest
+  @CsvSource({
+    "isw_raid_member, -1024, 496E74656C20526169642049534D20436667205369672E20",
+    "lsi_mega_raid_member, -512, 245849444524",
+    "hpt45x_raid_member, -5632, F316785A",
+    "hpt37x_raid_member, 4640, F016785A",
+    "promise_fasttrack_raid_member, -32256, 50726F6D69736520546563686E6F6C6F67792C20496E632E",
+    "jmicron_raid_member, -512, 4A4D0000B6B2",
+    "ufs, 9564, 19015419",
+    "oracleasm, 32, 4F52434C4449534B",
+    "vxfs, 1024, F5FC01A5",
+  })
+  void agreesWithBlkid(String type, int offset, String magic) throws IOException {
+    byte[] bytes = new byte[2 * SIZE]; // blkid expects no RAID on a floppy disk
+    byte[] there = HexFormat.of().parseHex(magic);
+    System.arraycopy(there, 0, bytes, Math.floorMod(offset, bytes.length), there.length);
+    Path file = Files.write(directory.resolve("file"), bytes);
+    assertThat(name(bytes))
+        .isEqualTo(type)
+        .isEqualTo(DiskTool.run("blkid", "-p", "-o", "value", "-s", "TYPE", file).strip());
   }
 
   @Test

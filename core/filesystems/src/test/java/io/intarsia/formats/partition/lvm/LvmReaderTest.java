@@ -8,6 +8,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.SeededRandom;
+import io.intarsia.formats.partition.Assembly;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
 import java.io.IOException;
@@ -90,8 +93,8 @@ class LvmReaderTest {
           segment(
               0, 4, "type = \"striped\" stripe_size = 4 stripes = [ \"pv1\", 10, \"pv0\", 20 ]"));
 
-  private LvmReader.Result read(PhysicalVolume... volumes) throws IOException {
-    return LvmReader.read(List.of(volumes));
+  private Assembly read(Member... volumes) throws IOException {
+    return LvmReader.read(volumes[0].source(), List.of(volumes));
   }
 
   /** The metadata lists a snapshot twice: as its own volume, and combined with its origin. */
@@ -107,7 +110,7 @@ class LvmReaderTest {
                 + volume("snapshot0", segment(0, 4, both))),
         512);
     assertThat(read(first.at(0)).volumes())
-        .extracting(LogicalVolume::name, LogicalVolume::kind, LogicalVolume::length)
+        .extracting(Volume::name, Volume::kind, Volume::length)
         .containsExactly(
             tuple("vg/root", "linear", 4 * 4096L), tuple("vg/before", "snapshot", 2 * 4096L));
   }
@@ -117,12 +120,11 @@ class LvmReaderTest {
     first.text(group(1, LINEAR + STRIPED), 512);
     second.text(group(0, ""), 512);
     int start = TestPv.START * 512;
-    LvmReader.Result result = read(first.at(1000), second.at(900_000));
+    Assembly result = read(first.at(1000), second.at(900_000));
 
-    assertThat(result.groupProblems()).isEmpty();
-    assertThat(result.volumeProblems()).containsExactly(null, null);
+    assertThat(result.problems()).isEmpty();
     assertThat(result.volumes())
-        .extracting(LogicalVolume::name, LogicalVolume::kind, LogicalVolume::length)
+        .extracting(Volume::name, Volume::kind, Volume::length)
         .containsExactly(
             tuple("vg/lin", "linear", 5 * 4096L), tuple("vg/str", "striped", 4 * 4096L));
     assertThat(map(result, 0).segments())
@@ -135,7 +137,7 @@ class LvmReaderTest {
                 0, 16384, 2048, List.of(900_000L + start + 10 * 4096, 1000L + start + 20 * 4096)));
   }
 
-  private static VolumeMap map(LvmReader.Result result, int volume) {
+  private static VolumeMap map(Assembly result, int volume) {
     VolumeMap map = result.volumes().get(volume).map();
     assertThat(map).isNotNull();
     return Objects.requireNonNull(map);
@@ -146,24 +148,24 @@ class LvmReaderTest {
     first.text(group(7, LINEAR), TestPv.AREA_BYTES - 100);
     second.text(group(6, STRIPED), 1024);
     assertThat(read(first.at(0), second.at(0)).volumes())
-        .extracting(LogicalVolume::name)
+        .extracting(Volume::name)
         .containsExactly("vg/lin");
     assertThat(read(second.at(0), first.at(0)).volumes())
-        .extracting(LogicalVolume::name)
+        .extracting(Volume::name)
         .containsExactly("vg/lin");
   }
 
   @Test
   void missingVolumesAndOtherKindsAreNamed() throws IOException {
-    String thin = volume("thin", segment(0, 4, "type = \"thin\" thin_pool = \"pool\""));
+    String cached = volume("cached", segment(0, 4, "type = \"cache\" cache_pool = \"pool\""));
     String hidden = LINEAR.replace("lin {", "hid {").replace("\"VISIBLE\"", "\"WRITE\"");
-    first.text(group(1, LINEAR + thin + hidden), 512);
-    List<LogicalVolume> volumes = read(first.at(0)).volumes();
+    first.text(group(1, LINEAR + cached + hidden), 512);
+    List<Volume> volumes = read(first.at(0)).volumes();
 
-    assertThat(volumes).extracting(LogicalVolume::name).containsExactly("vg/lin", "vg/thin");
-    assertThat(volumes).extracting(LogicalVolume::map).containsExactly(null, null);
+    assertThat(volumes).extracting(Volume::name).containsExactly("vg/lin", "vg/cached");
+    assertThat(volumes).extracting(Volume::map).containsExactly(null, null);
     assertThat(volumes.get(0).problem()).contains(dashed(SECOND)).contains("not in this image");
-    assertThat(volumes.get(1).problem()).contains("kind thin");
+    assertThat(volumes.get(1).problem()).contains("kind cache");
     assertThat(volumes.get(1).length()).isEqualTo(4 * 4096);
   }
 
@@ -180,8 +182,8 @@ class LvmReaderTest {
             segment(0, 4, "type = \"striped\" stripe_size = 0 stripes = [\"pv0\", 0, \"pv1\", 0]"),
             segment(0, 4, "type = \"striped\" stripes = [ ]"))) {
       first.text(group(1, volume("bad", bad) + LINEAR), 512);
-      LvmReader.Result result = read(first.at(0), second.at(0));
-      LogicalVolume volume = result.volumes().getFirst();
+      Assembly result = read(first.at(0), second.at(0));
+      Volume volume = result.volumes().getFirst();
       assertThat(volume.name()).isEqualTo("vg/bad");
       assertThat(volume.map()).as(bad).isNull();
       assertThat(result.volumes().get(1).map()).isNotNull();
@@ -195,9 +197,9 @@ class LvmReaderTest {
         new int[] {512, 530, 600, TestPv.AREA + 30, TestPv.AREA + 41, TestPv.AREA + 700}) {
       byte[] before = first.bytes.clone();
       first.bytes[at] ^= 1;
-      LvmReader.Result result = read(first.at(0), second.at(0));
+      Assembly result = read(first.at(0), second.at(0));
       assertThat(result.volumes()).isEmpty();
-      assertThat(result.volumeProblems().getFirst()).isNotNull();
+      assertThat(result.problems()).hasSize(1);
       System.arraycopy(before, 0, first.bytes, 0, before.length);
     }
   }
@@ -236,7 +238,7 @@ class LvmReaderTest {
   private void check(byte[] text) throws IOException {
     first.text(new String(text, StandardCharsets.ISO_8859_1), 512);
     ByteSource space = new MemorySource("space", first.bytes);
-    for (LogicalVolume volume : read(first.at(0)).volumes()) {
+    for (Volume volume : read(first.at(0)).volumes()) {
       VolumeMap map = volume.map();
       if (map != null) {
         VolumeSource.open(space, volume.name(), map).close();

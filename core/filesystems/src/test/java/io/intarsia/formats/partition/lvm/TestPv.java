@@ -2,6 +2,8 @@ package io.intarsia.formats.partition.lvm;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.VolumeMap;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
@@ -60,8 +62,9 @@ final class TestPv {
     return this;
   }
 
-  PhysicalVolume at(long place) {
-    return new PhysicalVolume(new MemorySource("pv", bytes), place);
+  Member at(long place) {
+    return new Member(
+        "pv", new MemorySource("pv", bytes), VolumeMap.of(place, bytes.length), null, null);
   }
 
   private int crc(int from, int to) {

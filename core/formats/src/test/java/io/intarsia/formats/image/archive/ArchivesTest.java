@@ -230,6 +230,7 @@ class ArchivesTest {
         "Rar!\u001A\u0007",
         "070701",
         "MSWIM\0\0\0",
+        "\u00BE\u00BA\u00FE\u00CA\0\0\0\0",
         "LZIP\u0001"
       })
   void otherArchivesAreRefusedByName(String magic) throws IOException {

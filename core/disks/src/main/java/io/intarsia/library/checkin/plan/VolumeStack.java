@@ -1,0 +1,298 @@
+package io.intarsia.library.checkin.plan;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.signature.Containers;
+import io.intarsia.formats.partition.Assembly;
+import io.intarsia.formats.partition.Member;
+import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.Partition;
+import io.intarsia.formats.partition.PartitionTable;
+import io.intarsia.formats.partition.PartitionTables;
+import io.intarsia.formats.partition.PartitionTypes;
+import io.intarsia.formats.partition.Volume;
+import io.intarsia.formats.partition.VolumeManager;
+import io.intarsia.formats.partition.VolumeMap;
+import io.intarsia.formats.partition.VolumeSource;
+import io.intarsia.formats.partition.lvm.LvmReader;
+import io.intarsia.formats.partition.md.MdReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the volumes on an image's partitions, and those on other volumes. A manager's members may
+ * lie at any depth, so all managers are asked again until no further member appears.
+ */
+final class VolumeStack {
+  private static final int MAX_DEPTH = 8;
+  private static final String AS_BLOCKS = "; stored as blocks";
+
+  /** By the signature of their members. */
+  private final Map<String, VolumeManager> managers = new TreeMap<>();
+
+  private final ByteSource space;
+  private final List<ImagePlan.Disk> disks;
+  private final PlaceReader reader;
+  private final List<Layer> partitions = new ArrayList<>();
+
+  /** The partitions, followed by the volumes in order of depth. */
+  record Result(List<PlacePlan> places, List<Mirror> mirrors) {}
+
+  /** A place with {@code depth} others below it; {@code member} is null if nothing can be on it. */
+  private record Layer(PlacePlan plan, @Nullable Member member, int depth) {
+    String name() {
+      return plan.place().name();
+    }
+
+    @Nullable Volume volume() {
+      return plan.place() instanceof Place.OfVolume at ? at.volume() : null;
+    }
+  }
+
+  VolumeStack(ByteSource space, List<ImagePlan.Disk> disks, PlaceReader reader) {
+    this.space = space;
+    this.disks = disks;
+    this.reader = reader;
+    managers.put(Containers.LVM, members -> LvmReader.read(space, members));
+    managers.put(Containers.MD, MdReader::read);
+  }
+
+  /** Identifies a partition of a disk, and adds it. */
+  PlacePlan probe(Place.OfPartition place, Member disk) throws IOException {
+    Member member = member(place.name(), place.map(), place.partition(), disk);
+    partitions.add(new Layer(reader.probe(place, member), member, 0));
+    return partitions.getLast().plan;
+  }
+
+  /** Adds a partition that is not looked into. */
+  void add(PlacePlan partition) {
+    partitions.add(new Layer(partition, null, 0));
+  }
+
+  int size() {
+    return partitions.size();
+  }
+
+  /** If the volumes are nested too deeply, none is listed, and their partitions count as unread. */
+  Result assemble() throws IOException {
+    List<Layer> known = partitions;
+    for (int i = 0; i < MAX_DEPTH; i++) {
+      Round round = new Round(known);
+      round.run();
+      if (members(round.layers).equals(members(known))) {
+        return round.result();
+      }
+      known = round.layers;
+    }
+    return new Result(partitions.stream().map(Layer::plan).toList(), List.of());
+  }
+
+  /** Everything about the managers' members that their volumes depend on. */
+  private List<Object> members(List<Layer> layers) {
+    List<Object> members = new ArrayList<>();
+    for (Layer layer : layers) {
+      Volume volume = layer.volume();
+      String signature = layer.plan.signature();
+      if (layer.member != null && signature != null && managers.containsKey(signature)) {
+        members.add(List.of(layer.name(), signature, layer.member.map().segments()));
+        members.add(volume == null ? List.of() : Arrays.asList(volume.kind(), volume.sharing()));
+      }
+    }
+    return members;
+  }
+
+  private Member member(
+      String name, VolumeMap map, @Nullable Partition partition, @Nullable Member disk)
+      throws IOException {
+    return new Member(name, VolumeSource.open(space, name, map), map, partition, disk);
+  }
+
+  /** The volumes that can be assembled from the places of the previous round. */
+  private final class Round {
+    private final List<Layer> known;
+    private final Map<String, Layer> byName = new HashMap<>();
+    private final List<Layer> layers = new ArrayList<>(partitions);
+    private final List<Mirror> mirrors = new ArrayList<>();
+    private final Map<String, Integer> names = new HashMap<>();
+
+    /** The containers that were read. Their problems are only those in {@link #problems}. */
+    private final Set<String> opened = new HashSet<>();
+
+    private final Map<String, String> problems = new HashMap<>();
+    private long fragments;
+
+    Round(List<Layer> known) {
+      this.known = known;
+      known.forEach(layer -> byName.put(layer.name(), layer));
+      partitions.forEach(layer -> names.put(layer.name(), 1));
+    }
+
+    void run() throws IOException {
+      List<Volume> volumes = new ArrayList<>();
+      for (Map.Entry<String, VolumeManager> manager : managers.entrySet()) {
+        List<Member> members = new ArrayList<>();
+        for (Layer layer : known) {
+          if (layer.member != null && manager.getKey().equals(layer.plan.signature())) {
+            members.add(layer.member);
+            opened.add(layer.name());
+          }
+        }
+        if (!members.isEmpty()) {
+          Assembly assembly = manager.getValue().read(members);
+          volumes.addAll(assembly.volumes());
+          problems.putAll(assembly.problems());
+          mirrors.addAll(assembly.mirrors());
+        }
+      }
+      for (Layer partition : partitions) {
+        addPartitions(partition);
+      }
+      volumes.sort(Comparator.comparingInt(volume -> below(volume).getLast().depth));
+      for (Volume volume : volumes) {
+        addVolume(volume, below(volume), null);
+      }
+      layers.sort(Comparator.comparingInt(Layer::depth));
+    }
+
+    Result result() {
+      List<PlacePlan> places = new ArrayList<>();
+      for (Layer layer : layers) {
+        PlacePlan plan = layer.plan;
+        places.add(
+            opened.contains(layer.name())
+                ? new PlacePlan(plan.place(), plan.signature(), null, problems.get(layer.name()))
+                : plan);
+      }
+      return new Result(places, mirrors);
+    }
+
+    /** A volume's members, the deepest last. */
+    private List<Layer> below(Volume volume) {
+      return volume.members().stream()
+          .sorted()
+          .map(name -> Objects.requireNonNull(byName.get(name)))
+          .sorted(Comparator.comparingInt(Layer::depth))
+          .toList();
+    }
+
+    /** Whether another volume may be added. If not, that becomes a problem of its member. */
+    private boolean hasRoom(Layer member) {
+      boolean hasRoom =
+          layers.size() < PlanLimits.MAX_PLACES && fragments <= 2L * VolumeMap.MAX_SEGMENTS;
+      if (!hasRoom) {
+        problems.putIfAbsent(member.name(), "the image has too many volumes" + AS_BLOCKS);
+      }
+      return hasRoom;
+    }
+
+    /** The partition is null unless the volume is one of its only member's. */
+    private void addVolume(Volume found, List<Layer> below, @Nullable Partition partition)
+        throws IOException {
+      VolumeMap map = found.map();
+      if (!hasRoom(below.getFirst())) {
+        return;
+      }
+      Place.OfVolume place = new Place.OfVolume(disk(map, below), stacked(found, below));
+      int depth = below.getLast().depth + 1;
+      if (map == null) {
+        layers.add(
+            new Layer(new PlacePlan(place, null, null, found.problem() + AS_BLOCKS), null, depth));
+        return;
+      }
+      fragments += map.segments().size();
+      Member member =
+          member(place.name(), map, partition, partition == null ? null : below.getFirst().member);
+      PlacePlan plan = reader.probe(place, member);
+      if (plan.signature() == null && plan.problem() == null) {
+        if (partition != null && PartitionTypes.holdsNoFiles(partition.type())) {
+          return; // the manifest has no field for the type that shows it to be harmless
+        }
+        if (!place.isMapStored()
+            && map.segments().stream().anyMatch(each -> each.areaBytes() > 0)) {
+          plan = plan.withProblem("unrecognized data" + AS_BLOCKS);
+        }
+      }
+      layers.add(new Layer(plan, member, depth));
+      addPartitions(layers.getLast());
+    }
+
+    /**
+     * Adds what a volume inherits from its members, and makes its name unique with a suffix that
+     * LVM does not allow. Groups on two disks may have the same name, or be called {@code d1}.
+     */
+    private Volume stacked(Volume volume, List<Layer> below) {
+      int same = names.merge(volume.name(), 1, Integer::sum);
+      Volume deepest = below.getLast().volume();
+      String sharing = volume.sharing();
+      for (Layer layer : below) {
+        Volume lower = layer.volume();
+        sharing = sharing == null && lower != null ? lower.sharing() : sharing;
+      }
+      return new Volume(
+          same == 1 ? volume.name() : volume.name() + "~" + same,
+          volume.uuid(),
+          deepest == null ? volume.kind() : volume.kind() + " on " + deepest.kind(),
+          volume.length(),
+          volume.map(),
+          volume.problem(),
+          volume.members(),
+          sharing);
+    }
+
+    /** Adds the partitions of a place that holds a partition table. */
+    private void addPartitions(Layer outer) throws IOException {
+      Member disk = outer.member;
+      if (disk == null
+          || !PlaceReader.isTable(outer.plan.signature())
+          || outer.depth >= MAX_DEPTH) {
+        return;
+      }
+      opened.add(disk.name());
+      PartitionTable table = PartitionTables.read(disk.source());
+      if (!table.hasPartitions() || table.neededBytes() > disk.map().size()) {
+        problems.put(disk.name(), "the partition table inside is damaged or truncated");
+      }
+      try {
+        for (Partition partition : table.partitions()) {
+          if (!hasRoom(outer)) {
+            break;
+          }
+          VolumeMap map = disk.map().slice(partition.offset(), partition.length());
+          String name = disk.name() + "/" + partition.name();
+          String uuid = Objects.requireNonNullElse(partition.uuid(), "");
+          addVolume(
+              new Volume(name, uuid, "partition", map.size(), map, null, Set.of(disk.name()), null),
+              List.of(outer),
+              partition);
+        }
+      } catch (MalformedException | UnsupportedException e) {
+        problems.put(disk.name(), Volume.reason(e) + AS_BLOCKS);
+      }
+    }
+  }
+
+  /** The disk that holds a volume's first mapped byte, or else its first member. */
+  private int disk(@Nullable VolumeMap map, List<Layer> below) {
+    for (VolumeMap.Segment segment : map == null ? List.<VolumeMap.Segment>of() : map.segments()) {
+      if (!segment.areas().isEmpty()) {
+        int disk = 0;
+        while (disks.get(disk).end() <= segment.areas().getFirst()) {
+          disk++;
+        }
+        return disk;
+      }
+    }
+    return below.getFirst().plan.place().disk();
+  }
+}
