@@ -1,13 +1,17 @@
 @import io.intarsia.library.compare.PackageComparison
+@import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.packages.InstalledPackage
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Shown
 @import io.intarsia.server.page.VersionPair
+@import java.util.List
 @param Frame frame
 @param VersionPair sides
 @param PackageComparison packages
+@param List<Unexamined> unexamined
 @template.layout(frame = frame, content = @`
 @template.compare-head(sides = sides, current = "packages")
+@template.unexamined(parts = unexamined)
 <p>${packages.upgraded().size()} upgraded, ${packages.downgraded().size()} downgraded, <span class="added">${packages.added().size()} added</span>, <span class="removed">${packages.removed().size()} removed</span></p>
 <table class="cards">
 <thead><tr><th>Package</th><th>Change</th><th>${sides.from()}</th><th>${sides.to()}</th></tr></thead>

@@ -1,3 +1,4 @@
+@import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.server.page.ComparedFile
 @import io.intarsia.server.page.ComparedFiles
 @import io.intarsia.server.page.Frame
@@ -8,8 +9,10 @@
 @param Frame frame
 @param VersionPair sides
 @param ComparedFiles files
+@param List<Unexamined> unexamined
 @template.layout(frame = frame, content = @`
 @template.compare-head(sides = sides, current = "files")
+@template.unexamined(parts = unexamined)
 <p><span class="added">${files.added()} added</span>, <span class="removed">${files.removed()} removed</span>, ${files.changed()} changed
 @if(!files.in().isEmpty())
  in <code>${Shown.name(files.in())}</code> · <a href="${sides.address().toString()}">all directories</a>

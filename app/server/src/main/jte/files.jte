@@ -11,5 +11,6 @@
 <nav class="path" aria-label="Path"><a href="${head.image().of().toString()}">Version ${head.image().version()}</a><span>:</span>@if(!head.part().isEmpty())<a href="${head.to(0).toString()}">${Shown.name(head.part())}</a><span>:</span>@endif<a href="${head.to(0).toString()}" title="Root directory">/</a>@for(int i = 0; i < head.names().size(); i++)@if(i > 0)<span>/</span>@endif<a href="${head.to(i + 1).toString()}" aria-current="${i + 1 == head.names().size() ? "page" : null}">${Shown.name(head.names().get(i))}</a>@endfor</nav>
 <span class="end">${actions}</span>
 </div>
+@template.unexamined(parts = head.unexamined())
 ${content}
 `)

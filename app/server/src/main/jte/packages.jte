@@ -1,14 +1,17 @@
+@import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.packages.InstalledPackage
 @import io.intarsia.packages.InstalledSoftware
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
 @import io.intarsia.server.page.Paginated
 @import io.intarsia.server.page.Shown
+@import java.util.List
 @param Frame frame
 @param ImageHeader head
 @param InstalledSoftware software
 @param String filter
 @param Paginated<InstalledPackage> packages
+@param List<Unexamined> unexamined
 @template.image(frame = frame, head = head, content = @`
 <form class="bar" action="${head.of("packages").toString()}">
 <a href="${head.of().toString()}">Version ${head.version()}</a>
@@ -16,6 +19,7 @@
 <button class="quiet">Filter</button>
 @if(software != null)<span class="muted">${Shown.count(packages.total())} packages</span>@endif
 </form>
+@template.unexamined(parts = unexamined)
 @if(software == null)
 @template.later(what = "Reading the package list.")
 @else

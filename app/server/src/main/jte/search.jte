@@ -1,5 +1,6 @@
-@import io.intarsia.server.page.PageUrl
+@import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.SearchResultView
 @import io.intarsia.server.page.Shown
 @import io.intarsia.server.search.Kind
@@ -10,6 +11,7 @@
 @param Kind only
 @param String row
 @param List<SearchResultView> found
+@param List<Unexamined> unexamined
 @template.layout(frame = frame, content = @`
 @if(!text.hint().isEmpty())
 <p class="notice">${text.hint()}</p>
@@ -61,6 +63,7 @@
 @if(!SearchResultView.nothing(found).isEmpty())
 <p>${SearchResultView.nothing(found)}</p>
 @endif
+@template.unexamined(parts = unexamined)
 @if(text.sha256() != null)
 <p class="muted">A SHA-256 search covers all versions that you can read, and the file contents of default versions. A disk is found only after <code>intarsia digest</code> has computed its hash.</p>
 @elseif(only != Kind.IMAGES)

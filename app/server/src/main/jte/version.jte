@@ -1,11 +1,13 @@
+@import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.library.view.VersionDetails
 @import io.intarsia.packages.InstalledSoftware
 @import io.intarsia.remote.download.Origin
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Downloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
+@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Shown
+@import java.util.List
 @param Frame frame
 @param ImageHeader head
 @param VersionDetails details
@@ -13,6 +15,7 @@
 @param Downloads downloads
 @param String before
 @param io.intarsia.store.StoreLocation store
+@param List<Unexamined> unexamined
 !{String reference = details.summary().image() + "@" + details.summary().version();}
 !{var system = software == null ? null : software.system();}
 @template.image(frame = frame, head = head, content = @`
@@ -65,6 +68,7 @@
 <dt>Source format</dt><dd>${details.format()}</dd>
 @if(details.droppedBytes() > 0)<dt>Stored as zeros</dt><dd>${Shown.size(details.droppedBytes())}, as requested at check-in</dd>@endif
 </dl>
+@template.unexamined(parts = unexamined)
 @for(String note : Origin.otherNotes(details.notes()))<p class="notice">${Shown.name(note)}</p>@endfor
 @for(String part : details.leftOut())<p class="notice">Not stored: ${Shown.name(part)}</p>@endfor
 

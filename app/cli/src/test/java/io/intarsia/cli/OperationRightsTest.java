@@ -31,6 +31,7 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
@@ -249,6 +250,22 @@ class OperationRightsTest {
           newVersion();
           return user.library.withUnreadText(word());
         });
+    lists(
+        "Coverage.ofImages(String,boolean)",
+        user -> {
+          byte[] luks = newBlock();
+          System.arraycopy(HexFormat.of().parseHex("4c554b53babe"), 0, luks, 0, 6);
+          administrator.checkIn(request(Files.write(home.resolve("luks"), luks), "secret"), SILENT);
+          return Coverage.of(user.library).ofImages(null, true);
+        });
+    of(
+        READER,
+        "Coverage.ofVersion(ImageReference)",
+        user -> Coverage.of(user.library).ofVersion(SECRET));
+    of(
+        READER,
+        "Coverage.ofPath(PathReference)",
+        user -> Coverage.of(user.library).ofPath(path("secret:/word")));
     lists("Library.similarity(List,boolean)", user -> user.library.similarity(List.of(), false));
     lists("Library.ancestors(ImageReference)", user -> user.library.ancestors(OPEN));
     lists(
@@ -1122,6 +1139,7 @@ class OperationRightsTest {
             Transfer.class,
             Contents.class,
             SpaceService.class,
+            Coverage.class,
             RecoveryService.class,
             PublishService.class,
             BackupRecords.class)) {

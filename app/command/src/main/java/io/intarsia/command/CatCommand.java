@@ -23,6 +23,7 @@ final class CatCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    unexamined(library).of(path.get()).warn();
     OutputStream out = new BufferedOutputStream(program.streams().out(), BUFFER_BYTES);
     library.cat(path.get(), out);
     out.flush();

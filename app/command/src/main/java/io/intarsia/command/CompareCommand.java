@@ -82,6 +82,15 @@ final class CompareCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    UnexaminedParts unexamined = unexamined(library);
+    for (Side side : List.of(a.get(), b.get())) {
+      if (side.path == null) {
+        unexamined.of(side.image);
+      } else {
+        unexamined.of(side.path);
+      }
+    }
+    unexamined.warn();
     if (packages.get()) {
       comparePackages(library);
     } else if (patch.get()) {
@@ -89,7 +98,7 @@ final class CompareCommand extends LibraryCommand {
         patch(library, each -> text.text(each.patch()));
       }
     } else if (stat.get()) {
-      countLines(library);
+      countLines(library, unexamined);
     } else {
       compareFiles(library);
     }
@@ -106,11 +115,13 @@ final class CompareCommand extends LibraryCommand {
     }
   }
 
-  private void countLines(Library library) throws IOException {
+  private void countLines(Library library, UnexaminedParts unexamined) throws IOException {
     printResult(
         json -> {
           json.array();
           patch(library, each -> ChangedLinesReport.json(json, each));
+          unexamined.addTo(
+              json, _ -> json.object().put("path", "").put("added", 0).put("removed", 0));
           json.endArray();
         },
         text -> {

@@ -87,6 +87,11 @@ final class ExtractCommand extends LibraryCommand {
   }
 
   private ExtractResult extract(Library library) throws IOException {
+    UnexaminedParts unexamined = unexamined(library);
+    for (PathReference each : paths()) {
+      unexamined.of(each);
+    }
+    unexamined.warn();
     List<PathReference> expanded = new ArrayList<>();
     for (PathReference each : paths()) {
       expanded.addAll(library.expand(each));

@@ -178,6 +178,11 @@ public final class Intarsia extends Command {
     return streams.environment().containsKey(ProgressTicks.VARIABLE);
   }
 
+  /** Whether a server runs this command for a client, who sees only its document. */
+  boolean isRunByServer() {
+    return context != null;
+  }
+
   /** Whether success messages are suppressed. */
   public boolean isQuiet() {
     return quiet.get();

@@ -49,6 +49,7 @@ final class InventoryCommand extends LibraryCommand {
             HostFiles.path(directory.get()), defaultOnly.get(), spreadsheet.get(), partsOnly.get());
     Inventory.Result result =
         new Inventory(library, request, program::note).run(program.progress());
+    unexamined(library).ofImages(null, !defaultOnly.get(), _ -> true).warn();
     report(result);
     return result.damaged() == 0 ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }

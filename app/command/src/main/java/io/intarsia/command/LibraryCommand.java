@@ -95,6 +95,11 @@ public abstract class LibraryCommand extends Subcommand {
     return new RetentionOptions(this);
   }
 
+  /** Starts to collect what a result does not cover. Each command that reads guests' files must. */
+  protected final UnexaminedParts unexamined(Library library) {
+    return new UnexaminedParts(program, library);
+  }
+
   /** Records the work in the store's history. A server does that for its jobs and clients. */
   final <T> T recorded(Library library, String object, CommandRuns.Work<T> work)
       throws IOException {

@@ -4,9 +4,12 @@ import io.intarsia.command.report.FileReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 final class LsCommand extends LibraryCommand {
   private final Argument<Boolean> recursive = flag("-R", "List subdirectories recursively.");
@@ -32,10 +35,16 @@ final class LsCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    List<Unexamined> unreported = new ArrayList<>(unexamined(library).of(path.get()).warn().all());
     printResult(
         json -> {
           json.array();
-          list(library, file -> FileReport.json(json.object(), file).endObject());
+          list(
+              library,
+              file -> {
+                UnexaminedParts.json(FileReport.json(json.object(), file), unreported).endObject();
+                unreported.clear();
+              });
           json.endArray();
         },
         text -> list(library, file -> FileReport.text(text, file)));

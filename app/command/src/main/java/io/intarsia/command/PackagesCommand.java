@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -70,7 +71,9 @@ final class PackagesCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     PackagesReport report = new PackagesReport(all.get());
+    UnexaminedParts unexamined = unexamined(library);
     if (all.get()) {
+      unexamined.ofImages(null, !defaultOnly.get(), _ -> true);
       for (ImageSummary each : library.list()) {
         for (VersionSummary version : library.versions(each.name())) {
           if (version.isDefault() || !defaultOnly.get()) {
@@ -79,14 +82,22 @@ final class PackagesCommand extends LibraryCommand {
         }
       }
     } else {
+      unexamined.of(image.get());
       add(report, library, image.get());
     }
     if (report.isEmpty() && !program.json()) {
       program.hint("no packages found");
     } else {
-      printResult(report::json, report::text);
+      printResult(json -> json(json, report, unexamined), report::text);
     }
+    unexamined.warn();
     return ExitStatus.DONE;
+  }
+
+  static void json(JsonOutput json, PackagesReport report, UnexaminedParts unexamined) {
+    report.json(json.array());
+    unexamined.addTo(json, _ -> report.beginEmpty(json));
+    json.endArray();
   }
 
   private void add(PackagesReport report, Library library, ImageReference version)

@@ -93,12 +93,14 @@ final class SbomCommand extends LibraryCommand {
     for (String note : software.notes()) {
       program.note(name + ": " + note);
     }
+    List<String> notes = new ArrayList<>(software.notes());
+    unexamined(library).of(version).warn().all().forEach(part -> notes.add(part.message()));
     return new Bill(
         name,
         number,
         details.summary().id(),
         Instant.parse(details.summary().created()),
         disks,
-        software);
+        new InstalledSoftware(software.system(), software.packages(), notes));
   }
 }

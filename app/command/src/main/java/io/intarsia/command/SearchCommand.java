@@ -9,6 +9,7 @@ import io.intarsia.command.terminal.FileRanges;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.search.FileConditions;
@@ -20,6 +21,7 @@ import io.intarsia.library.search.SearchVisitor;
 import io.intarsia.library.search.UnhashedFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -114,9 +116,15 @@ public final class SearchCommand extends LibraryCommand {
             : null;
     Predicate<@Nullable Integer> isSelected =
         version -> selectedVersion == null || selectedVersion.equals(version);
-    return packages.get().isEmpty()
-        ? searchFiles(library, isSelected)
-        : searchPackages(library, isSelected);
+    UnexaminedParts unexamined =
+        unexamined(library).ofImages(imageName(), !defaultOnly.get(), isSelected);
+    if (packages.get().isEmpty()) {
+      searchFiles(library, isSelected, unexamined);
+    } else {
+      searchPackages(library, isSelected, unexamined);
+    }
+    unexamined.warn();
+    return ExitStatus.DONE;
   }
 
   private @Nullable String imageName() {
@@ -138,7 +146,8 @@ public final class SearchCommand extends LibraryCommand {
         });
   }
 
-  private int searchPackages(Library library, Predicate<@Nullable Integer> isSelected)
+  private void searchPackages(
+      Library library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     PackagesReport report = new PackagesReport(true);
     library.searchPackages(
@@ -154,18 +163,19 @@ public final class SearchCommand extends LibraryCommand {
               ? "no version has a matching package"
               : "no version has all of these packages");
     } else {
-      printResult(report::json, report::text);
+      printResult(json -> PackagesCommand.json(json, report, unexamined), report::text);
     }
-    return ExitStatus.DONE;
   }
 
-  private int searchFiles(Library library, Predicate<@Nullable Integer> isSelected)
+  private void searchFiles(
+      Library library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     SearchQuery query = query();
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
         search(library, query, isSelected, hit -> beginHit(json, hit).endObject());
+        unexamined.addTo(json, part -> beginEmptyHit(json, part));
         json.endArray();
       }
     } else {
@@ -188,7 +198,6 @@ public final class SearchCommand extends LibraryCommand {
               .filter(each -> isSelected.test(each.version()))
               .toList());
     }
-    return ExitStatus.DONE;
   }
 
   private void warnIfNotHashed(List<SearchHit> files) {
@@ -255,5 +264,22 @@ public final class SearchCommand extends LibraryCommand {
         .put("version", hit.version())
         .put("partition", hit.partition());
     return FileReport.json(json, hit.file());
+  }
+
+  /** Like {@link #beginHit}, for an element that names a part of a version instead of a file. */
+  public static JsonOutput beginEmptyHit(JsonOutput json, Unexamined part) {
+    return json.object()
+        .put("image", part.version().name())
+        .put("version", Objects.requireNonNull(part.version().version()))
+        .put("partition", part.partition())
+        .put("path", "")
+        .put("type", "")
+        .put("mode", "0000")
+        .put("uid", 0)
+        .put("gid", 0)
+        .put("size", 0)
+        .put("mtime", "1970-01-01T00:00:00Z")
+        .put("sha256", (String) null)
+        .put("target", (String) null);
   }
 }

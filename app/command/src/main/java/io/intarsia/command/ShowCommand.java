@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.ShowReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -31,9 +32,23 @@ final class ShowCommand extends LibraryCommand {
     InstalledSoftware software =
         library.software(new ImageReference(version.image(), version.version()));
     ImageSummary imageSummary = library.image(version.image());
+    warnOfUnlisted(library, details);
     printResult(
         json -> ShowReport.json(json, details, software, imageSummary),
         text -> ShowReport.text(text, details, software, imageSummary));
     return ExitStatus.DONE;
+  }
+
+  /** Warns of the parts that were not examined, unless the report gives a problem for them. */
+  private void warnOfUnlisted(Library library, VersionDetails details) throws IOException {
+    VersionSummary version = details.summary();
+    for (Unexamined part :
+        unexamined(library).of(new ImageReference(version.image(), version.version())).all()) {
+      if (details.disks().stream()
+          .flatMap(disk -> disk.partitions().stream())
+          .noneMatch(place -> place.name().equals(part.partition()) && place.problem() != null)) {
+        program.note(part.text());
+      }
+    }
   }
 }

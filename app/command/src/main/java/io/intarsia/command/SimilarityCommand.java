@@ -8,6 +8,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.similarity.SharedBytes;
 import java.io.IOException;
@@ -63,11 +64,19 @@ final class SimilarityCommand extends LibraryCommand {
     program
         .output()
         .reportToJob(JobResult.of("measured the shared data", null, text -> text(text, all)));
-    printList(all, SimilarityCommand::json, text -> text(text, all));
+    UnexaminedParts unexamined = unexamined(library);
+    if (images.get().size() <= 1) {
+      unexamined.ofImages(null, false, _ -> true);
+    }
+    for (ImageReference each : images.get()) {
+      unexamined.of(each);
+    }
+    printList(all, (json, each) -> json(json, each, unexamined.all()), text -> text(text, all));
+    unexamined.warn();
     return ExitStatus.DONE;
   }
 
-  private static void json(JsonOutput json, SharedBytes each) {
+  private static void json(JsonOutput json, SharedBytes each, List<Unexamined> parts) {
     json.object()
         .put("name", each.name())
         .put("versions", each.versions().stream().map(ImageReference::toString).toList())
@@ -81,7 +90,9 @@ final class SimilarityCommand extends LibraryCommand {
           .put("sharedBytes", other.sharedBytes())
           .endObject();
     }
-    json.endArray().endObject();
+    List<Unexamined> own =
+        parts.stream().filter(part -> each.versions().contains(part.version())).toList();
+    UnexaminedParts.json(json.endArray(), own).endObject();
   }
 
   /** For each image, the data shared with any other, and the most similar image. */

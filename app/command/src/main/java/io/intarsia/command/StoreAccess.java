@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 
@@ -99,6 +101,18 @@ public final class StoreAccess {
   /** The store that {@code --store} names, or null. */
   public @Nullable String storeOption() throws IOException {
     return store.isAbsent() ? null : WhereCommand.text(store.get());
+  }
+
+  /** The given options that select and unlock the store, for a command that is suggested. */
+  List<String> options() throws IOException {
+    List<String> words = new ArrayList<>();
+    if (!store.isAbsent()) {
+      words.addAll(List.of("--store", WhereCommand.text(store.get())));
+    }
+    if (!keyFile.isAbsent()) {
+      words.addAll(List.of("--key-file", keyFile.get().toAbsolutePath().toString()));
+    }
+    return words;
   }
 
   /** The store that the host's configuration file names, or null. */

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.OutputStream;
@@ -21,12 +22,13 @@ class CommandDocumentsTest {
         (Library)
             Proxy.newProxyInstance(
                 Library.class.getClassLoader(),
-                new Class<?>[] {Library.class},
-                (_, method, _) ->
+                new Class<?>[] {Library.class, Coverage.Provider.class, Coverage.class},
+                (proxy, method, _) ->
                     switch (method.getName()) {
+                      case "coverage" -> proxy;
                       case "extractTar" ->
                           new ExtractResult(List.of(), 0, List.of(new byte[] {'/', 'a'}), 0);
-                      case "expand", "damages" -> List.of();
+                      case "expand", "damages", "ofPath" -> List.of();
                       default -> null;
                     });
     assertThatThrownBy(() ->

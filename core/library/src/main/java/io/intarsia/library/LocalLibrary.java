@@ -27,6 +27,8 @@ import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.FoundDifferences;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.StoredCoverage;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.deploy.Deploy;
@@ -124,7 +126,6 @@ import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.FileVisitor;
-import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.OpenDisk;
 import io.intarsia.library.view.ShowVersion;
 import io.intarsia.library.view.VersionDetails;
@@ -159,6 +160,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalLibrary
     implements Library,
         SpaceService.Provider,
+        Coverage.Provider,
         StableFiles.Provider,
         LocalPublications.LocalProvider,
         RecoveryService.Provider,
@@ -376,6 +378,11 @@ final class LocalLibrary
   }
 
   @Override
+  public Coverage coverage() {
+    return new StoredCoverage(workspaces);
+  }
+
+  @Override
   public StableFiles stableFiles() {
     return stableFiles;
   }
@@ -440,10 +447,9 @@ final class LocalLibrary
   @Override
   public void ls(PathReference path, boolean recursive, FileVisitor visitor) throws IOException {
     workspaces.run(workspace -> {
-      MountedPath start =
-          new VersionTree(workspace, find(workspace, path.image())).require(path, false);
-      new FileLister(workspace.objects(), new ContentDigests(workspace))
-          .list(start, recursive, visitor);
+      VersionTree tree = new VersionTree(workspace, find(workspace, path.image()));
+      new FileLister(tree.reader()::readObject, new ContentDigests(workspace))
+          .list(tree.require(path, false), recursive, visitor);
     });
   }
 
@@ -459,9 +465,7 @@ final class LocalLibrary
   @Override
   public Comparison compare(ImageReference a, ImageReference b) throws IOException {
     FoundDifferences found = new FoundDifferences();
-    workspaces.run(workspace ->
-        CompareVersions.compare(
-            workspace.objects(), manifest(workspace, a), manifest(workspace, b), found));
+    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b, found));
     return found.result();
   }
 
@@ -476,8 +480,7 @@ final class LocalLibrary
   public void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException {
     workspaces.run(workspace -> {
       PatchVersions patch = new PatchVersions();
-      CompareVersions.compare(
-          workspace.objects(), manifest(workspace, a), manifest(workspace, b), patch);
+      CompareVersions.compare(workspace, a, b, patch);
       patch.visit(workspace.store().reader(), visitor);
     });
   }
@@ -489,11 +492,6 @@ final class LocalLibrary
       CompareVersions.compare(workspace, a, b, patch);
       patch.visit(workspace.store().reader(), visitor);
     });
-  }
-
-  private static Fingerprint manifest(Workspace workspace, ImageReference reference)
-      throws IOException {
-    return find(workspace, reference).manifest();
   }
 
   @Override
@@ -695,7 +693,7 @@ final class LocalLibrary
   public List<PathReference> expand(PathReference pattern) throws IOException {
     return workspaces.call(workspace -> {
       VersionTree tree = new VersionTree(workspace, find(workspace, pattern.image()));
-      return new PathPattern(workspace.objects(), tree).expand(pattern);
+      return new PathPattern(tree.reader()::readObject, tree).expand(pattern);
     });
   }
 

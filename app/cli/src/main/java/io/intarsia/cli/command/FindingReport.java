@@ -4,6 +4,7 @@ import io.intarsia.command.SearchCommand;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.SearchHit;
@@ -56,7 +57,7 @@ final class FindingReport implements ScanVisitor {
         .add(hit.version());
   }
 
-  ScanSummary tally(List<ImageReference> scanned, boolean isComplete) {
+  ScanSummary tally(List<ImageReference> scanned, boolean isComplete, List<Unexamined> unexamined) {
     Map<ImageReference, List<String>> found = new HashMap<>();
     files.forEach((file, versions) -> {
       String path =
@@ -67,7 +68,7 @@ final class FindingReport implements ScanVisitor {
               .computeIfAbsent(new ImageReference(file.image, version), _ -> new ArrayList<>())
               .add(text));
     });
-    ScanSummary tally = new ScanSummary();
+    ScanSummary tally = new ScanSummary(unexamined);
     scanned.forEach(
         version -> tally.add(version, found.getOrDefault(version, List.of()), isComplete));
     return tally;

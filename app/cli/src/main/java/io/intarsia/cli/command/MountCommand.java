@@ -19,6 +19,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.edit.FlushImage;
@@ -209,7 +210,7 @@ final class MountCommand extends LibraryCommand {
                 created.notes().forEach(program::note);
                 defaults.afterCommit(created).forEach(program::note);
               });
-      Node top = what == null ? folder.all(live, flush::run) : files(folder, what);
+      Node top = what == null ? folder.all(live, flush::run) : files(library, folder, what);
       Set<MountFlag> flags = flags(UNTRUSTED);
       if (what != null) {
         flags.add(MountFlag.READ_ONLY);
@@ -264,11 +265,12 @@ final class MountCommand extends LibraryCommand {
     return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:" + which);
   }
 
-  private static Node files(LibraryFolder folder, String what) throws IOException {
+  private Node files(Library library, LibraryFolder folder, String what) throws IOException {
     int colon = what.indexOf(':');
     String partition = colon < 0 ? null : what.substring(colon + 1);
-    return folder.files(
-        ImageReference.parse(colon < 0 ? what : what.substring(0, colon)), partition);
+    ImageReference image = ImageReference.parse(colon < 0 ? what : what.substring(0, colon));
+    unexamined(library).of(new PathReference(image, partition, new byte[] {'/'})).warn();
+    return folder.files(image, partition);
   }
 
   /** Returns the mount point, which must not hide the store. */

@@ -112,7 +112,7 @@ final class RebaseCommand extends DiskServingCommand {
       return gate.status(
           derivedFrom.isAbsent()
               ? runOne(new Rebase(library, images), request, defaults, gate)
-              : runAll(new DerivedImages(library, images), request, defaults, gate));
+              : runAll(library, new DerivedImages(library, images), request, defaults, gate));
     }
   }
 
@@ -130,6 +130,7 @@ final class RebaseCommand extends DiskServingCommand {
   private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion defaults, BootGate gate)
       throws IOException {
     defaults.beforeWorkOn(image.get()).forEach(program::note);
+    unexamined(rebase.library()).of(image.get()).of(onto.get()).warn();
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
     printReport(
         isRoutine(result),
@@ -153,7 +154,11 @@ final class RebaseCommand extends DiskServingCommand {
   }
 
   private int runAll(
-      DerivedImages derived, RebaseRequest request, DefaultVersion defaults, BootGate gate)
+      Library library,
+      DerivedImages derived,
+      RebaseRequest request,
+      DefaultVersion defaults,
+      BootGate gate)
       throws IOException {
     int[] worst = {ExitStatus.DONE};
     try (JsonOutput json = json();
@@ -168,6 +173,12 @@ final class RebaseCommand extends DiskServingCommand {
           outcome -> {
             RebaseResult result = outcome.result();
             worst[0] = Math.max(worst[0], status(result));
+            if (result != null) {
+              unexamined(library)
+                  .of(ImageReference.parse(result.image()))
+                  .of(ImageReference.parse(result.onto()))
+                  .warn();
+            }
             if (program.json()) {
               RebaseReport.json(json, outcome);
             } else if (result == null) {

@@ -3,12 +3,15 @@ package io.intarsia.cli.command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.SearchCommand;
+import io.intarsia.command.UnexaminedParts;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 final class ScanCommand extends LibraryCommand {
   private final Argument<List<ImageReference>> images =
@@ -96,7 +100,13 @@ final class ScanCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     List<ImageReference> versions = versions(library);
-    return scanner.isAbsent() ? comparePackages(library, versions) : scanFiles(library, versions);
+    UnexaminedParts unexamined = unexamined(library);
+    for (ImageReference version : versions) {
+      unexamined.of(version);
+    }
+    return scanner.isAbsent()
+        ? comparePackages(library, versions, unexamined)
+        : scanFiles(library, versions, unexamined);
   }
 
   /** Findings take precedence over an incomplete scan. */
@@ -124,7 +134,9 @@ final class ScanCommand extends LibraryCommand {
   }
 
   /** Compares packages with advisories; returns the exit status. */
-  private int comparePackages(Library library, List<ImageReference> versions) throws IOException {
+  private int comparePackages(
+      Library library, List<ImageReference> versions, UnexaminedParts unexamined)
+      throws IOException {
     Map<ImageReference, InstalledSoftware> software = new LinkedHashMap<>();
     Findings findings = new Findings();
     for (ImageReference version : versions) {
@@ -143,7 +155,8 @@ final class ScanCommand extends LibraryCommand {
               + " the Debian security tracker");
     }
     AdvisoryReport report = new AdvisoryReport();
-    ScanSummary tally = new ScanSummary();
+    ScanSummary tally = new ScanSummary(unexamined.all());
+    unexamined.all().forEach(part -> report.addGap(part.version(), part.message()));
     software.forEach((version, installed) -> {
       Findings.Result result = findings.of(installed);
       result
@@ -156,11 +169,13 @@ final class ScanCommand extends LibraryCommand {
     tally.report(library, "", program::note);
     read.unread().forEach(report::addGap);
     printResult(report::json, text -> report.text(text, versions.size() > 1));
+    unexamined.suggestGuestfish();
     return status(!report.isEmpty(), report.isComplete());
   }
 
   /** Runs the external scanner on the files; returns the exit status. */
-  private int scanFiles(Library library, List<ImageReference> versions) throws IOException {
+  private int scanFiles(Library library, List<ImageReference> versions, UnexaminedParts unexamined)
+      throws IOException {
     ContentScanner command = new ScannerProgram(scanner.get(), rules.get());
     Path temporary = Path.of(program.streams().environment().getOrDefault("TMPDIR", "/tmp"));
     FindingReport report = new FindingReport();
@@ -169,6 +184,12 @@ final class ScanCommand extends LibraryCommand {
       try (JsonOutput json = json()) {
         json.array();
         result = library.scan(versions, command, temporary, report.to(json), program.progress());
+        unexamined.addTo(
+            json,
+            part ->
+                SearchCommand.beginEmptyHit(json, part)
+                    .put("finding", part.message())
+                    .put("notScanned", true));
         json.endArray();
       }
     } else {
@@ -177,8 +198,13 @@ final class ScanCommand extends LibraryCommand {
         report.text(text);
       }
     }
-    report.tally(versions, result.notes().isEmpty()).report(library, scanner.get(), program::note);
-    for (String note : result.notes()) {
+    List<String> notes = new ArrayList<>(result.notes());
+    notes.removeAll(
+        unexamined.warn().all().stream().map(Unexamined::text).collect(Collectors.toSet()));
+    report
+        .tally(versions, notes.isEmpty(), unexamined.all())
+        .report(library, scanner.get(), program::note);
+    for (String note : notes) {
       program.note("not scanned: " + note);
     }
     program.note(

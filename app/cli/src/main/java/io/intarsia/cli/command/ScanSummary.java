@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.packages.advisory.Advisory;
@@ -12,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Summarizes a scan per version, for the start page of the web UI. */
 final class ScanSummary {
@@ -24,6 +27,12 @@ final class ScanSummary {
       List.of("critical", "high", "important", "medium", "moderate");
 
   private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
+
+  private final Set<ImageReference> incomplete;
+
+  ScanSummary(List<Unexamined> unexamined) {
+    incomplete = unexamined.stream().map(Unexamined::version).collect(Collectors.toSet());
+  }
 
   void add(ImageReference version, Findings.Result result, boolean isComplete) {
     record Hit(int rank, String text) {}
@@ -38,7 +47,8 @@ final class ScanSummary {
   }
 
   void add(ImageReference version, List<String> findings, boolean isComplete) {
-    outcomes.put(version, ScanOutcome.of(version, isComplete, findings));
+    outcomes.put(
+        version, ScanOutcome.of(version, isComplete && !incomplete.contains(version), findings));
   }
 
   /**

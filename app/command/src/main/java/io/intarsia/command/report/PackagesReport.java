@@ -57,29 +57,39 @@ public final class PackagesReport {
     return packages.isEmpty();
   }
 
+  /** Adds the packages to an open list. */
   public void json(JsonOutput json) {
-    json.array();
     for (Installed each : packages.values()) {
-      InstalledPackage software = each.first;
-      json.object()
-          .put("name", software.name())
-          .put("version", software.version())
-          .put("architecture", software.architecture())
-          .put("manager", software.manager())
-          .put("source", software.source())
-          .put("sourceVersion", software.sourceVersion())
-          .put("section", software.section())
-          .put("licence", software.licence())
-          .put("path", software.path());
-      if (withImages) {
-        json.array("images");
-        each.versions.forEach(
-            (image, versions) -> versions.forEach(version -> json.add(image + "@" + version)));
-        json.endArray();
-      }
-      json.endObject();
+      begin(json, each).endObject();
     }
-    json.endArray();
+  }
+
+  /** Begins an element that names no package. */
+  public void beginEmpty(JsonOutput json) {
+    begin(
+        json,
+        new Installed(new InstalledPackage("", "", "", "", null, null, null, null, ""), Map.of()));
+  }
+
+  private JsonOutput begin(JsonOutput json, Installed each) {
+    InstalledPackage software = each.first;
+    json.object()
+        .put("name", software.name())
+        .put("version", software.version())
+        .put("architecture", software.architecture())
+        .put("manager", software.manager())
+        .put("source", software.source())
+        .put("sourceVersion", software.sourceVersion())
+        .put("section", software.section())
+        .put("licence", software.licence())
+        .put("path", software.path());
+    if (withImages) {
+      json.array("images");
+      each.versions.forEach(
+          (image, versions) -> versions.forEach(version -> json.add(image + "@" + version)));
+      json.endArray();
+    }
+    return json;
   }
 
   public void text(TextOutput text) throws IOException {

@@ -104,7 +104,7 @@ record ResponseHead(int status, Map<String, String> headers) {
               null);
       case HttpURLConnection
               .HTTP_NOT_FOUND -> // a server responds to an unknown operation with a web page
-          new LibraryException(
+          new UnknownOperationException(
               "the server at "
                   + address
                   + " does not support this operation"

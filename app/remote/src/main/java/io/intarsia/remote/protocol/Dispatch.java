@@ -5,6 +5,7 @@ import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.publish.PublishService;
@@ -154,6 +155,9 @@ public final class Dispatch {
       case NIGHTLY_LATEST -> result = backups().latestRuns();
       case NIGHTLY_RUNS -> result = backups().runsOn(arg());
       case BACKUP_MIRRORS -> result = backups().mirrors();
+      case COVERAGE_VERSION -> result = coverage().ofVersion(arg());
+      case COVERAGE_PATH -> result = coverage().ofPath(arg());
+      case COVERAGE_IMAGES -> result = coverage().ofImages(arg(), booleanArg());
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());
@@ -223,6 +227,10 @@ public final class Dispatch {
 
   private BackupRecords backups() {
     return (BackupRecords) service;
+  }
+
+  private Coverage coverage() {
+    return (Coverage) service;
   }
 
   private SpaceService space() {

@@ -6,6 +6,7 @@ import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
@@ -123,6 +124,9 @@ public enum Operation {
   NIGHTLY_RUNS(BackupRecords.class),
   BACKUP_MIRRORS(BackupRecords.class),
 
+  COVERAGE_VERSION(Coverage.class),
+  COVERAGE_PATH(Coverage.class),
+  COVERAGE_IMAGES(Coverage.class),
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),
 

@@ -1,6 +1,7 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
@@ -53,7 +54,8 @@ public final class Operations {
               AccountService.Provider.class,
               RecoveryService.Provider.class,
               PublishService.Provider.class,
-              SpaceService.Provider.class
+              SpaceService.Provider.class,
+              Coverage.Provider.class
             }
             : new Class<?>[] {service};
     return service.cast(

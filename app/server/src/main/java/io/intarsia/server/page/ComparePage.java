@@ -1,10 +1,13 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Compares two versions: files by directory, and packages. */
 final class ComparePage {
@@ -31,7 +34,13 @@ final class ComparePage {
     visit.show(
         title(sides),
         "compare.jte",
-        Map.of("sides", sides, "files", ComparedFiles.of(visit, sides, visit.value("in"))));
+        Map.of(
+            "sides",
+            sides,
+            "files",
+            ComparedFiles.of(visit, sides, visit.value("in")),
+            "unexamined",
+            unexamined(visit, sides)));
   }
 
   static void packages(Visit visit) throws IOException {
@@ -40,7 +49,18 @@ final class ComparePage {
         PackageComparison.of(
             visit.library().software(sides.a()).packages(),
             visit.library().software(sides.b()).packages());
-    visit.show(title(sides), "compare-packages.jte", Map.of("sides", sides, "packages", packages));
+    visit.show(
+        title(sides),
+        "compare-packages.jte",
+        Map.of("sides", sides, "packages", packages, "unexamined", unexamined(visit, sides)));
+  }
+
+  private static List<Unexamined> unexamined(Visit visit, VersionPair sides) throws IOException {
+    Coverage coverage = Coverage.of(visit.library());
+    return Stream.concat(
+            coverage.ofVersion(sides.a()).stream(), coverage.ofVersion(sides.b()).stream())
+        .distinct()
+        .toList();
   }
 
   private static String title(VersionPair sides) {

@@ -50,9 +50,15 @@ public record ComparedFile(
     return new ComparedFile(folder, name, kind, changed, first, second);
   }
 
-  /** The path as reported by the comparison. */
-  byte[] path() {
-    return NameBytes.encode(folder + name);
+  /** Its partition, whose name may contain slashes; "" for the root file system. */
+  String partition() {
+    String path = folder + name + "/";
+    return path.startsWith("/") ? "" : path.substring(0, path.indexOf(":/"));
+  }
+
+  String pathInPartition() {
+    String path = (folder + name).substring(partition().isEmpty() ? 0 : partition().length() + 1);
+    return path.isEmpty() ? "/" : path;
   }
 
   /** Whether only its timestamp differs, as for most files in a rebuilt image. */

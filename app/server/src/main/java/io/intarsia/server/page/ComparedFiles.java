@@ -50,7 +50,7 @@ public record ComparedFiles(
       for (ComparedFile each : part.items()) {
         folders
             .computeIfAbsent(each.folder(), _ -> new ArrayList<>())
-            .add(each.with(before.find(each.path()), after.find(each.path())));
+            .add(each.with(before.find(each), after.find(each)));
       }
     }
     return new ComparedFiles(

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.coverage.Unexamined;
 import java.util.List;
 
 /**
@@ -8,8 +9,14 @@ import java.util.List;
  * @param part the partition, volume or file that holds the file system; "" for the root file system
  * @param parts all available parts
  * @param names the path's segments, from the root
+ * @param unexamined the parts of the version that may affect what the page shows
  */
-public record FilesHeader(ImageHeader image, String part, List<String> parts, List<String> names) {
+public record FilesHeader(
+    ImageHeader image,
+    String part,
+    List<String> parts,
+    List<String> names,
+    List<Unexamined> unexamined) {
 
   /** The page of the ancestor at this depth; 0 for the root. */
   public PageUrl to(int depth) {

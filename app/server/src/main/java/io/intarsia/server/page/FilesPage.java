@@ -1,7 +1,8 @@
 package io.intarsia.server.page;
 
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
@@ -33,14 +34,16 @@ final class FilesPage {
 
   /** Opens the requested tree and resolves the path. */
   static void open(Visit visit, Work work) throws IOException {
-    ImageReference image = visit.version();
     try (OpenTrees trees = visit.library().openTrees()) {
-      StoredVersion version = trees.version(image);
-      String part = visit.value("part");
-      byte[] path = NameBytes.encode("/" + visit.part("path"));
-      PathReference wanted = new PathReference(image, part.isEmpty() ? null : part, path);
-      work.run(version, StoredPath.find(version, wanted));
+      StoredVersion version = trees.version(visit.version());
+      work.run(version, StoredPath.find(version, requested(visit)));
     }
+  }
+
+  private static PathReference requested(Visit visit) throws IOException {
+    String part = visit.value("part");
+    byte[] path = NameBytes.encode("/" + visit.part("path"));
+    return new PathReference(visit.version(), part.isEmpty() ? null : part, path);
   }
 
   static void show(Visit visit) throws IOException {
@@ -52,7 +55,9 @@ final class FilesPage {
           String name = version.name();
           int number = Integer.parseInt(name.substring(name.indexOf('@') + 1));
           ImageHeader image = ImageHeader.of(visit, ImageHeader.FILES, number);
-          FilesHeader head = new FilesHeader(image, visit.value("part"), parts, path.names());
+          List<Unexamined> unexamined = Coverage.of(visit.library()).ofPath(requested(visit));
+          FilesHeader head =
+              new FilesHeader(image, visit.value("part"), parts, path.names(), unexamined);
           if (path.entry().type() == FileType.DIRECTORY) {
             showDirectory(visit, head, path);
           } else {

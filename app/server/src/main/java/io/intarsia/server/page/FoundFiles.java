@@ -3,6 +3,7 @@ package io.intarsia.server.page;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
@@ -26,17 +27,18 @@ final class FoundFiles {
     this.version = trees.version(image);
   }
 
-  /** What is at a path, or null. */
-  @Nullable FoundFile find(byte[] path) throws IOException {
-    int start = indexOf(path, 0);
-    String partition =
-        new String(path, 0, Math.max(0, start - 1), java.nio.charset.StandardCharsets.UTF_8);
+  @Nullable FoundFile find(ComparedFile file) throws IOException {
+    return find(file.partition(), NameBytes.encode(file.pathInPartition()));
+  }
+
+  /** What is at a path of a partition, or of the root file system for ""; null if nothing is. */
+  @Nullable FoundFile find(String partition, byte[] path) throws IOException {
     FileTree tree = tree(partition);
     if (tree == null) {
       return null;
     }
     TreeEntry entry = tree.root();
-    for (int at = start; at < path.length - 1; ) {
+    for (int at = 0; at < path.length - 1; ) {
       int end = indexOf(path, at + 1);
       if (entry == null || entry.type() != FileType.DIRECTORY) {
         return null;

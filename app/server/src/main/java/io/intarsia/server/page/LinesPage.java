@@ -22,7 +22,7 @@ final class LinesPage {
     String part = visit.query("part");
     String path = "/" + visit.part("path");
     String named = (part == null ? "" : part + ":") + path;
-    requireFiles(visit, sides, NameBytes.encode(named));
+    requireFiles(visit, sides, part == null ? "" : part, NameBytes.encode(path));
     List<FilePatch> patches = new ArrayList<>();
     visit
         .library()
@@ -50,10 +50,11 @@ final class LinesPage {
   }
 
   /** Rejects directories, which would be compared recursively. */
-  private static void requireFiles(Visit visit, VersionPair sides, byte[] path) throws IOException {
+  private static void requireFiles(Visit visit, VersionPair sides, String part, byte[] path)
+      throws IOException {
     try (OpenTrees trees = visit.library().openTrees()) {
-      FoundFile before = new FoundFiles(trees, sides.a()).find(path);
-      FoundFile after = new FoundFiles(trees, sides.b()).find(path);
+      FoundFile before = new FoundFiles(trees, sides.a()).find(part, path);
+      FoundFile after = new FoundFiles(trees, sides.b()).find(part, path);
       if (before == null || after == null || !before.isFile() || !after.isFile()) {
         throw new LibraryException(
             "'" + NameBytes.decode(path) + "' must be a regular file in both versions");

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.server.search.Kind;
 import io.intarsia.server.search.Search;
@@ -35,9 +36,13 @@ final class SearchPage {
     values.put("text", text);
     values.put("only", only);
     values.put("row", row);
+    boolean isSearch = !text.typed().isEmpty() && !text.isTooLong();
+    values.put("found", isSearch ? find(visit, text, only, row) : List.of());
     values.put(
-        "found",
-        text.typed().isEmpty() || text.isTooLong() ? List.of() : find(visit, text, only, row));
+        "unexamined",
+        isSearch && only != Kind.IMAGES
+            ? Coverage.of(visit.library()).ofImages(null, false)
+            : List.of());
     visit.show(title(text), "search.jte", values);
   }
 

@@ -64,10 +64,8 @@ public record VersionPair(VersionSummary before, VersionSummary after) {
   }
 
   private static PageUrl in(ComparedFile file, PageUrl address) {
-    String folder = file.folder();
-    int start = folder.indexOf('/');
-    address.path(folder.substring(start) + file.name());
-    return start == 0 ? address : address.with("part", folder.substring(0, start - 1));
+    address.path(file.pathInPartition());
+    return file.partition().isEmpty() ? address : address.with("part", file.partition());
   }
 
   public static PageUrl page(VersionSummary version) {

@@ -3,6 +3,7 @@ package io.intarsia.server.remote;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
+import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
@@ -147,6 +148,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       call.run(library.contents(), library);
     } else if (service == BackupRecords.class) {
       call.run(library.backups(), library);
+    } else if (service == Coverage.class) {
+      call.run(Coverage.of(library), library);
     } else if (service == SpaceService.class) {
       call.run(SpaceService.of(library), library);
     } else if (service == PublishService.class) {

@@ -27,8 +27,8 @@ record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin
   static void read(Workspace workspace, PathReference path, Reading reading) throws IOException {
     VersionFinder.Found found = VersionFinder.version(workspace, path.image());
     try {
-      MountedPath start = new VersionTree(workspace, found).require(path, false);
-      reading.read(new StoredOrigin(workspace.store().reader(), start));
+      VersionTree tree = new VersionTree(workspace, found);
+      reading.read(new StoredOrigin(tree.reader(), tree.require(path, false)));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       throw new DamagedVersionException(found.name(), e);
     }

@@ -1,6 +1,7 @@
 package io.intarsia.library.scan;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.coverage.StoredCoverage;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
@@ -79,6 +80,7 @@ public final class ScanContents {
       if (version == null || version.roots().isEmpty()) {
         notes.add(each.name() + " was not scanned: no supported file system was found");
       }
+      StoredCoverage.of(workspace, each).forEach(part -> notes.add(part.text()));
     }
     BitSet files = index.entries(found.stream().map(VersionFinder.Found::manifest).toList());
     FingerprintSet contents = new FingerprintSet();

@@ -50,12 +50,14 @@ public record PathPattern(ObjectSource objects, VersionTree tree) {
               + new String(pattern.path(), StandardCharsets.UTF_8)
               + (top.problem() == null ? "'" : "': " + top.problem()));
     }
-    return found.stream().map(each -> reference(pattern, each)).toList();
+    boolean hasOverlay = tree.fileSystems().hasOverlay();
+    return found.stream().map(each -> reference(pattern, each, hasOverlay)).toList();
   }
 
-  /** A partition would leave out the mounts, and is otherwise the exact way to name a file. */
-  private static PathReference reference(PathReference pattern, MountedPath match) {
-    return pattern.partition() == null && match.involvesMounts()
+  /** A partition would leave out mounts and overlays, and otherwise names a file exactly. */
+  private static PathReference reference(
+      PathReference pattern, MountedPath match, boolean hasOverlay) {
+    return pattern.partition() == null && (hasOverlay || match.involvesMounts())
         ? new PathReference(pattern.image(), null, match.shown())
         : new PathReference(pattern.image(), match.fileSystem().partition(), match.path().path());
   }

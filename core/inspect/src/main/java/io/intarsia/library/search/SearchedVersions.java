@@ -9,11 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The versions that a search covers, limited to those that the user may read. */
-final class SearchedVersions {
+public final class SearchedVersions {
   private SearchedVersions() {}
 
   /** The default or all versions, of one image or of all if {@code only} is null. */
-  static List<VersionFinder.Found> of(
+  public static List<VersionFinder.Found> of(
       Workspace workspace, @Nullable String only, boolean allVersions) throws IOException {
     return workspace.read(catalog -> {
       if (only == null) {

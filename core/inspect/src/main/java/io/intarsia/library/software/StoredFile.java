@@ -15,9 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts an entry of a stored tree for the package readers. */
-record StoredFile(ChunkReader reader, DirectoryEntry entry) implements SystemFile {
+/**
+ * Adapts an entry of a stored tree for the package readers, except the paths {@code skipped} below
+ * it.
+ */
+record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped)
+    implements SystemFile {
   private static final int ANY_EXECUTE = 0111;
+
+  StoredFile(ChunkReader reader, DirectoryEntry entry) {
+    this(reader, entry, List.of());
+  }
 
   @Override
   public String name() {
@@ -72,12 +80,25 @@ record StoredFile(ChunkReader reader, DirectoryEntry entry) implements SystemFil
   public List<SystemFile> list() throws IOException {
     List<SystemFile> files = new ArrayList<>();
     ContentSource.reportingLoss(() -> {
-      DirectoryObject.read(
-          reader::readObject,
-          entry.requireDirectory(),
-          each -> files.add(new StoredFile(reader, each)));
+      DirectoryObject.read(reader::readObject, entry.requireDirectory(), each -> add(files, each));
       return files;
     });
     return files;
+  }
+
+  private void add(List<SystemFile> files, DirectoryEntry child) {
+    if (skipped.isEmpty()) {
+      files.add(new StoredFile(reader, child));
+      return;
+    }
+    String path = "/" + new String(child.name(), StandardCharsets.UTF_8);
+    if (!skipped.contains(path)) {
+      List<String> below =
+          skipped.stream()
+              .filter(each -> each.startsWith(path + "/"))
+              .map(each -> each.substring(path.length()))
+              .toList();
+      files.add(new StoredFile(reader, child, below));
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.intarsia.library.view.MountedSystem;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.SystemRoot;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
@@ -29,9 +30,9 @@ final class StoredSystem {
   private final StoredFileSystems fileSystems;
 
   StoredSystem(ChunkReader reader, Fingerprint imageManifest) throws IOException {
-    this.reader = reader;
     this.image = StoredImage.of(reader::readObject, imageManifest);
     this.fileSystems = new StoredFileSystems(reader, image);
+    this.reader = fileSystems.reader();
   }
 
   /**
@@ -46,7 +47,7 @@ final class StoredSystem {
       trees.add(path -> file(() -> system.find(path)));
     }
     StoredFileSystems.Named root = ContentSource.optional(fileSystems::root);
-    for (StoredFileSystems.Named each : fileSystems.all()) {
+    for (StoredFileSystems.Named each : fileSystems.merged()) {
       if (!each.equals(root) && !each.partition().equals(StoredFileSystems.ATTACHMENTS)) {
         trees.add(tree(each.fileSystem()));
       }
@@ -66,11 +67,15 @@ final class StoredSystem {
   }
 
   /** The roots of all file systems on the disks. */
-  List<SystemFile> roots() {
+  List<SystemFile> roots() throws IOException {
     List<SystemFile> roots = new ArrayList<>();
-    for (StoredFileSystems.Named each : fileSystems.all()) {
+    StoredFileSystems.Root root = fileSystems.systemRoot();
+    SystemRoot system = root == null ? null : root.system();
+    for (StoredFileSystems.Named each : fileSystems.merged()) {
       if (!each.partition().equals(StoredFileSystems.ATTACHMENTS)) {
-        roots.add(new StoredFile(reader, each.fileSystem().root()));
+        boolean isSystem = root != null && each.equals(root.named());
+        List<String> skipped = isSystem && system != null ? system.inactive() : List.of();
+        roots.add(new StoredFile(reader, each.fileSystem().root(), skipped));
       }
     }
     return roots;

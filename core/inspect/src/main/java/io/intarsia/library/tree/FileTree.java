@@ -51,7 +51,7 @@ public final class FileTree {
       Map<String, TreePath> mounted) {
     this.version = version;
     this.place = place;
-    this.reader = version.trees().reader();
+    this.reader = version.reader();
     this.cache = version.trees().cache();
     this.root = entryOf(top);
     List<Map.Entry<String, TreePath>> points = new ArrayList<>(mounted.entrySet());

@@ -116,6 +116,11 @@ public final class StoredVersion {
     return fileSystems.targetName(partition);
   }
 
+  /** The reader for the directories of these trees. */
+  ChunkReader reader() {
+    return paths.reader();
+  }
+
   OpenTrees trees() {
     return trees;
   }

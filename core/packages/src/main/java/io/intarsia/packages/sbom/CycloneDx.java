@@ -41,7 +41,29 @@ public record CycloneDx(JsonGenerator json) {
     }
     bill.packages().forEach(this::software);
     json.writeEndArray();
+    if (!bill.software().notes().isEmpty()) {
+      incomplete(bill);
+    }
     json.writeEndObject();
+  }
+
+  private void incomplete(Bill bill) {
+    json.writeArrayPropertyStart("compositions");
+    json.writeStartObject();
+    json.writeStringProperty("aggregate", "incomplete");
+    json.writeArrayPropertyStart("assemblies");
+    json.writeString(bill.image() + "@" + bill.version());
+    json.writeEndArray();
+    json.writeEndObject();
+    json.writeEndArray();
+    json.writeArrayPropertyStart("properties");
+    for (String note : bill.software().notes()) {
+      json.writeStartObject();
+      json.writeStringProperty("name", "intarsia:incomplete");
+      json.writeStringProperty("value", note);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 
   private void component(String type, String name) {

@@ -45,6 +45,10 @@ public final class Spdx {
     json.writeStringProperty("SPDXID", DOCUMENT);
     json.writeStringProperty("name", name);
     json.writeStringProperty("documentNamespace", "urn:uuid:" + bill.uuid());
+    if (!bill.software().notes().isEmpty()) {
+      json.writeStringProperty(
+          "comment", "Incomplete: " + String.join("\n", bill.software().notes()));
+    }
     json.writeObjectPropertyStart("creationInfo");
     json.writeStringProperty("created", bill.created().toString());
     json.writeArrayPropertyStart("creators");

@@ -52,6 +52,9 @@ final class FstabDevices {
       return place != null && fits(line, place) ? List.of(place) : List.of();
     }
     List<StoredPlace> all = image.places().stream().filter(place -> isOn(line, place)).toList();
+    List<StoredPlace> origins =
+        all.stream().filter(place -> !place.type().startsWith("thin-snapshot")).toList();
+    all = origins.isEmpty() ? all : origins; // a snapshot has the UUID and label of its origin
     return all.contains(root) && line.subvolume() != null ? List.of(root) : all;
   }
 

@@ -1,6 +1,8 @@
 package io.intarsia.library.view;
 
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of a file system that the guest mounts as {@code /}.
@@ -8,8 +10,23 @@ import java.util.Map;
  * @param directory the directory whose path is displayed as {@code /}
  * @param mounts the directories of the same file system that the guest mounts below it, keyed by
  *     mount point with one character per byte
+ * @param doubt why the guest may boot another system than this; null if it does not
+ * @param inactive directories with software that does not run: OSTree's repository and other
+ *     deployments
  */
-public record SystemRoot(TreePath directory, Map<String, TreePath> mounts) {
+public record SystemRoot(
+    TreePath directory,
+    Map<String, TreePath> mounts,
+    @Nullable String doubt,
+    List<String> inactive) {
+
+  SystemRoot(TreePath directory, Map<String, TreePath> mounts) {
+    this(directory, mounts, null, List.of());
+  }
+
+  SystemRoot withDoubt(@Nullable String reason) {
+    return new SystemRoot(directory, mounts, reason, inactive);
+  }
 
   /** Whether it is another directory than the file system's root. */
   public boolean isInside() {

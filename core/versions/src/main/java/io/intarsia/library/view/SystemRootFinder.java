@@ -21,8 +21,14 @@ import org.jspecify.annotations.Nullable;
  * subvolume, or an OSTree deployment (Fedora CoreOS, Silverblue).
  *
  * <p>Without a reader, decides by names only.
+ *
+ * @param others the version's other file systems
  */
-record SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, FileSystemManifest fs) {
+record SystemRootFinder(
+    ObjectSource objects,
+    @Nullable ChunkReader reader,
+    FileSystemManifest fs,
+    List<FileSystemManifest> others) {
   private static final String OS_RELEASE = "/etc/os-release";
 
   /**
@@ -38,7 +44,11 @@ record SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, File
     for (String path : usual) {
       if (holdsSystem(path)) {
         String named = subvolumes(path).getOrDefault("/", path);
-        return root(holdsSystem(named) ? named : path, Map.of());
+        SystemRoot root = root(holdsSystem(named) ? named : path, Map.of());
+        String below = path.equals("/") ? "" : path;
+        return booted(below, deployments(below)).isEmpty()
+            ? root
+            : root.withDoubt("the boot menu also starts an OSTree deployment in /ostree/deploy");
       }
     }
     if (fs.type().equals("btrfs")) {
@@ -77,23 +87,59 @@ record SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, File
     return TreePath.find(objects, fs, path.getBytes(StandardCharsets.UTF_8), follow);
   }
 
-  /** The newest deployment below a directory: {@code ostree/deploy/OS/deploy/COMMIT.N}. */
+  /** The deployment that boots, or else the newest. */
   private @Nullable SystemRoot deployment(String below) throws IOException {
-    String newest = null;
-    String system = "";
-    long newestTime = Long.MIN_VALUE;
+    List<String> all = deployments(below);
+    if (all.isEmpty()) {
+      return null;
+    }
+    List<String> booted = booted(below, all);
+    String path = booted.isEmpty() ? newest(all) : booted.getFirst();
+    String doubt = null;
+    if (booted.size() > 1) {
+      doubt = "the boot loader's settings may select the OSTree deployment " + booted.get(1);
+    } else if (booted.isEmpty() && all.size() > 1) {
+      doubt = "no default boot entry names one of its OSTree deployments, so the newest is used";
+    }
+    SystemRoot root =
+        root(path, Map.of("/var", path.substring(0, path.lastIndexOf("/deploy/")) + "/var"));
+    all.remove(path);
+    all.add(below + "/ostree/repo");
+    return new SystemRoot(root.directory(), root.mounts(), doubt, all);
+  }
+
+  /** The deployments below a directory: {@code ostree/deploy/OS/deploy/COMMIT.N}. */
+  private List<String> deployments(String below) throws IOException {
+    List<String> all = new ArrayList<>();
     for (String os : directories(below + "/ostree/deploy")) {
       for (String path : directories(os + "/deploy")) {
-        TreePath origin = find(path + ".origin", false);
-        long time = origin == null ? 0 : origin.entry().mtimeSeconds();
-        if (holdsSystem(path) && (newest == null || time > newestTime)) {
-          newest = path;
-          system = os;
-          newestTime = time;
+        if (holdsSystem(path)) {
+          all.add(path);
         }
       }
     }
-    return newest == null ? null : root(newest, Map.of("/var", system + "/var"));
+    return all;
+  }
+
+  private List<String> booted(String below, List<String> deployments) throws IOException {
+    return reader == null || deployments.isEmpty()
+        ? List.of()
+        : new OstreeBoot(reader, fs, below, others)
+            .defaults().stream().filter(deployments::contains).toList();
+  }
+
+  private String newest(List<String> deployments) throws IOException {
+    String newest = deployments.getFirst();
+    long newestTime = Long.MIN_VALUE;
+    for (String path : deployments) {
+      TreePath origin = find(path + ".origin", false);
+      long time = origin == null ? 0 : origin.entry().mtimeSeconds();
+      if (time > newestTime) {
+        newest = path;
+        newestTime = time;
+      }
+    }
+    return newest;
   }
 
   private List<String> directories(String path) throws IOException {

@@ -29,14 +29,53 @@ public final class VersionTree {
 
   /** For a version whose manifests have been read. */
   public VersionTree(ChunkReader reader, VersionFinder.Found found, StoredImage image) {
-    this.reader = reader;
     this.found = found;
     this.image = image;
     this.fileSystems = new StoredFileSystems(reader, image);
+    this.reader = fileSystems.reader();
   }
 
   public StoredFileSystems fileSystems() {
     return fileSystems;
+  }
+
+  /** The reader for the directories that paths lead to. */
+  public ChunkReader reader() {
+    return reader;
+  }
+
+  /** The unread places that may hold files at or below a path, or make those shown wrong. */
+  public List<UnreadPlace> unread(PathReference path) throws IOException {
+    List<UnreadPlace> all = fileSystems.unread();
+    String partition = path.partition();
+    if (all.isEmpty()) {
+      return all;
+    }
+    if (partition != null) {
+      String name =
+          image.place(partition) != null
+              ? partition
+              : DiskNames.partition(fileSystems.diskTargets(), partition);
+      return all.stream()
+          .filter(place ->
+              place.name().equals(name) && place.kind() != UnreadPlace.Kind.UNCERTAIN_SYSTEM)
+          .toList();
+    }
+    // Not all mounts are in fstab, so any directory may have an unread place below it.
+    StoredFileSystems.Root root = fileSystems.systemRoot();
+    MountedPath file = root == null ? null : find(path, true);
+    if (root == null
+        || file == null
+        || file.entry().type() == FileType.DIRECTORY
+        || file.problem() != null) {
+      return all;
+    }
+    return all.stream()
+        .filter(place ->
+            place.kind() == UnreadPlace.Kind.UNCERTAIN_SYSTEM
+                || place.name().equals(file.fileSystem().partition())
+                || place.name().equals(root.overlay()))
+        .toList();
   }
 
   /** Whether the path exists, without following a final symbolic link. */
@@ -54,6 +93,16 @@ public final class VersionTree {
             "there is no '" + text(path.path()) + "' in " + found.name() + ": " + problem);
       }
       rejectDanglingLink(path);
+      List<String> unread = unread(path).stream().map(UnreadPlace::name).distinct().toList();
+      if (!unread.isEmpty()) {
+        throw new NotFoundException(
+            "there is no '"
+                + text(path.path())
+                + "' in the files of "
+                + found.name()
+                + " that could be read; it may be in "
+                + String.join(" or ", unread));
+      }
       throw new NotFoundException(
           "there is no '"
               + text(path.path())

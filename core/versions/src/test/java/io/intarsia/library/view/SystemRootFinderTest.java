@@ -2,6 +2,7 @@ package io.intarsia.library.view;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.fixture.MemoryObjects;
 import io.intarsia.library.manifest.ContentId;
@@ -55,7 +56,7 @@ class SystemRootFinderTest {
                 notes,
                 List.of(),
                 defaultRoot.getBytes(UTF_8));
-    return new SystemRootFinder(objects, null, fs).find();
+    return new SystemRootFinder(objects, null, fs, List.of()).find();
   }
 
   private static @Nullable String path(@Nullable SystemRoot root) {
@@ -127,6 +128,49 @@ class SystemRootFinderTest {
   private String rootOf(StoredPlace... places) throws IOException {
     StoredImage image = new StoredImage(List.of(), List.of(places), null);
     return new StoredFileSystems(objects, image).require(null).partition();
+  }
+
+  private static StoredPlace unread(String type, String signature) {
+    return new StoredPlace(
+        "p9",
+        StoredPlace.Kind.PARTITION,
+        0,
+        0L,
+        1,
+        type,
+        null,
+        null,
+        List.of(),
+        signature,
+        signature + " is not read; stored as blocks",
+        null);
+  }
+
+  @Test
+  void guessesNoRootBesideAnUnreadPlace() throws IOException {
+    StoredPlace luks = unread("0x83", "crypto_LUKS");
+    StoredPlace boot = place("boot", "0x83", "ext4", dir("grub"));
+    for (StoredPlace other :
+        List.of(
+            boot,
+            place("efi", "0xef", "vfat", dir("EFI")),
+            place("rescue", "0x27", "ntfs", at("Windows/System32")),
+            place("rescue by Linux", "0x27", "ext4", etc()),
+            place("nested VM", "partition on thin", "ext4", etc()))) {
+      assertThat(rootOf(other)).isEqualTo(other.name());
+      assertThatThrownBy(() -> rootOf(other, luks)).hasMessageContaining("may be in p9");
+    }
+    assertThat(rootOf(luks, place("linux", "0x83", "ext4", etc()))).isEqualTo("linux");
+    assertThat(rootOf(boot, unread("0x82", "crypto_LUKS"))).as("encrypted swap").isEqualTo("boot");
+    assertThat(rootOf(boot, unread("0x83", "DM_verity_hash"))).isEqualTo("boot");
+  }
+
+  @Test
+  void distrustsDynamicDisksThatEarlierReleasesRead() throws IOException {
+    StoredImage image = new StoredImage(List.of(), List.of(place("p1", "0x42", "ntfs")), null);
+    assertThat(new StoredFileSystems(objects, image).unread())
+        .singleElement()
+        .satisfies(place -> assertThat(place.message()).contains("p1", "may be wrong", "reindex"));
   }
 
   @Test

@@ -2,10 +2,13 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
@@ -39,6 +42,7 @@ public final class MountedImage implements AutoCloseable {
   private final MountedSystem system;
   private final PartUsage usage;
   private long initialWrites;
+  private List<Unexamined> unexamined = List.of();
   private BootMenu menu = BootMenu.NONE;
   private final List<TemporaryFile> temporary = new ArrayList<>();
 
@@ -130,6 +134,8 @@ public final class MountedImage implements AutoCloseable {
         system.mount(part == null ? null : details.partitionName(part));
         system.sync();
         mounted.initialWrites = usage.writes();
+        mounted.unexamined =
+            Coverage.of(library).ofPath(new PathReference(version, part, new byte[] {'/'}));
         mounted.menu = BootMenu.of(system.root());
         return mounted;
       } catch (IOException | RuntimeException e) {
@@ -143,7 +149,8 @@ public final class MountedImage implements AutoCloseable {
   }
 
   public List<String> notes() {
-    return system.notes();
+    return Stream.concat(unexamined.stream().map(Unexamined::text), system.notes().stream())
+        .toList();
   }
 
   /** The host directory on which the root file system is mounted. */

@@ -101,7 +101,7 @@ final class PlaceReader {
     return GPT.equals(signature) || MBR.equals(signature);
   }
 
-  private static PlacePlan unread(Place place, String signature) {
+  static PlacePlan unread(Place place, String signature) {
     return new PlacePlan(place, signature, null, signature + " is not read; stored as blocks");
   }
 

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.signature.Containers;
+import io.intarsia.formats.filesystem.squashfs.SquashfsOverlay;
 import io.intarsia.formats.partition.Assembly;
 import io.intarsia.formats.partition.Member;
 import io.intarsia.formats.partition.Mirror;
@@ -157,6 +158,7 @@ final class VolumeStack {
       }
       for (Layer partition : partitions) {
         addPartitions(partition);
+        addOverlay(partition);
       }
       volumes.sort(Comparator.comparingInt(volume -> below(volume).getLast().depth));
       for (Volume volume : volumes) {
@@ -248,6 +250,38 @@ final class VolumeStack {
           volume.problem(),
           volume.members(),
           sharing);
+    }
+
+    /** Adds the file system that OpenWrt keeps behind the squashfs in a partition. */
+    private void addOverlay(Layer outer) throws IOException {
+      Member partition = outer.member;
+      if (partition == null
+          || outer.plan.files() == null
+          || !"squashfs".equals(outer.plan.signature())) {
+        return;
+      }
+      SquashfsOverlay overlay = SquashfsOverlay.find(partition.source());
+      if (overlay == null || !hasRoom(outer)) {
+        return;
+      }
+      VolumeMap map =
+          partition.map().slice(overlay.offset(), partition.map().size() - overlay.offset());
+      Volume volume =
+          new Volume(
+              SquashfsOverlay.name(outer.name()),
+              "",
+              SquashfsOverlay.TYPE,
+              map.size(),
+              map,
+              null,
+              Set.of(outer.name()),
+              "the overlay shares its partition with a squashfs");
+      Place place = new Place.OfVolume(outer.plan.place().disk(), volume);
+      PlacePlan plan =
+          overlay.signature().startsWith("ext")
+              ? reader.probe(place, VolumeSource.open(space, place.name(), map))
+              : PlaceReader.unread(place, overlay.signature());
+      layers.add(new Layer(plan, null, 1));
     }
 
     /** Adds the partitions of a place that holds a partition table. */

@@ -1,0 +1,154 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Paths and packages are those of the OSTree deployment that boots, and include OpenWrt's overlay.
+ */
+@Tag("slow")
+class BootedSystemTest {
+  private static final String DISKS =
+      """
+      mkdir -p sysroot/ostree/{boot.1.1,deploy/os/var}; ln -s boot.1.1 sysroot/ostree/boot.1
+      for n in 1 2 3; do
+        d=sysroot/ostree/deploy/os/deploy/c$n.0; system $d $n; touch -d 200$n-01-01 $d.origin
+        mv $d/var/lib $d/usr; put $d/usr/lib/pip.egg-info 'Name: pip' "Version: $n"
+        ln -s ../deploy/os/deploy/c$n.0 sysroot/ostree/boot.1.1/$n
+      done
+      ext4 sysroot; disk no-menu sysroot.fs,83
+      entry() { put boot/loader.1/entries/$1.conf "options rw ostree=/ostree/boot.1/$2" "${@:3}"; }
+      menu() { ln -sfn loader.1 boot/loader; ext4 boot; disk $1 boot.fs,83 sysroot.fs,83; }
+      entry ostree-9 2 'version 9'; entry ostree-10 1 'version 10'; menu rolled-back
+      cp -a boot sysroot; ext4 sysroot; disk one-partition sysroot.fs,83
+      put boot/grub2/grubenv saved_entry=ostree-9; menu saved; rm -r boot
+      entry a+0-3 3 'sort-key a'; entry b+2 2 'sort-key b'; entry c 1 'sort-key c' 'version 99'; menu counted
+
+      system rom 1; for f in changed deleted kept old/file; do put rom/etc/$f factory; done
+      mksquashfs rom rom.fs -quiet -no-progress -processors 1 -mem 16M
+      router() { cp rom.fs both; dd if=$2 of=both bs=64K seek=1 status=none; disk $1 both,83; }
+      system data/upper 2; for f in changed added old/new; do put data/upper/etc/$f mine; done; ext4 data
+      debugfs -w data.fs -f - <<END
+      cd /upper/etc
+      mknod deleted c 0 0
+      ea_set old trusted.overlay.opaque y
+      END
+      printf 'in a free block' | dd of=data.fs bs=1K seek=3000 conv=notrunc status=none
+      router router data.fs
+      printf '\\336\\255\\300\\336' >marker; router factory marker
+      printf '\\205\\031\\003\\040' >jffs2; router jffs2 jffs2
+      { head -c 1024 /dev/zero; printf '\\020\\040\\365\\362'; } >f2fs; router f2fs f2fs
+      put data/upper/etc/config/fstab 'config mount' "  option target '/overlay'"; ext4 data; router extroot data.fs
+      """;
+
+  @TempDir static Path home = Path.of("");
+
+  @BeforeAll
+  static void checkIn() throws Exception {
+    DiskScript.run(home, DISKS);
+    for (String name :
+        List.of(
+            "no-menu",
+            "rolled-back",
+            "one-partition",
+            "saved",
+            "counted",
+            "router",
+            "factory",
+            "jffs2",
+            "f2fs",
+            "extroot")) {
+      Run.good(
+          home,
+          "checkin",
+          home.resolve(name + ".raw").toString(),
+          name,
+          "--free-space",
+          name.equals("router") ? "drop" : "keep");
+    }
+  }
+
+  /** The newest deployment, 3, is staged or has failed to boot. */
+  @ParameterizedTest
+  @CsvSource({
+    "rolled-back, 1,",
+    "one-partition, 1,",
+    "counted, 2,",
+    "saved, 1, may select the OSTree deployment /ostree/deploy/os/deploy/c2.0",
+    "no-menu, 3, the newest is used",
+    "router, 2,",
+    "factory, 1,",
+    "jffs2, 1, its overlay p1-overlay were not read",
+    "f2fs, 1, its overlay p1-overlay were not read",
+    "extroot, 2, another device"
+  })
+  void readsTheSystemThatBootsOrWarns(String image, String release, @Nullable String warning) {
+    Run cat = Run.good(home, "cat", image + ":/etc/os-release");
+    assertThat(cat.text()).contains("VERSION_ID=" + release);
+    if (warning == null) {
+      assertThat(cat.err()).isEmpty();
+    } else {
+      assertThat(cat.err()).contains("may not show the system that boots", warning);
+    }
+    assertThat(Run.json(home, "packages", image).findValuesAsString("version"))
+        .filteredOn(version -> !version.isEmpty())
+        .containsExactly(release);
+  }
+
+  @Test
+  void mergesTheOverlay(@TempDir Path target) throws IOException {
+    assertThat(Run.json(home, "ls", "-R", "router:/etc").findValuesAsString("path"))
+        .containsExactly(
+            "/etc",
+            "/etc/added",
+            "/etc/changed",
+            "/etc/kept",
+            "/etc/old",
+            "/etc/os-release",
+            "/etc/old/new");
+    assertThat(Run.good(home, "cat", "router:p1:/etc/changed").text()).contains("factory");
+    Run.good(home, "extract", "router:/e*", target.toString());
+    assertThat(target.resolve("etc/changed")).hasContent("mine");
+    assertThat(target.resolve("etc/kept")).hasContent("factory");
+    JsonNode changes = Run.json(home, "compare", "factory", "router");
+    assertThat(changes.get("added").toString()).isEqualTo("[\"/etc/added\",\"/etc/old/new\"]");
+    assertThat(changes.get("removed").toString()).isEqualTo("[\"/etc/deleted\",\"/etc/old/file\"]");
+    assertThat(Run.json(home, "compare", "router:/etc", "factory:/etc").get("added"))
+        .isEqualTo(changes.get("removed"));
+  }
+
+  @Test
+  void browsesTheMergedTree() throws Exception {
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        PageVisitor visitor = new PageVisitor(library, Principal.ofProcess())) {
+      assertThat(visitor.text("/images/router/1/files/etc"))
+          .contains("added", "kept")
+          .doesNotContain("deleted");
+    }
+  }
+
+  @Test
+  void dropsNothingFromTheOverlay() throws IOException {
+    assertThat(
+            Arrays.mismatch(
+                Run.good(home, "checkout", "router", "-").out(),
+                Files.readAllBytes(home.resolve("router.raw"))))
+        .isEqualTo(-1);
+  }
+}

@@ -1,0 +1,146 @@
+package io.intarsia.command;
+
+import io.intarsia.command.report.PackagesReport;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.VersionDetails;
+import io.intarsia.remote.client.UnknownOperationException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of versions that a command's result does not cover, and the warnings about them. */
+public final class UnexaminedParts {
+  /** The key that reports them in a JSON list, which has no {@code warnings}. */
+  private static final String KEY = "notExamined";
+
+  private final Intarsia program;
+  private final Library library;
+  private final Set<Unexamined> parts = new LinkedHashSet<>();
+
+  public UnexaminedParts(Intarsia program, Library library) {
+    this.program = program;
+    this.library = library;
+  }
+
+  /** Adds those of a whole version. */
+  public UnexaminedParts of(ImageReference version) throws IOException {
+    try {
+      parts.addAll(Coverage.of(library).ofVersion(version));
+    } catch (UnknownOperationException e) {
+      addFromDetails(version, null);
+    }
+    return this;
+  }
+
+  /** Adds those that may affect a path. */
+  public UnexaminedParts of(PathReference path) throws IOException {
+    try {
+      parts.addAll(Coverage.of(library).ofPath(path));
+    } catch (UnknownOperationException e) {
+      addFromDetails(path.image(), path.partition());
+    }
+    return this;
+  }
+
+  /** Adds those of one image, or of all images if it is null. */
+  UnexaminedParts ofImages(
+      @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
+      throws IOException {
+    try {
+      Coverage.of(library).ofImages(image, allVersions).stream()
+          .filter(part -> isSelected.test(part.version().version()))
+          .forEach(parts::add);
+    } catch (UnknownOperationException e) {
+      program.hint(
+          "the server is too old to report partitions that it could not read; 'intarsia show' lists them");
+    }
+    return this;
+  }
+
+  /** A server of an earlier release tells only the problems that {@code show} lists. */
+  private void addFromDetails(ImageReference version, @Nullable String only) throws IOException {
+    VersionDetails details = library.show(version);
+    ImageReference exact =
+        new ImageReference(details.summary().image(), details.summary().version());
+    details.disks().stream()
+        .flatMap(disk -> disk.partitions().stream())
+        .filter(place -> only == null || place.name().equals(details.partitionName(only)))
+        .filter(place ->
+            place.problem() != null
+                && (place.filesystem() == null || !place.filesystem().understood()))
+        .forEach(place ->
+            parts.add(
+                new Unexamined(
+                    exact,
+                    place.name(),
+                    place.name() + " was not examined: " + place.problem(),
+                    true)));
+  }
+
+  public List<Unexamined> all() {
+    return List.copyOf(parts);
+  }
+
+  /** Prints one warning for each reason, followed by the {@link #suggestGuestfish suggestion}. */
+  public UnexaminedParts warn() throws IOException {
+    Map<String, List<ImageReference>> versions = new LinkedHashMap<>();
+    for (Unexamined part : parts) {
+      versions.computeIfAbsent(part.message(), _ -> new ArrayList<>()).add(part.version());
+    }
+    versions.forEach((message, all) -> {
+      all.sort(Comparator.comparingInt(each -> Objects.requireNonNullElse(each.version(), 0)));
+      program.note(PackagesReport.images(all) + ": " + message);
+    });
+    suggestGuestfish();
+    return this;
+  }
+
+  /** Prints a command that opens the last version with an unread part, if there is one. */
+  public void suggestGuestfish() throws IOException {
+    List<Unexamined> unread = parts.stream().filter(Unexamined::isUnread).toList();
+    if (unread.isEmpty() || program.isRunByServer()) {
+      return;
+    }
+    ImageReference version = unread.getLast().version();
+    List<String> names =
+        unread.stream()
+            .filter(part -> part.version().equals(version))
+            .map(Unexamined::partition)
+            .toList();
+    GuestfishCommand command = new GuestfishCommand(library.show(version));
+    if (command.mayRead(names)) {
+      program.hint(
+          "to open "
+              + version
+              + " with libguestfs, run: "
+              + command.text(program.stores().options()));
+    }
+  }
+
+  /** Adds the key to an open JSON object, unless there is nothing to report. */
+  public static JsonOutput json(JsonOutput json, List<Unexamined> parts) {
+    return parts.isEmpty() ? json : json.put(KEY, parts.stream().map(Unexamined::text).toList());
+  }
+
+  /** Adds one element for each part to an open JSON list; {@code begin} writes its usual keys. */
+  public void addTo(JsonOutput json, Consumer<Unexamined> begin) {
+    for (Unexamined part : parts) {
+      begin.accept(part);
+      json(json, List.of(part)).endObject();
+    }
+  }
+}

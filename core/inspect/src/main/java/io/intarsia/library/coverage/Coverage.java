@@ -1,0 +1,33 @@
+package io.intarsia.library.coverage;
+
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which parts of versions could not be read, so that listings, searches and comparisons do
+ * not cover them. Swap, boot loaders and empty partitions are not reported.
+ */
+public interface Coverage {
+
+  /** Implemented by local and remote libraries. */
+  interface Provider {
+    Coverage coverage();
+  }
+
+  /** The service of a {@code Library}, a type that this package must not depend on. */
+  static Coverage of(AutoCloseable library) {
+    return ((Provider) library).coverage();
+  }
+
+  /** What was not examined in a version. */
+  List<Unexamined> ofVersion(ImageReference version) throws IOException;
+
+  /** The parts of a version that may affect the files at or below a path, which need not exist. */
+  List<Unexamined> ofPath(PathReference path) throws IOException;
+
+  /** What was not examined in the versions that a search covers; a null image means all images. */
+  List<Unexamined> ofImages(@Nullable String image, boolean allVersions) throws IOException;
+}

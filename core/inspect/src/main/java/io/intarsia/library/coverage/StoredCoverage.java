@@ -1,0 +1,125 @@
+package io.intarsia.library.coverage;
+
+import io.intarsia.library.derived.DerivedFacts;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.Texts;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.search.SearchedVersions;
+import io.intarsia.library.view.UnreadPlace;
+import io.intarsia.library.view.VersionTree;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The coverage of a store that this process accesses directly. Damage in the store is left to the
+ * operation that reads the files, which reports it with more detail.
+ */
+public record StoredCoverage(Workspaces workspaces) implements Coverage {
+  /** Increment the number when the rules or the messages change. */
+  private static final String KIND = "unread-1";
+
+  @Override
+  public List<Unexamined> ofVersion(ImageReference version) throws IOException {
+    return workspaces.call(workspace -> of(workspace, VersionFinder.version(workspace, version)));
+  }
+
+  /** What was not examined in a version. */
+  public static List<Unexamined> of(Workspace workspace, VersionFinder.Found version)
+      throws IOException {
+    try {
+      return read(workspace, version);
+    } catch (DamagedException
+        | MissingChunkException
+        | InvalidObjectException
+        | LibraryException e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public List<Unexamined> ofPath(PathReference path) throws IOException {
+    return workspaces.call(workspace -> {
+      VersionFinder.Found version = VersionFinder.version(workspace, path.image());
+      try {
+        return describe(version, new VersionTree(workspace, version).unread(path));
+      } catch (DamagedException
+          | MissingChunkException
+          | InvalidObjectException
+          | LibraryException e) {
+        return List.of();
+      }
+    });
+  }
+
+  /** The results are cached, so that a search need not read the manifests of every version. */
+  @Override
+  public List<Unexamined> ofImages(@Nullable String image, boolean allVersions) throws IOException {
+    return workspaces.call(workspace -> {
+      DerivedFacts facts = workspace.facts();
+      List<Unexamined> all = new ArrayList<>();
+      for (VersionFinder.Found version : SearchedVersions.of(workspace, image, allVersions)) {
+        try {
+          all.addAll(cached(workspace, facts, version));
+        } catch (DamagedException
+            | MissingChunkException
+            | InvalidObjectException
+            | LibraryException e) {
+          // not cached, because a repair may make the version readable
+        }
+      }
+      facts.save();
+      return all;
+    });
+  }
+
+  private static List<Unexamined> cached(
+      Workspace workspace, DerivedFacts facts, VersionFinder.Found version) throws IOException {
+    byte[] known = facts.find(version.manifest(), KIND);
+    if (known == null) {
+      List<Unexamined> found = read(workspace, version);
+      BodyWriter body = new BodyWriter();
+      for (Unexamined each : found) {
+        Texts.write(body, each.partition());
+        Texts.write(body, each.message());
+        body.u8(each.isUnread() ? 1 : 0);
+      }
+      facts.put(version.manifest(), KIND, body.toByteArray());
+      return found;
+    }
+    List<Unexamined> found = new ArrayList<>();
+    BodyReader body = new BodyReader(known, 0, known.length);
+    while (body.remaining() > 0) {
+      found.add(
+          new Unexamined(version.reference(), Texts.read(body), Texts.read(body), body.u8() == 1));
+    }
+    return found;
+  }
+
+  private static List<Unexamined> read(Workspace workspace, VersionFinder.Found version)
+      throws IOException {
+    return describe(version, new VersionTree(workspace, version).fileSystems().unread());
+  }
+
+  private static List<Unexamined> describe(VersionFinder.Found version, List<UnreadPlace> places) {
+    return places.stream()
+        .map(place ->
+            new Unexamined(
+                version.reference(),
+                place.name(),
+                place.message(),
+                place.kind() == UnreadPlace.Kind.POSSIBLE_ROOT
+                    || place.kind() == UnreadPlace.Kind.OTHER))
+        .toList();
+  }
+}
