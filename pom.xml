@@ -150,6 +150,7 @@
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-sqlite</artifactId><version>${project.version}</version></dependency>

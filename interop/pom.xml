@@ -30,11 +30,12 @@
 
   <profiles>
     <profile>
-      <!-- The cluster that the tests use is in the tests of its module, which are not there when tests are left out. -->
+      <!-- The fixtures come from test jars, which are not built when tests are skipped. -->
       <id>tests</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -16,6 +16,7 @@ import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeManager;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
+import io.intarsia.formats.partition.ldm.LdmReader;
 import io.intarsia.formats.partition.lvm.LvmReader;
 import io.intarsia.formats.partition.md.MdReader;
 import java.io.IOException;
@@ -67,6 +68,7 @@ final class VolumeStack {
     this.reader = reader;
     managers.put(Containers.LVM, members -> LvmReader.read(space, members));
     managers.put(Containers.MD, MdReader::read);
+    managers.put(PartitionTypes.LDM, LdmReader::read);
   }
 
   /** Identifies a partition of a disk, and adds it. */
