@@ -61,7 +61,10 @@ class DynamicDisksTest {
     }
     assertThat(cli.good("cat", path("one", Kind.MIRRORED)))
         .isEqualTo(Files.readAllBytes(tmp.resolve("MIRRORED")));
-    cli.refused("one of its dynamic disks is missing", "cat", path("one", Kind.SPANNED));
+    Cli.Outcome incomplete = cli.run("cat", path("one", Kind.SPANNED));
+    assertThat(incomplete.status()).isEqualTo(1);
+    assertThat(incomplete.out()).isEmpty();
+    assertThat(incomplete.err()).contains("one of its dynamic disks is missing");
   }
 
   private static String path(String image, Kind kind) {
