@@ -90,6 +90,11 @@ record RawInode(
     return (BigEndian.u16(bytes, DI_FLAGS) & DIFLAG_REALTIME) != 0;
   }
 
+  /** Whether it is in the metadata directory tree, which holds quotas and realtime structures. */
+  boolean isMetadata() {
+    return (flags2(bytes) & DIFLAG2_METADATA) != 0;
+  }
+
   /** Whether blocks may be shared with other files, or within this one. */
   boolean sharesBlocks() {
     return (flags2(bytes) & DIFLAG2_REFLINK) != 0;

@@ -238,7 +238,7 @@ final class XfsInodeTable implements InodeTable {
   @Override
   public long parents(long number, InodeVisitor visitor) throws IOException {
     RawInode inode = nameless.contains(number) ? null : linked(now, chunks, number);
-    if (inode == null) {
+    if (inode == null || inode.isMetadata()) {
       return 0;
     }
     if (inode.type() != FileType.DIRECTORY) {

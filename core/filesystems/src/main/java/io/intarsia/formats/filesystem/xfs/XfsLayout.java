@@ -57,8 +57,8 @@ final class XfsLayout {
   static final int INCOMPAT_META_UUID = 0x4;
   static final int INCOMPAT_NEEDSREPAIR = 0x10;
 
-  /** FTYPE, SPINODES, META_UUID, BIGTIME, NEEDSREPAIR, NREXT64, EXCHRANGE, PARENT. */
-  static final int INCOMPAT_KNOWN = 0xFF;
+  /** FTYPE, SPINODES, META_UUID, BIGTIME, NEEDSREPAIR, NREXT64, EXCHRANGE, PARENT, METADIR. */
+  static final int INCOMPAT_KNOWN = 0x1FF;
 
   /** XATTRS: attributes may be changed by intents. */
   static final int LOG_INCOMPAT_KNOWN = 0x1;
@@ -99,6 +99,7 @@ final class XfsLayout {
   static final long DIFLAG2_REFLINK = 0x2;
   static final long DIFLAG2_BIGTIME = 0x8;
   static final long DIFLAG2_NREXT64 = 0x10;
+  static final long DIFLAG2_METADATA = 0x20;
 
   /** Units in which di_forkoff counts. */
   static final int FORKOFF_UNIT = 8;

@@ -22,6 +22,7 @@
  * <tr><td>checksums</td><td>in version 5, verified with UUID, address and owner: superblock,
  *   inodes, extent B+trees, directories, links, attributes and their values; for free space also
  *   the allocation group headers and B+trees</td></tr>
+ * <tr><td>metadata directory</td><td>not listed. Its quota and realtime files take their blocks from the allocation groups, so these are never free</td></tr>
  * <tr><td>log</td><td>replayed in memory after an unclean shutdown</td></tr>
  * <tr><td>free space</td><td>from both B+trees, which must agree with each other, with the headers'
  *   counts, and with the blocks used by headers, trees, free list, inodes and log</td></tr>
@@ -31,8 +32,7 @@
  * <caption>Not supported</caption>
  * <tr><td>external, damaged or very large logs</td><td>not replayed, with a warning</td></tr>
  * <tr><td>free space</td><td>not reported after an unclean shutdown</td></tr>
- * <tr><td>realtime</td><td>an error for each file on a realtime device; metadata directories and
- *   zoned devices are rejected</td></tr>
+ * <tr><td>realtime</td><td>an error for each file on a realtime device; zoned devices are rejected</td></tr>
  * <tr><td>versions 1 to 3, version 1 directories</td><td>rejected, as in Linux</td></tr>
  * <tr><td>secondary superblocks</td><td>not tried if the primary is damaged</td></tr>
  * <tr><td>project IDs, parent pointers, {@code trusted.SGI_ACL_*}</td><td>not listed</td></tr>

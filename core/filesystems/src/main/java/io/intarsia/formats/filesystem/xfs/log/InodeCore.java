@@ -42,7 +42,7 @@ final class InodeCore {
     for (int at : TIMES) {
       time(core, inode, at, flags2);
     }
-    // The link count of version 1, or a metadata file type, which is not supported.
+    // The link count of version 1, or a metadata file type, which is not needed.
     BigEndian.put16(inode, DI_FORMAT + 1, 0);
     extents(core, inode, (flags2 & DIFLAG2_NREXT64) != 0);
     if (isV3) {

@@ -56,6 +56,9 @@ final class InodeLayout {
   static final long DIFLAG2_BIGTIME = 0x8;
   static final long DIFLAG2_NREXT64 = 0x10;
 
+  /** The data fork format of the realtime trees in the metadata directory. */
+  static final int FORMAT_METADATA_TREE = 5;
+
   // Roots of B+trees: as in memory, and as in the inode.
   static final int BB_LEVEL = 4;
   static final int BMBT_HEADER_SIZE = 24;

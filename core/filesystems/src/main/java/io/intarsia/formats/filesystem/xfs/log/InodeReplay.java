@@ -78,7 +78,10 @@ final class InodeReplay {
     check(end <= inode.length, "attribute fork offset");
     int region = 2;
     if ((fields & ILOG_DFORK) != 0 && region < item.regions()) {
-      fork(item.region(region++), (fields & ILOG_DBROOT) != 0, inode, coreSize, end);
+      if (inode[DI_FORMAT] != FORMAT_METADATA_TREE) { // has another layout, and is never read
+        fork(item.region(region), (fields & ILOG_DBROOT) != 0, inode, coreSize, end);
+      }
+      region++;
     }
     if ((fields & ILOG_AFORK) != 0 && region < item.regions()) {
       fork(item.region(region), (fields & ILOG_ABROOT) != 0, inode, end, inode.length);
