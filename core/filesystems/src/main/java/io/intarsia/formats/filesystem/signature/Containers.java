@@ -105,9 +105,11 @@ public final class Containers {
     if (found != null) {
       return found;
     }
-    long drbd = (pages.size() & -PAGE) - PAGE;
-    if (pages.has(drbd + 60, "\u0083t\u0002k", "\u0083t\u0002l", "\u0083t\u0002m")) {
-      return new Match("drbd", drbd);
+    // DRBD aligns its superblock, but blkid does not expect that.
+    for (long drbd : List.of((pages.size() & -PAGE) - PAGE, pages.size() - PAGE)) {
+      if (pages.has(drbd + 60, "\u0083t\u0002k", "\u0083t\u0002l", "\u0083t\u0002m")) {
+        return new Match("drbd", drbd);
+      }
     }
     long last = (pages.size() & -SECTOR) - SECTOR;
     String name = byChecksum(pages.read(last, SECTOR));

@@ -61,6 +61,7 @@ public final class Signatures {
           new Magic("drbdproxy_datalog", 0, "DRBDdlh*"),
           new Magic("swsuspend", 0, "\u00ED\u00C3\u0002\u00E9\u0098V\u00E5\f"),
           new Magic("befs", 32, "BFS1", "1SFB"),
+          new Magic("cs_fvault2", 88, "CS\u0001\0"),
           new Magic("vxfs", 1024, "\u00F5\u00FC\u0001\u00A5"),
           new Magic("vxfs", 8192, "\u00A5\u0001\u00FC\u00F5"),
           new Magic("nss", 4096, "SPB5"),
@@ -78,7 +79,8 @@ public final class Signatures {
           new Magic("hfs", 1024, "BD"),
           new Magic("nilfs2", 1030, "44"),
           new Magic("minix", 1040, "\u007F\u0013", "\u008F\u0013", "h$", "x$"),
-          new Magic("minix", 1048, "ZM"),
+          new Magic("minix", 1040, "\u0013\u007F", "\u0013\u008F", "$h", "$x"),
+          new Magic("minix", 1048, "ZM", "MZ"),
           new Magic("LVM1_member", 0, "HM\u0001\0", "HM\u0002\0"),
           new Magic("sun", 508, "\u00DA\u00BE"));
 

@@ -15,9 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * A file system with a metadata directory and a realtime device; see {@code metadir.sh}.
- */
+/** A file system with a metadata directory and a realtime device; see {@code metadir.sh}. */
 class XfsMetadirTest {
   /** The sum over both groups, according to {@code xfs_db}. */
   private static final long FREE_BLOCKS = 11_201;
