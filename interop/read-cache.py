@@ -3,7 +3,8 @@
 
 Each server has a clone of one image, and a client that compares every read with a model. Meanwhile servers are killed, cache files are
 damaged and deleted, gc moves data, and the disk fills up. No read may return a wrong byte, and no acknowledged write may be lost.
-At the end, a check-in must succeed that fits only if the cache gives way. Needs root, for a small file system, and python3-libnbd.
+At the end, a check-in must succeed that fits only if the cache gives way, and the cache moves to a file system with few inodes.
+Needs root, for a small file system, and python3-libnbd.
 """
 import concurrent.futures, glob, os, random, shutil, subprocess, sys, tempfile, time
 import nbd
@@ -150,6 +151,16 @@ def main():
     assert not frames(), "the cache has kept its space"
     intarsia("verify")
     print(f"the cache of {cached >> 20} MiB gave way to a check-in")
+
+    # The store's disk is full now. This one has space for the whole image, but only 40 inodes beyond the reserve.
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=2G,nr_inodes=1064", "cache", f"{store}/read-cache"], check=True)
+    servers[0].kill()
+    servers[0].wait()
+    handle = connect(0)
+    for offset in range(0, DISK_BYTES, 4 << 20):
+        handle.pread(4 << 20, offset)
+    assert 0 < len(frames()) < 40, f"{len(frames())} frames are cached"
+    print("a cache on a file system of its own keeps within that file system's inodes")
 
 
 os.mkdir(disk)

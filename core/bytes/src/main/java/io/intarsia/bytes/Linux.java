@@ -82,6 +82,9 @@ final class Linux {
   /** More than {@code struct statfs} has. */
   private static final int STATFS_BYTES = 256;
 
+  private static final int STATFS_FILES = 40;
+  private static final int STATFS_FREE_FILES = 48;
+
   private static final int MAX_TEXT_BYTES = 1 << 10;
 
   private Linux() {}
@@ -165,6 +168,17 @@ final class Linux {
       MemorySegment status = arena.allocate(STATFS_BYTES, Long.BYTES);
       long result = call(FSTATFS, descriptor, status.address(), 0, 0, true);
       return result < 0 ? 0 : (int) status.get(ValueLayout.JAVA_LONG, 0);
+    }
+  }
+
+  /** The free inodes of the file system that holds a file; -1 if unknown or unlimited. */
+  static long freeInodes(int descriptor) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment status = arena.allocate(STATFS_BYTES, Long.BYTES);
+      long result = call(FSTATFS, descriptor, status.address(), 0, 0, true);
+      return result < 0 || status.get(ValueLayout.JAVA_LONG, STATFS_FILES) == 0
+          ? -1
+          : status.get(ValueLayout.JAVA_LONG, STATFS_FREE_FILES);
     }
   }
 

@@ -260,12 +260,13 @@ class ReadCacheTest {
     List<Path> files = files(CacheDirectory.NAME);
     Files.setLastModifiedTime(files.getLast(), FileTime.fromMillis(0));
     Files.setLastModifiedTime(files.getFirst(), FileTime.from(Instant.now().plusSeconds(9)));
+    Files.setLastModifiedTime(files.get(1), FileTime.from(Instant.now().plusSeconds(86_400)));
     long half = cache().countBytes() / 2;
     cache().changeSetting(half);
     assertThat(cache().countBytes()).isLessThanOrEqualTo(half);
     assertThat(files(CacheDirectory.NAME))
         .contains(files.getFirst())
-        .doesNotContain(files.getLast());
+        .doesNotContain(files.getLast(), files.get(1));
 
     cache().changeSetting(CacheLimit.OFF);
     readAll(Access.WRITE, true);
@@ -285,6 +286,16 @@ class ReadCacheTest {
     Path obstacle = Files.writeString(store.directory().resolve(CacheDirectory.NAME), "a file");
     readAll(Access.WRITE, true);
     assertThat(obstacle).hasContent("a file");
+  }
+
+  @Test
+  void writesNothingThroughASymbolicLink() throws IOException {
+    create(false);
+    Path target = Files.createDirectory(directory.resolve("elsewhere"));
+    Files.createSymbolicLink(store.directory().resolve(CacheDirectory.NAME), target);
+    readAll(Access.WRITE, true);
+    assertThat(target).isEmptyDirectory();
+    assertThat(cache().limitBytes()).isZero();
   }
 
   @Test

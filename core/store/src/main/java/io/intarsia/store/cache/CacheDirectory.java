@@ -41,6 +41,9 @@ public final class CacheDirectory {
   /** A crash may leave the total too low, so it is counted again from time to time. */
   private static final long RECOUNT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
+  /** A file from further in the future counts as the oldest, or it would never be evicted. */
+  private static final long MAX_CLOCK_SKEW_MILLIS = TimeUnit.HOURS.toMillis(1);
+
   /** A VM may be waiting for a reservation, which is optional. */
   private static final long RESERVE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -70,7 +73,7 @@ public final class CacheDirectory {
 
   /** The size that the cache may reach at present. */
   public long limitBytes() {
-    return isOnHost() ? limit.bytes(usedBytes()) : 0;
+    return isOnHost() && !Files.isSymbolicLink(directory) ? limit.bytes(usedBytes()) : 0;
   }
 
   private long usedBytes() {
@@ -140,9 +143,12 @@ public final class CacheDirectory {
     }
   }
 
-  /** Creates the directory, unless the file would not fit. */
+  /**
+   * Creates the directory, unless the file would not fit. A link is not followed: the store's owner
+   * could lead root's processes anywhere.
+   */
   private boolean create(long fileBytes) throws IOException {
-    if (onDisk(fileBytes) > limit.bytes(0)) {
+    if (Files.isSymbolicLink(directory) || onDisk(fileBytes) > limit.bytes(0)) {
       return false;
     }
     Files.createDirectories(directory, permissions("rwx------"));
@@ -189,12 +195,14 @@ public final class CacheDirectory {
   /** The least recently used file comes first. */
   private List<Entry> list() throws IOException {
     List<Entry> entries = new ArrayList<>();
+    long latest = System.currentTimeMillis() + MAX_CLOCK_SKEW_MILLIS;
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
         String name = String.valueOf(file.getFileName());
         BasicFileAttributes status = FRAME_FILE.matcher(name).matches() ? status(file) : null;
         if (status != null && status.isRegularFile()) {
-          entries.add(new Entry(name, onDisk(status.size()), status.lastModifiedTime().toMillis()));
+          long usedMillis = status.lastModifiedTime().toMillis();
+          entries.add(new Entry(name, onDisk(status.size()), usedMillis > latest ? 0 : usedMillis));
         }
       }
     } catch (DirectoryIteratorException e) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -22,6 +23,11 @@ public final class CacheLimit {
   private static final String FILE = "read-cache-size";
   private static final long MAX_AUTOMATIC_BYTES = 16L << 30;
   private static final long MIN_RESERVED_BYTES = 512L << 20;
+  private static final long RESERVED_INODES = 1024;
+
+  /** A typical frame, which takes one inode. */
+  private static final long BYTES_PER_INODE = 1 << 20;
+
   private static final int MAX_FILE_BYTES = 32;
 
   private final Path store;
@@ -58,10 +64,16 @@ public final class CacheLimit {
         : Math.clamp(setting, 0, spare / 2);
   }
 
-  /** The free space above the level at which the disk counts as nearly full; may be negative. */
+  /**
+   * The free space above the level at which the disk counts as nearly full; may be negative. It is
+   * less if the inodes would run out first. The cache may be a file system of its own.
+   */
   long spareBytes() {
-    File disk = store.toFile();
-    return disk.getUsableSpace()
-        - Math.max(MIN_RESERVED_BYTES, LowSpace.thresholdBytes(disk.getTotalSpace()));
+    Path cache = store.resolve(CacheDirectory.NAME);
+    Path directory = Files.isDirectory(cache, LinkOption.NOFOLLOW_LINKS) ? cache : store;
+    File disk = directory.toFile();
+    long reserved = Math.max(MIN_RESERVED_BYTES, LowSpace.thresholdBytes(disk.getTotalSpace()));
+    long inodes = Math.min(LowSpace.freeInodes(directory), Integer.MAX_VALUE) - RESERVED_INODES;
+    return Math.min(disk.getUsableSpace() - reserved, inodes * BYTES_PER_INODE);
   }
 }
