@@ -14,15 +14,15 @@ trap '[ -z "$server" ] || kill $server; rm -rf --one-file-system "$work"' EXIT
 build_guest() {
   local root=$work/root
   # shellcheck disable=SC2016
-  mmdebstrap --quiet --variant=minbase --include=systemd-sysv,udev,linux-image-cloud-amd64,postmark --skip=cleanup/apt/cache \
-    --customize-hook='chroot "$1" sh -c "apt-get clean && apt-get install -qq --download-only --no-install-recommends perl"' \
+  mmdebstrap --quiet --variant=minbase --include=systemd-sysv,udev,linux-image-cloud-amd64,postmark \
+    --customize-hook='chroot "$1" sh -c "cd /root && apt-get download -qq vim vim-common vim-runtime libgpm2 libsodium23"' \
     bookworm "$root" "${DEBIAN_MIRROR:-http://deb.debian.org/debian}"
   install /dev/stdin "$root/usr/local/bin/benchmark" <<'GUEST'
 #!/bin/sh -e
 echo '@@ boot'
-dpkg -i /var/cache/apt/archives/*.deb >/dev/null
+dpkg -i /root/*.deb >/dev/null
 sync
-echo '@@ install Perl with dpkg'
+echo '@@ install Vim with dpkg'
 printf '%s\n' 'set location /var/tmp' 'set number 5000' 'set transactions 20000' 'set size 500 30000' run quit | postmark >/dev/null
 sync
 echo '@@ PostMark: 5,000 files, 20,000 transactions'
@@ -45,7 +45,7 @@ boot() {
   find "$guest/disk.raw" "$work/store" -type f -exec dd if={} iflag=nocache count=0 status=none \;
   last=$EPOCHREALTIME
   timeout 900 qemu-system-x86_64 -machine accel=kvm:tcg -m 1G -nodefaults -display none -serial stdio -no-reboot -drive "$2,if=virtio" \
-    -kernel "$guest/kernel" -initrd "$guest/initrd" -append 'root=/dev/vda rw console=ttyS0 quiet panic=-1' 2>"$work/qemu.log" </dev/null |
+    -kernel "$guest/kernel" -initrd "$guest/initrd" -append 'root=/dev/vda rw console=ttyS0 quiet panic=-1 mitigations=off cryptomgr.notests' 2>"$work/qemu.log" </dev/null |
     while IFS=$'\r' read -r line _; do
     [[ $line == *'@@ '* ]] || continue
     now=$EPOCHREALTIME
