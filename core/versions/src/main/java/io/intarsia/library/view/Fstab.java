@@ -81,6 +81,8 @@ public final class Fstab {
         case "PARTLABEL" -> value().equals(label);
         case "" ->
             device.equals("/dev/" + name)
+                || (name.startsWith("md/") && device.equals("/dev/" + name.replace("/", "")))
+                || (uuid != null && device.equals("/dev/disk/by-id/md-uuid-" + uuid))
                 || device.equals("/dev/mapper/" + mapped)
                 || device.equals("/dev/disk/by-id/dm-name-" + mapped)
                 || (uuid != null

@@ -47,4 +47,19 @@ class FstabTest {
         .returns("/my disk", Fstab.Line::directory)
         .returns(isFound, line -> line.isOn("vg-0/usr", "c-d", "EFI", "a-b", "boot"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/dev/md0, md/0, true",
+    "/dev/md/0, md/0, true",
+    "/dev/md0p1, md/0/p1, true",
+    "/dev/disk/by-id/md-uuid-a:b, md/0, true",
+    "/dev/md1, md/0, false",
+    "/dev/md0, md/0/p1, false",
+  })
+  void findsRaidArraysByTheirDeviceNames(String device, String place, boolean isFound) {
+    assertThat(Fstab.read(device + " /data ext4"))
+        .singleElement()
+        .returns(isFound, line -> line.isOn(place, "a:b", null, null, null));
+  }
 }

@@ -170,6 +170,7 @@ final class MountedSystem {
   }
 
   private void mount(Part part, Path directory, @Nullable String subvolume) throws IOException {
+    part.requireNoSnapshot(places);
     boolean isKernel = mounter instanceof KernelMounter;
     Path file = isKernel ? Path.of(devices.of(part).path()) : files.resolve(part.fileName());
     try {

@@ -105,6 +105,26 @@ record Part(PartitionDetails details, List<Piece> pieces) {
     return new LibraryException(text.toString());
   }
 
+  /**
+   * LVM copies a block to a volume's snapshots before it is overwritten, but a mounted part
+   * bypasses LVM. The details do not name a snapshot's origin, so its whole group is refused.
+   */
+  void requireNoSnapshot(List<PartitionDetails> places) throws LibraryException {
+    if (details.kind() != StoredPlace.Kind.VOLUME) {
+      return;
+    }
+    String group = name().substring(0, name().indexOf('/') + 1);
+    for (PartitionDetails each : places) {
+      if (each.name().startsWith(group) && each.type().equals("snapshot")) {
+        throw new LibraryException(
+            name()
+                + " cannot be mounted: writing to it could corrupt the LVM snapshot "
+                + each.name()
+                + "; remove the snapshot in the guest, or use 'intarsia edit --no-mount'");
+      }
+    }
+  }
+
   String name() {
     return details.name();
   }
