@@ -130,8 +130,8 @@ final class RebaseCommand extends DiskServingCommand {
   private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion defaults, BootGate gate)
       throws IOException {
     defaults.beforeWorkOn(image.get()).forEach(program::note);
-    unexamined(rebase.library()).of(image.get()).of(onto.get()).warn();
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
+    warnOfUnexaminedParts(rebase.library(), result);
     printReport(
         isRoutine(result),
         json -> RebaseReport.json(json, result),
@@ -151,6 +151,13 @@ final class RebaseCommand extends DiskServingCommand {
 
   private boolean isRoutine(RebaseResult result) {
     return !dryRun.get() && !result.hasOpenConflicts();
+  }
+
+  private void warnOfUnexaminedParts(Library library, RebaseResult result) throws IOException {
+    unexamined(library)
+        .of(ImageReference.parse(result.image()))
+        .of(ImageReference.parse(result.onto()))
+        .warn();
   }
 
   private int runAll(
@@ -174,10 +181,7 @@ final class RebaseCommand extends DiskServingCommand {
             RebaseResult result = outcome.result();
             worst[0] = Math.max(worst[0], status(result));
             if (result != null) {
-              unexamined(library)
-                  .of(ImageReference.parse(result.image()))
-                  .of(ImageReference.parse(result.onto()))
-                  .warn();
+              warnOfUnexaminedParts(library, result);
             }
             if (program.json()) {
               RebaseReport.json(json, outcome);
