@@ -15,6 +15,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.nightly.process.Launcher;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.Console;
 import java.io.IOException;
@@ -246,7 +247,7 @@ final class RestoreCommand extends LibraryCommand {
 
   /** How a process without a terminal opens this store. */
   private RestoreRequest.Program server(Library library) throws IOException {
-    List<String> words = new ArrayList<>(launcher());
+    List<String> words = new ArrayList<>(Launcher.words());
     words.addAll(List.of("--store", program.stores().storeDirectory().toString()));
     List<String> needed =
         new ArrayList<>(program.stores().isCluster() ? CLUSTER_VARIABLES : List.of());
@@ -263,18 +264,5 @@ final class RestoreCommand extends LibraryCommand {
     }
     variables.keySet().retainAll(needed);
     return new RestoreRequest.Program(words, variables);
-  }
-
-  /** The script that started this program, or else the same JVM and class path. */
-  private static List<String> launcher() {
-    String script = System.getProperty("intarsia.launcher");
-    return script != null
-        ? List.of(Path.of(script).toAbsolutePath().toString())
-        : List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            "io.intarsia.cli.Main");
   }
 }
