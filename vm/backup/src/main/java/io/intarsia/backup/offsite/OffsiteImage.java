@@ -7,13 +7,15 @@ import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The versions of one image in this store and off-site, including removed ones. Their numbers may
- * differ, so a copy is recognized by its creation time. Times are never compared for order, because
- * the clock may have been wrong.
+ * differ, so a copy is recognized by its creation time. The clock may have been wrong, so times are
+ * never compared for order, and the number tells versions with the same time apart.
  */
 public record OffsiteImage(String name, List<VersionSummary> local, List<VersionSummary> remote) {
   public static OffsiteImage read(Library from, Library to, Retry retry, String name)
@@ -55,30 +57,38 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
    */
   List<Integer> unsent(int lastGood) {
     int lastReceived = lastReceived();
-    Set<String> received = times(remote);
+    Predicate<VersionSummary> isReceived = isReceived();
     return present(local).stream()
         .filter(each -> each.lost() == 0 && each.version() <= lastGood)
         .filter(each ->
             each.version() > lastReceived
                 || (each.version() == lastReceived && lastReceived == lastGood)
-                || (!received.contains(each.created()) && isFree(each)))
+                || (!isReceived.test(each) && isFree(each)))
         .map(VersionSummary::version)
         .toList();
   }
 
   /** The versions that the destination has never had. */
   List<VersionSummary> missing() {
-    Set<String> received = times(remote);
-    return present(local).stream().filter(each -> !received.contains(each.created())).toList();
+    return present(local).stream().filter(isReceived().negate()).toList();
   }
 
   private int lastReceived() {
-    Set<String> received = times(remote);
-    return local.stream()
-        .filter(each -> received.contains(each.created()))
-        .mapToInt(VersionSummary::version)
-        .max()
-        .orElse(0);
+    return local.stream().filter(isReceived()).mapToInt(VersionSummary::version).max().orElse(0);
+  }
+
+  private Predicate<VersionSummary> isReceived() {
+    Map<String, List<VersionSummary>> originals = byTime(local);
+    Map<String, List<VersionSummary>> copies = byTime(remote);
+    return version -> {
+      List<VersionSummary> found = copies.getOrDefault(version.created(), List.of());
+      return found.size() >= originals.getOrDefault(version.created(), List.of(version)).size()
+          || found.stream().anyMatch(each -> each.version() == version.version());
+    };
+  }
+
+  private static Map<String, List<VersionSummary>> byTime(List<VersionSummary> versions) {
+    return versions.stream().collect(Collectors.groupingBy(VersionSummary::created));
   }
 
   /** An old version that has to take a new number would become the newest. */
