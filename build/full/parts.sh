@@ -90,6 +90,11 @@ boot_migration() {
   interop/boot/migration.sh "$scratch/foreign-disks"
 }
 
+guestfs_luks() {
+  once appliance interop/libguestfs/appliance.sh
+  LIBGUESTFS_PATH=$scratch/appliance interop/libguestfs/luks.sh
+}
+
 # on_debian_13 SCRIPT ARGUMENT...
 on_debian_13() {
   once system interop/hosts/system.sh
@@ -154,6 +159,8 @@ part clients/rclone-s3 'rclone:rclone python3:python3' 'program interop/rclone-s
 part clients/rclone-power 'root rclone:rclone e2fsprogs:mkfs.ext4' 'program interop/rclone-power.sh' 'program interop/rclone-power.sh'
 part clients/publish 'root tools jq:jq nginx-light:nginx packer:packer vagrant:vagrant podman:podman containerd:containerd' \
   'program interop/publish.sh' 'program interop/publish.sh'
+part clients/libguestfs 'mount debian tools guestfish:guestfish guestfs-tools:virt-customize cryptsetup-bin:cryptsetup kmod:depmod' \
+  'program interop/libguestfs' 'program guestfs_luks'
 tempest='tempest:tempest python3-tempest:/usr/lib/python3/dist-packages/tempest'
 part clients/tempest "$tempest" 'program interop/openstack' 'program interop/openstack/tempest.sh'
 
