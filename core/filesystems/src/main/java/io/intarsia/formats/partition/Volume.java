@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param length in bytes
  * @param map where its bytes lie, in one copy if it is mirrored; null when they cannot be read
  * @param problem why they cannot; null when they can
- * @param members the names of the members that it lies on
+ * @param members the names of the underlying members
  * @param sharing why its bytes are not its own to drop; null if they are
  */
 public record Volume(

@@ -111,7 +111,7 @@ final class VolumeWriter {
     return devices;
   }
 
-  /** A volume in two segments, which are in reverse order on one physical volume or lie on two. */
+  /** A volume in two segments, in reverse order on one physical volume or spread over two. */
   List<byte[]> linear(byte[] data) {
     int extents = data.length / UNIT;
     int first = 1 + random.nextInt(extents - 1);

@@ -50,7 +50,7 @@ record Ownership(ByteSource space, List<PlacePlan> places) {
     return null;
   }
 
-  /** The names of a place and of all that it lies on. Members precede their volumes in the list. */
+  /** The names of a place and of all underlying places. Members precede their volumes. */
   private Set<String> withMembers(Place place) {
     Set<String> names = new HashSet<>(Set.of(place.name()));
     for (PlacePlan each : places.reversed()) {

@@ -101,7 +101,7 @@ record DynamicDisk(
     return new Area(data.start + extent.start(), extent.length());
   }
 
-  /** The names of the partitions that an extent of this disk lies on, or else of the first one. */
+  /** The names of the partitions that contain an extent of this disk, or else of the first one. */
   List<String> membersOf(Database.Extent extent) {
     List<String> names = new ArrayList<>();
     for (Member each : members) {
