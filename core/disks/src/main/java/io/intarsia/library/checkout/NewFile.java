@@ -1,6 +1,7 @@
 package io.intarsia.library.checkout;
 
 import io.intarsia.bytes.DirectFile;
+import io.intarsia.bytes.EarlyWriteback;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that appears atomically: it is written under a temporary name, synced and then renamed.
@@ -24,6 +26,7 @@ public final class NewFile implements AutoCloseable {
   private final Path temporary;
   private final FileChannel channel;
   private final boolean syncs;
+  private final @Nullable EarlyWriteback writeback;
   private boolean kept;
 
   /** The destination of a file; {@code syncs} is false if it can be recreated after a crash. */
@@ -34,6 +37,7 @@ public final class NewFile implements AutoCloseable {
     this.target = target;
     this.temporary = temporary;
     this.channel = channel;
+    this.writeback = syncs ? EarlyWriteback.start(temporary) : null;
   }
 
   /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
@@ -93,6 +97,7 @@ public final class NewFile implements AutoCloseable {
    * durable.
    */
   public void keep() throws IOException {
+    stopWriteback();
     if (syncs) {
       channel.force(true);
     }
@@ -112,8 +117,15 @@ public final class NewFile implements AutoCloseable {
     }
   }
 
+  private void stopWriteback() {
+    if (writeback != null) {
+      writeback.close();
+    }
+  }
+
   @Override
   public void close() throws IOException {
+    stopWriteback();
     channel.close();
     if (!kept) {
       Files.deleteIfExists(temporary);

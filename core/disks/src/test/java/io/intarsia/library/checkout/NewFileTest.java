@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewFileTest {
 
@@ -25,5 +27,24 @@ class NewFileTest {
       newFile.keep();
     }
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(ownerOnly);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopsWritebackWhenKeptOrDiscarded(boolean keep, @TempDir Path directory) throws IOException {
+    long before = writebackThreads();
+    try (NewFile newFile = NewFile.create(directory.resolve("disk"))) {
+      assertThat(writebackThreads()).isEqualTo(before + 1);
+      if (keep) {
+        newFile.keep();
+      }
+    }
+    assertThat(writebackThreads()).isEqualTo(before);
+  }
+
+  private static long writebackThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().equals("writeback"))
+        .count();
   }
 }
