@@ -1,9 +1,10 @@
-"""Check-in, check-out and clone against a synced sparse copy of the same disk."""
+"""Check-in, check-out and clone against a synced sparse copy of the same disk, with a cold and a warm page cache."""
 import os, shutil
 
 import measure
 from bench import markdown, megabytes
 
+CACHES = {"cold": measure.evict, "warm": measure.warm}
 ROWS = {
     "copy": "`cp --sparse=always` and `sync`",
     "first": "`checkin` to an empty store",
@@ -23,23 +24,34 @@ def table(bench, collection):
     bench.run(*bench.intarsia(collection.store, "push", image.parent + "@1", with_base))
     shutil.copytree(collection.store, whole)
 
-    for turn in bench.rounds:
-        measure.warm(disk)
-        bench.time("copy", ["sh", "-c", 'cp --sparse=always "$0" "$1" && sync "$1"', disk, output])
-        os.remove(output)
-        bench.time("first", bench.intarsia(bench.copy_of(empty), "checkin", disk, "image"))
-        derived_from = ["--derived-from", image.parent]
-        bench.time("derived", bench.intarsia(bench.copy_of(with_base), "checkin", disk, "image", *derived_from))
-        bench.time("checkout", bench.intarsia(whole, "checkout", version, output))
-        os.remove(output)
-        bench.time("clone", bench.intarsia(whole, "clone", version, f"clone{turn}"))
+    def time(cache, what, command, *inputs):
+        for each in inputs:
+            CACHES[cache](each)
+        bench.time((cache, what), command)
 
-    bench.run(*bench.intarsia(bench.scratch("copy"), "checkout", "image", output))
+    for turn in bench.rounds:
+        for cache in CACHES:
+            time(cache, "copy", ["sh", "-c", 'cp --sparse=always "$0" "$1" && sync "$1"', disk, output], disk)
+            os.remove(output)
+            store = bench.copy_of(empty)
+            time(cache, "first", bench.intarsia(store, "checkin", disk, "image"), disk, store)
+            store = bench.copy_of(with_base)
+            time(cache, "derived", bench.intarsia(store, "checkin", disk, "image", "--derived-from", image.parent), disk, store)
+            time(cache, "checkout", bench.intarsia(whole, "checkout", version, output), whole)
+            os.remove(output)
+            time(cache, "clone", bench.intarsia(whole, "clone", version, f"{cache}{turn}"), whole)
+
+    bench.run(*bench.intarsia(store, "checkout", "image", output))
     bench.run("qemu-img", "compare", "-f", "raw", "-F", "raw", disk, output)
+    new = megabytes(collection.steps[version]["newBytes"])
+    summary = f"{version} has {megabytes(measure.data_bytes(disk))} of data, of which {new} were new to the collection."
+    return "\n\n".join([*(times(bench, cache) for cache in CACHES), summary])
+
+
+def times(bench, cache):
+    copy = bench.median((cache, "copy"))
     rows = [
-        [title, bench.seconds(what), f"{bench.median(what, 'cpu'):.2f} s", f"{bench.median(what) / bench.median('copy'):.1f}"]
+        [title, bench.seconds((cache, what)), f"{bench.median((cache, what), 'cpu'):.2f} s", f"{bench.median((cache, what)) / copy:.1f}"]
         for what, title in ROWS.items()
     ]
-    new = megabytes(collection.steps[version]["newBytes"])
-    return (markdown(["", "Time", "CPU time", "Time / copy"], rows)
-            + f"\n\n{version} has {megabytes(measure.data_bytes(disk))} of data, of which {new} were new to the collection.")
+    return markdown([f"{cache.capitalize()} page cache", "Time", "CPU time", "Time / copy"], rows)

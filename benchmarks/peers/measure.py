@@ -71,6 +71,15 @@ def warm(path):
                 place += len(os.pread(file.fileno(), min(1 << 22, end - place), place)) or size
 
 
+def evict(path):
+    """Removes a file, or all files below a directory, from the page cache. Programs stay cached."""
+    os.sync()
+    files = [os.path.join(folder, name) for folder, _, names in os.walk(path) for name in names] if os.path.isdir(path) else [path]
+    for each in files:
+        with open(each, "rb", buffering=0) as file:
+            os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+
+
 def data_bytes(path):
     """Allocated bytes of a file."""
     return os.stat(path).st_blocks * 512
