@@ -7,6 +7,8 @@ import io.intarsia.interop.Images;
 import io.intarsia.interop.Sample;
 import io.intarsia.interop.Stored;
 import io.intarsia.interop.Tool;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -68,19 +71,25 @@ class CrashTest {
     return (System.nanoTime() - start) / 1_000_000;
   }
 
+  /** The commit lock keeps the check-in from publishing its packs or ending before the kill. */
   @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void reusesPacksSealedBeforeKill() throws Exception {
-    long packs = countDataPacks();
-    Cli.Running running = Cli.at(store).start("checkin", image, "image");
-    while (countDataPacks() == packs && running.process().isAlive()) {
-      Thread.sleep(2);
+    try (var _ = StoreLocation.of(store).coordination().lock(Coordination.Lock.COMMIT)) {
+      Cli.Running running = Cli.at(store).start("checkin", image, "image");
+      try {
+        while (countDataPacks() == 0) {
+          assertThat(running.process().isAlive()).as("the check-in is running").isTrue();
+          Thread.sleep(10);
+        }
+      } finally {
+        kill(running);
+      }
     }
-    kill(running);
     JsonNode result = Cli.at(store).json("checkin", image, "image");
-    if (result.get("version").intValue() == 2) {
-      assertThat(result.get("newBytes").longValue()).isLessThan(IMAGE_BYTES * 3L / 4);
-      assertThat(result.get("storedBytes").longValue()).isLessThan(IMAGE_BYTES * 3L / 4);
-    }
+    assertThat(result.get("version").intValue()).isEqualTo(2);
+    assertThat(result.get("newBytes").longValue()).isLessThan(IMAGE_BYTES * 3L / 4);
+    assertThat(result.get("storedBytes").longValue()).isLessThan(IMAGE_BYTES * 3L / 4);
     Stored.assertContentEquals(store, "image", image);
   }
 

@@ -83,22 +83,28 @@ class NbdTest {
     Tool.run("qemu-img", "compare", "-f", "raw", "-F", "raw", disk, uri);
   }
 
-  /** QEMU applies the same random operations to a live image and to a file. */
+  /**
+   * QEMU applies the same random operations to a live image and to a file. A trimmed range must
+   * read as zeros. The file gets zeros instead, because its file system may ignore a trim.
+   */
   @Test
   void writesZeroesAndTrimsMatchRegularFile() throws IOException {
     Random random = Sample.varyingRandom(24);
-    List<String> work = new ArrayList<>(List.of("qemu-io", "-f", "raw"));
+    List<String> work = new ArrayList<>(List.of("qemu-io", "-f", "raw", "-d", "unmap"));
+    work.addAll(List.of("-c", "write -P 255 0 20M")); // data for the trims to remove
     for (int i = 0; i < 150; i++) {
       long offset = random.nextLong(SIZE - 1);
       long length = 1 + random.nextLong(Math.min(SIZE - offset, 1L << (8 + random.nextInt(14))));
       String range = " " + offset + " " + length;
       work.add("-c");
       work.add(
-          switch (random.nextInt(6)) {
+          switch (random.nextInt(7)) {
             case 0 -> "write -z" + range;
             case 1 -> "write -z -u" + range;
             case 2 -> "write -f -P " + random.nextInt(256) + range;
             case 3 -> "read" + range;
+            // QEMU may drop the parts of a trim that are not whole sectors.
+            case 4 -> "discard " + offset / 512 * 512 + " " + Math.ceilDiv(length, 512) * 512;
             default -> "write -P " + random.nextInt(256) + range;
           });
     }
@@ -107,12 +113,15 @@ class NbdTest {
     Path file = directory.resolve("patterns.raw");
     Images.resize(Files.createFile(file), SIZE);
     String uri = served.uri("live/patterns");
-    for (Object target : List.of(file, uri)) {
-      List<Object> words = new ArrayList<>(work);
-      words.add(target);
-      assertThat(Tool.run(words.toArray()).text()).doesNotContain("failed");
-    }
+    runQemuIo(work.stream().map(word -> word.replace("discard", "write -z")).toList(), file);
+    runQemuIo(work, uri);
     Tool.run("qemu-img", "compare", "-f", "raw", "-F", "raw", file, uri);
+  }
+
+  private static void runQemuIo(List<String> command, Object target) {
+    List<Object> words = new ArrayList<>(command);
+    words.add(target);
+    assertThat(Tool.run(words.toArray()).text()).doesNotContain("failed");
   }
 
   /** Invalid requests get the error that the specification requires, and the next one succeeds. */

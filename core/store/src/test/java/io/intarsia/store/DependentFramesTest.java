@@ -25,6 +25,7 @@ import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,6 +101,7 @@ class DependentFramesTest {
     try (Store store = open();
         Inserter inserter = store.inserter()) {
       Fingerprint root = put(inserter, chunks, bases);
+      inserter.sealChunks(); // so that the pack of objects is the last of its session
       inserter.seal();
       store.commit(inserter, records -> versions.put(root, chunks));
       return inserter.counts().storedBytes();
@@ -370,24 +373,39 @@ class DependentFramesTest {
   @Test
   void resumedVerifyReportsLostDependentsInSkippedPacks() throws IOException {
     createWithTwoVersions();
-    assertThat(packsOf(second)).isNotEmpty();
     VerifyOptions all = new VerifyOptions(100, 1);
-    try {
-      long[] seen = {0};
-      Verify.run(
-          StoreLocation.of(directory),
-          all,
-          (done, of) -> {
-            if (done > of - 100 && seen[0]++ == 0) {
-              throw new IllegalStateException("enough");
-            }
-          });
-    } catch (IllegalStateException e) {
-      assertThat(e).hasMessage("enough");
-    }
+    interruptInLastPack(all);
     damageBases();
-    Set<Fingerprint> resumed = lost(verify(all.resuming()));
-    assertThat(resumed).isEqualTo(lost(verify(all)));
+    for (Path pack : packsOf(first)) {
+      Files.setLastModifiedTime(pack, FileTime.fromMillis(0)); // differs even on a coarse clock
+    }
+    VerifyResult resumed = verify(all.resuming());
+    Set<Path> dependentPacks = packsOf(second);
+    // A pack that was read would be reported with the offset of its first unreadable frame.
+    assertThat(resumed.damaged())
+        .filteredOn(damage -> dependentPacks.contains(directory.resolve(damage.file())))
+        .isNotEmpty()
+        .allSatisfy(damage -> assertThat(damage.what()).endsWith("depend on a damaged delta base"));
+    assertThat(lost(resumed))
+        .containsAnyElementsOf(second.stream().map(Samples::fingerprint).toList())
+        .isEqualTo(lost(verify(all)));
+  }
+
+  /** The last pack holds objects, so all packs of chunks are recorded as intact. */
+  private void interruptInLastPack(VerifyOptions options) throws IOException {
+    StoreLocation location = StoreLocation.of(directory);
+    AtomicInteger reports = new AtomicInteger();
+    Verify.run(location, options, (_, _) -> reports.incrementAndGet());
+    assertThatThrownBy(() ->
+            Verify.run(
+                location,
+                options,
+                (_, _) -> {
+                  if (reports.decrementAndGet() == 0) {
+                    throw new IllegalStateException("enough");
+                  }
+                }))
+        .hasMessage("enough");
   }
 
   private static Set<Fingerprint> lost(VerifyResult result) {

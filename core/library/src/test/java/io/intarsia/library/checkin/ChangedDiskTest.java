@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.LittleEndian;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;
-import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.pack.PackLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Incremental check-ins whose base is damaged or removed. */
 class ChangedDiskTest {
-  private static final int ROUNDS = Boolean.getBoolean("intarsia.long") ? 12 : 4;
+  private static final int PACK_KIND_OFFSET = 10;
 
   @TempDir private static Path disks;
   @TempDir private Path temporary;
@@ -68,37 +68,30 @@ class ChangedDiskTest {
     }
   }
 
-  /** Damage must either be harmless or cause an error, at check-in or when the version is read. */
   @Test
-  void aDamagedBaseNeverYieldsWrongData() throws IOException {
-    Random random = Seeded.fixed();
-    Path intact = Files.move(store, temporary.resolve("whole"));
-    int succeeded = 0;
-    for (int i = 0; i < ROUNDS; i++) {
-      Shell.run(temporary, "rm -rf store; cp -r whole store");
-      damage(random);
-      try (Library library = Libraries.open(store)) {
-        checkIn(library, Progress.none());
-        assertRoundTrips(library);
-        succeeded++;
-      } catch (IOException e) {
-        assertThat(e).as("round " + i).hasMessageMatching("(?s).*(damaged|lost|missing|store).*");
-      }
+  void readsFromTheSourceIfTheBaseChunksAreDamaged() throws IOException {
+    destroyChunks();
+    try (Library library = Libraries.open(store)) {
+      checkIn(library, Progress.none());
+      assertThat(library.versions("base").getFirst().lost()).isPositive();
+      assertRoundTrips(library);
     }
-    System.out.println(succeeded + " of " + ROUNDS + " were stored beside damage");
-    assertThat(intact).exists();
   }
 
-  private void damage(Random random) throws IOException {
+  /** Corrupts every frame of chunks, and deletes the parity that could heal it. */
+  private void destroyChunks() throws IOException {
+    Shell.run(store, "rm -r heal/*");
     try (Stream<Path> files = Files.walk(store.resolve("packs"))) {
-      List<Path> packs = files.filter(file -> file.toString().endsWith(".pack")).sorted().toList();
-      Path pack = packs.get(random.nextInt(packs.size()));
-      byte[] bytes = Files.readAllBytes(pack);
-      int at = random.nextInt(bytes.length - 100);
-      for (int i = 0; i < 100; i++) {
-        bytes[at + i] ^= 0x55;
+      for (Path pack : files.filter(Files::isRegularFile).toList()) {
+        byte[] bytes = Files.readAllBytes(pack);
+        if (bytes[PACK_KIND_OFFSET] == PackLayout.CHUNKS) {
+          long framesEnd = LittleEndian.i64(bytes, bytes.length - PackLayout.FOOTER_LENGTH);
+          for (int i = PackLayout.HEADER_LENGTH; i < framesEnd; i++) {
+            bytes[i] ^= 0x55;
+          }
+          Files.write(pack, bytes);
+        }
       }
-      Files.write(pack, bytes);
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.store.blob.DirectoryBlobs;
-import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -36,24 +35,18 @@ class UnreadableTest {
     for (String name : List.of("/store", "/store/packs", "/store/packs/00")) {
       disk.create(name, true);
     }
-    world.runPhase(
-        new Faults(0, 0, 0, 2, 0, 0, 0, 0),
-        List.of(actor -> {
-          SimFileSystem process = world.process(actor);
-          DirectoryBlobs blobs = new DirectoryBlobs(process.getPath("/store"), "test");
-          disk.create("/store/packs/00/a.pack", false);
-          for (int i = 0; i < 100; i++) {
-            listsAllOrFails(blobs);
-          }
-        }));
-  }
-
-  private static void listsAllOrFails(DirectoryBlobs blobs) throws IOException {
-    try {
-      List<String> keys = blobs.list("packs/");
-      assertThat(keys).containsExactly("packs/00/a.pack");
-    } catch (InjectedException e) {
-      return;
+    disk.create("/store/packs/00/a.pack", false);
+    // Listing takes three operations; each fails in turn.
+    List<String> operations =
+        List.of("list /store/packs", "stat /store/packs/00", "list /store/packs/00");
+    for (int i = 0; i < operations.size(); i++) {
+      SimFileSystem process = world.process(null);
+      DirectoryBlobs blobs = new DirectoryBlobs(process.getPath("/store"), "test");
+      process.failOnce(i + 1);
+      assertThatThrownBy(() -> blobs.list("packs/"))
+          .isInstanceOf(InjectedException.class)
+          .hasMessageEndingWith(operations.get(i));
+      assertThat(blobs.list("packs/")).containsExactly("packs/00/a.pack");
     }
   }
 }

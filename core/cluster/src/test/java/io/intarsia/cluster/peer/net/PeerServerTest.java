@@ -18,14 +18,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class PeerServerTest {
   private static final byte[] SECRET = {1, 2, 3};
@@ -33,6 +36,9 @@ class PeerServerTest {
 
   private final byte[] bytes = new byte[HELD.length()];
   private final CountDownLatch filterAsked = new CountDownLatch(1);
+  private final CountDownLatch uploadsStarted = new CountDownLatch(Peers.UPLOADS);
+  private volatile CompletableFuture<Boolean> uploadsMayEnd =
+      CompletableFuture.completedFuture(true);
   private @Nullable PeerServer server;
   private String address = "";
 
@@ -45,6 +51,8 @@ class PeerServerTest {
     @Override
     public void gives(ObjectRange range, String asker) {
       assertEquals("asker", asker);
+      uploadsStarted.countDown();
+      uploadsMayEnd.join();
     }
 
     @Override
@@ -140,28 +148,40 @@ class PeerServerTest {
     }
   }
 
-  /**
-   * Requests exceed the upload limit; each client gets either the data or a list of other holders.
-   */
   @Test
+  @Timeout(value = 2, unit = TimeUnit.MINUTES)
   void redirectsToOtherHoldersWhenBusy() throws Exception {
     PeerClient client = new PeerClient("asker", SECRET);
-    List<Future<Boolean>> asked = new ArrayList<>();
+    uploadsMayEnd = new CompletableFuture<>();
+    List<Future<Boolean>> uploads = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < 3 * Peers.UPLOADS; i++) {
-        asked.add(
-            threads.submit(() -> {
-              try {
-                return Arrays.equals(bytes, client.range(address, HELD, false));
-              } catch (PeerClient.BusyException e) {
-                return e.receivers().equals(List.of("one", "other"));
-              }
-            }));
+      try {
+        for (int i = 0; i < Peers.UPLOADS; i++) {
+          uploads.add(
+              threads.submit(() -> Arrays.equals(bytes, client.range(address, HELD, false))));
+        }
+        uploadsStarted.await();
+        PeerClient.BusyException busy =
+            assertThrows(PeerClient.BusyException.class, () -> client.range(address, HELD, false));
+        assertEquals(List.of("one", "other"), busy.receivers());
+      } finally {
+        uploadsMayEnd.complete(true);
       }
-      for (Future<Boolean> each : asked) {
-        assertTrue(each.get());
+      for (Future<Boolean> upload : uploads) {
+        assertTrue(upload.get());
       }
     }
-    assertArrayEquals(bytes, client.range(address, HELD, false)); // all upload slots are free again
+    assertArrayEquals(bytes, rangeOnceSlotIsFree(client));
+  }
+
+  /** The server frees an upload slot only after it has sent the response. */
+  private byte @Nullable [] rangeOnceSlotIsFree(PeerClient client) throws Exception {
+    while (true) {
+      try {
+        return client.range(address, HELD, false);
+      } catch (PeerClient.BusyException e) {
+        Thread.sleep(10);
+      }
+    }
   }
 }

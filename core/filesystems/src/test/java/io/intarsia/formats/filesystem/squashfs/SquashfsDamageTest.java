@@ -97,14 +97,18 @@ class SquashfsDamageTest {
     assertThat(Tree.content(fs, Tree.find(fs, "/random"))).hasSize(8192);
   }
 
+  /** A walk relies on the inode number to detect the cycle. */
   @Test
-  void terminatesOnDirectoryThatContainsItself() throws IOException {
+  void listsDirectoryThatContainsItselfWithItsOwnInodeNumber() throws IOException {
     byte[] image = image("-noI");
+    int inodes = HostileWalk.walk(SquashfsImage.open(image));
     int directoryTable = (int) LittleEndian.i64(image, 72) + 2;
     long root = LittleEndian.i64(image, 32);
     LittleEndian.put32(image, directoryTable + 4, (int) (root >>> 16));
     LittleEndian.put16(image, directoryTable + 12, (int) root & 0xFFFF);
-    HostileWalk.walk(SquashfsImage.open(image));
+    FileSystem fs = SquashfsImage.open(image);
+    assertThat(Tree.find(fs, "/file-0/file-0").number()).isEqualTo(fs.root().number());
+    assertThat(HostileWalk.damaged(SquashfsFileSystem.READER, image)).isEqualTo(inodes - 1);
   }
 
   @ParameterizedTest
