@@ -17,11 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How files of a remote compare with local ones. A file that either side lacks is in neither list.
+ * How files of a remote compare with local ones. A file that no longer exists locally is in no
+ * list.
  *
  * @param different the files that differ or are unreadable; the fault may be on either side
+ * @param absent the files for which the remote returned neither a checksum nor an error
  */
-record Comparison(List<String> same, List<String> different) {
+record Comparison(List<String> same, List<String> different, List<String> absent) {
   /**
    * @param listedHash to compare by the remote's own checksums; null to download the files
    */
@@ -47,7 +49,7 @@ record Comparison(List<String> same, List<String> different) {
         different.add(file); // the verification before an upload reports it
       }
     }
-    return new Comparison(same, different);
+    return new Comparison(same, different, Layout.select(files, file -> !theirs.containsKey(file)));
   }
 
   private static String checksum(Path file, MessageDigest digest) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Brings a mirror up to date, while other commands use the store.
@@ -23,6 +24,11 @@ import java.util.List;
  */
 public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, Progress progress) {
   private static final int MAX_ATTEMPTS = 3;
+
+  /**
+   * @param held the files of the snapshot that the mirror has
+   */
+  private record Updated(MirrorResult result, Set<String> held) {}
 
   public MirrorResult update() throws IOException {
     return updateAndVerify(0);
@@ -75,9 +81,12 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       store.requireIntact();
       Snapshot snapshot = Snapshot.take(store, scratch().resolve("own"));
       try {
-        MirrorResult result = update(snapshot, status);
-        status.updated(result);
-        return percent == 0 ? result : verify(snapshot, result, percent, status);
+        // A copy that equals the store's pack is intact only if that pack is.
+        List<String> sampled =
+            percent == 0 ? List.of() : status.nextSample(percent).select(snapshot.packs().keySet());
+        Updated updated = update(snapshot, sampled, status);
+        status.updated(updated.result());
+        return percent == 0 ? updated.result() : verify(snapshot, updated, percent, status);
       } catch (MirrorUpdate.PackReplacedException e) {
         if (attempt == MAX_ATTEMPTS) {
           throw e;
@@ -89,7 +98,8 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     }
   }
 
-  private MirrorResult update(Snapshot snapshot, StatusKeeper status) throws IOException {
+  private Updated update(Snapshot snapshot, List<String> sampledPacks, StatusKeeper status)
+      throws IOException {
     Path samples = scratch().resolve("theirs");
     FileTrees.delete(samples);
     DirectoryOwner.createDirectories(samples);
@@ -100,11 +110,11 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     ancestry.require();
     checkDisk(before.isMirror());
     MirrorDamage damage = new MirrorDamage(workspace.store(), before, status.wasComplete());
-    MirrorResult result =
-        new MirrorUpdate(workspace, before, damage, progress).run(ancestry, status.damaged());
+    MirrorUpdate update = new MirrorUpdate(workspace, before, damage, progress);
+    MirrorResult result = update.run(ancestry, status.damaged(), sampledPacks);
     status.forgetReplaced(result);
     known().add(remote.path());
-    return result;
+    return new Updated(result, update.held());
   }
 
   /** An empty mount point looks like any other empty directory. */
@@ -137,16 +147,18 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
 
   /** A difference may be the store's fault. A second update finds out before it replaces a file. */
   private MirrorResult verify(
-      Snapshot snapshot, MirrorResult updated, double percent, StatusKeeper status)
-      throws IOException {
+      Snapshot snapshot, Updated updated, double percent, StatusKeeper status) throws IOException {
     MirrorSample sample = status.beginCheck(percent);
-    MirrorSample.Findings found = sample.compare(remote, snapshot, workspace.directory(), progress);
+    MirrorSample.Findings found =
+        sample.compare(remote, snapshot, updated.held(), workspace.directory(), progress);
     MirrorResult result =
-        updated.plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
+        updated
+            .result()
+            .plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
     if (!found.different().isEmpty()) {
       status.foundDamage(found.different());
       status.save(progress); // in case the process is killed
-      result = result.plus(update(snapshot, status));
+      result = result.plus(update(snapshot, List.of(), status).result());
     }
     status.checked(sample, result);
     return result;

@@ -1,10 +1,12 @@
 package io.intarsia.mirror;
 
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +54,19 @@ record MirrorSample(double start, double percent) {
     return ((hash >>> 32) / 0x1p32 - start + 1) % 1;
   }
 
-  /** Downloads the sample from a mirror that has just been updated to the snapshot. */
-  Findings compare(Remote remote, Snapshot snapshot, Path store, Progress progress)
+  /** The files in the range. It may be empty, so the nearest file is always included. */
+  List<String> select(Collection<String> files) {
+    String nearest = files.stream().min(Comparator.comparingDouble(this::distance)).orElse("");
+    return Layout.select(files, file -> takes(file) || file.equals(nearest));
+  }
+
+  /**
+   * Downloads the sample from a mirror that has just been updated to the snapshot.
+   *
+   * @param held the files of the snapshot that the update found in the mirror, or uploaded
+   */
+  Findings compare(
+      Remote remote, Snapshot snapshot, Set<String> held, Path store, Progress progress)
       throws IOException {
     Map<String, Long> sizes = new TreeMap<>(snapshot.metadata());
     snapshot
@@ -63,20 +76,15 @@ record MirrorSample(double start, double percent) {
           String parity = Layout.parityOf(pack);
           sizes.put(parity, store.resolve(parity).toFile().length());
         });
+    sizes.keySet().retainAll(held);
     sizes.entrySet().removeIf(file -> file.getValue() == 0 || Layout.isMutable(file.getKey()));
     Set<String> archived = remote.archived(MirrorState.DEPTH);
-    // The range may be empty, but a verification must read something.
-    String nearest =
-        sizes.keySet().stream()
-            .filter(file -> !archived.contains(file))
-            .min(Comparator.comparingDouble(this::distance))
-            .orElse("");
-    sizes.keySet().removeIf(file -> !takes(file) && !file.equals(nearest));
-    if (sizes.keySet().removeAll(archived)) {
+    if (sizes.keySet().stream().anyMatch(file -> takes(file) && archived.contains(file))) {
       progress.note("files in an archive storage class cannot be read, and were not verified");
     }
-    List<String> compared = new ArrayList<>();
-    List<String> different = new ArrayList<>();
+    sizes.keySet().removeAll(archived);
+    sizes.keySet().retainAll(Set.copyOf(select(sizes.keySet())));
+    List<Comparison> found = new ArrayList<>();
     progress.begin(
         "verifying the mirror", sizes.values().stream().mapToLong(Long::longValue).sum());
     try {
@@ -84,16 +92,36 @@ record MirrorSample(double start, double percent) {
         List<String> files =
             Layout.select(
                 sizes.keySet(), file -> snapshot.metadata().containsKey(file) == isMetadata);
-        Path directory = isMetadata ? snapshot.directory() : store;
-        Comparison found = Comparison.of(remote, directory, files, null, progress);
-        compared.addAll(found.same());
-        different.addAll(found.different());
+        found.addAll(
+            compareAll(remote, isMetadata ? snapshot.directory() : store, files, progress));
       }
     } finally {
       progress.end();
     }
-    compared.addAll(different);
+    List<String> different = found.stream().flatMap(each -> each.different().stream()).toList();
+    List<String> compared = new ArrayList<>(different);
+    found.forEach(each -> compared.addAll(each.same()));
     long bytes = compared.stream().mapToLong(file -> sizes.getOrDefault(file, 0L)).sum();
     return new Findings(compared.size(), bytes, different);
+  }
+
+  /** rclone silently skips files that it does not find, so each must be accounted for. */
+  private static List<Comparison> compareAll(
+      Remote remote, Path directory, List<String> files, Progress progress) throws IOException {
+    Comparison first = Comparison.of(remote, directory, files, null, progress);
+    List<Comparison> found = new ArrayList<>(List.of(first));
+    List<String> absent = first.absent();
+    // Listings may lag behind uploads, but lookups do not.
+    for (int from = 0; from < absent.size(); from += Remote.MAX_LOOKUPS) {
+      List<String> batch = absent.subList(from, Math.min(absent.size(), from + Remote.MAX_LOOKUPS));
+      Comparison again = Comparison.of(remote, directory, batch, null, progress);
+      if (!again.absent().isEmpty()) {
+        throw new LibraryException(
+            "cannot verify %s: rclone no longer finds %s; check that the destination is still available, and run the command again"
+                .formatted(remote, MirrorResult.names(again.absent())));
+      }
+      found.add(again);
+    }
+    return found;
   }
 }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes a mirror equal to a snapshot. The order of the steps keeps it restorable at every moment;
@@ -79,11 +80,13 @@ final class MirrorUpdate {
 
   /**
    * @param suspects files that are already known to differ from the store's
+   * @param sampled packs to verify in the store, even if they need no upload
    */
-  MirrorResult run(Ancestry ancestry, List<String> suspects) throws IOException {
+  MirrorResult run(Ancestry ancestry, List<String> suspects, List<String> sampled)
+      throws IOException {
     findDifferences(suspects);
     List<String> packs = missing(snapshot.packs(), _ -> true);
-    VerifyLibrary.Findings found = verify(packs);
+    VerifyLibrary.Findings found = verify(Stream.concat(packs.stream(), sampled.stream()).toList());
     List<String> intactPacks =
         Layout.select(packs, pack -> !found.damagedPacks().contains(StoreParity.pack(pack)));
     boolean isIntact = found.result().damaged().isEmpty() && intactPacks.equals(packs);
@@ -108,6 +111,11 @@ final class MirrorUpdate {
     long bytes = copied.values().stream().mapToLong(Long::longValue).sum();
     List<String> repaired = damage.among(copied.keySet());
     return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact, repaired, 0, 0);
+  }
+
+  /** The files of the snapshot that the mirror has after {@link #run}. */
+  Set<String> held() {
+    return Set.copyOf(Layout.select(needed, file -> before.has(file) || copied.containsKey(file)));
   }
 
   private void findDifferences(List<String> suspects) throws IOException {
@@ -171,7 +179,7 @@ final class MirrorUpdate {
     return before.hasSize(file, bytes) && !different.contains(file);
   }
 
-  /** Checks the metadata, that every version is complete, and all data that is to be uploaded. */
+  /** Checks the metadata, that every version is complete, and all data in these packs. */
   private VerifyLibrary.Findings verify(List<String> packs) throws IOException {
     Set<PackId> ids =
         packs.stream()
@@ -201,15 +209,7 @@ final class MirrorUpdate {
 
   private void uploadPacks(List<String> packs) throws IOException {
     Path store = workspace.directory();
-    BlobStore raw = workspace.location().blobs();
-    Map<String, Long> files = new TreeMap<>();
-    for (String pack : snapshot.packs().keySet()) {
-      String parity = Layout.parityOf(pack);
-      long bytes = store.resolve(parity).toFile().length();
-      if (bytes > 0 && !hasIntact(parity, bytes) && PackParity.isProtected(raw, pack, true)) {
-        files.put(parity, bytes);
-      }
-    }
+    Map<String, Long> files = intactParity();
     packs.forEach(pack -> files.put(pack, snapshot.packs().getOrDefault(pack, 0L)));
     progress.begin("uploading", files.values().stream().mapToLong(Long::longValue).sum());
     try {
@@ -226,6 +226,32 @@ final class MirrorUpdate {
     copied.putAll(files);
     unconfirmed.putAll(files);
     confirmUploads();
+  }
+
+  /** The parity files that the mirror needs and the store has intact, with their sizes. */
+  private Map<String, Long> intactParity() throws IOException {
+    Path store = workspace.directory();
+    BlobStore raw = workspace.location().blobs();
+    Map<String, Long> files = new TreeMap<>();
+    List<String> unusable = new ArrayList<>();
+    for (String pack : snapshot.packs().keySet()) {
+      String parity = Layout.parityOf(pack);
+      long bytes = store.resolve(parity).toFile().length();
+      if (bytes == 0 || hasIntact(parity, bytes)) {
+        continue;
+      }
+      if (PackParity.isProtected(raw, pack, true)) {
+        files.put(parity, bytes);
+      } else if (Files.exists(store.resolve(pack))) {
+        unusable.add(parity);
+      }
+    }
+    if (!unusable.isEmpty()) {
+      progress.note(
+          "skipped the store's damaged parity (%s); run 'intarsia repair'"
+              .formatted(MirrorResult.names(unusable)));
+    }
+    return files;
   }
 
   private void requirePresent(List<String> packs) throws PackReplacedException {

@@ -31,6 +31,8 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
   static final int DIRECTORY_NOT_FOUND = 3;
 
+  private static final int MAX_TRANSFER_REACHED = 8;
+  private static final int MAX_DURATION_REACHED = 10;
   private static final int CHECKS_PER_STALL = 20;
   private static final int MAX_ERRORS = 50;
   private static final int MAX_TEXT = 4096;
@@ -38,11 +40,11 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   private static final List<String> COUNTERS =
       List.of("bytes", "checks", "transfers", "deletes", "renames", "listed");
 
-  /** The user's settings that would hide the statistics, or skip files. */
+  /** The user's settings that would hide the statistics, change the output, or skip files. */
   private static final String IGNORED_VARIABLES =
       "RCLONE_(LOG_.*|SYSLOG|PROGRESS|QUIET|VERBOSE|INTERACTIVE|DRY_RUN|(MIN|MAX)_(AGE|SIZE)"
           + "|(EXCLUDE|INCLUDE|FILTER|FILES_FROM|IGNORE_EXISTING|UPDATE|BACKUP_DIR).*"
-          + "|MAX_DEPTH|(COMPARE|COPY)_DEST|SUFFIX|IGNORE_SIZE)";
+          + "|MAX_DEPTH|(COMPARE|COPY)_DEST|SUFFIX|IGNORE_SIZE|BASE64|OUTPUT_FILE|CHECKFILE)";
 
   /** A store is private to its owner, and so are its copies. */
   private static final List<String> PROGRAM =
@@ -63,7 +65,12 @@ public record Rclone(Map<String, String> environment, Duration stall) {
    * @param lines what it printed, even if it failed later
    * @param error why it failed; null if it succeeded
    */
-  record Outcome(int status, List<String> lines, @Nullable String error) {}
+  record Outcome(int status, List<String> lines, @Nullable String error) {
+    /** Whether it was killed, or reached one of the user's limits. */
+    boolean wasStopped() {
+      return status < 0 || status == MAX_TRANSFER_REACHED || status == MAX_DURATION_REACHED;
+    }
+  }
 
   /** For a bucket that is known to exist. Credentials for one bucket may not try to create it. */
   Rclone withExistingBucket() {

@@ -151,7 +151,7 @@ public final class Remote {
         break;
       }
       rest = Layout.select(rest, file -> !checksums.containsKey(file));
-      if (attempt > 1 || outcome.status() < 0) {
+      if (attempt > 1 || outcome.wasStopped()) {
         requireDamage(outcome, downloads);
         rest.forEach(file -> checksums.put(file, ""));
         break;
@@ -192,7 +192,7 @@ public final class Remote {
 
   /** Throws unless damaged files explain a failed read, rather than the connection or the class. */
   private void requireDamage(Rclone.Outcome failed, boolean isPossible) throws IOException {
-    if (!isPossible || failed.status() < 0 || !backend().failsOnDamage() || list(1).isEmpty()) {
+    if (!isPossible || failed.wasStopped() || !backend().failsOnDamage() || list(1).isEmpty()) {
       requireRead(failed);
     }
   }
@@ -201,7 +201,7 @@ public final class Remote {
     try {
       checked(outcome, "read");
     } catch (LibraryException e) {
-      throw outcome.status() < 0 || !backend().isBucket()
+      throw outcome.wasStopped() || !backend().isBucket()
           ? e
           : new LibraryException(
               e.getMessage()

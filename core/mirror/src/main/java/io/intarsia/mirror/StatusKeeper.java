@@ -82,9 +82,13 @@ final class StatusKeeper {
     }
   }
 
+  MirrorSample nextSample(double percent) {
+    return new MirrorSample(nextSample, percent);
+  }
+
   MirrorSample beginCheck(double percent) {
     isChecking = true;
-    return new MirrorSample(nextSample, percent);
+    return nextSample(percent);
   }
 
   void checked(MirrorSample sample, MirrorResult result) {
@@ -113,6 +117,7 @@ final class StatusKeeper {
 
   /** A full or damaged store must not turn a good update into a failure. */
   void save(Progress progress) {
+    boolean wasInterrupted = Thread.interrupted(); // which would close the file
     try {
       if (lastUpdate != null) {
         statuses.save(
@@ -120,6 +125,10 @@ final class StatusKeeper {
       }
     } catch (IOException e) {
       progress.note("cannot save the mirror's status: " + e.getMessage());
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

@@ -18,8 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,22 @@ class MirrorFailureTest {
   private static final String FAIL_UPLOADS = "case \"$*\" in *' copy '*/tmp/mirror) exit 1 ;; esac";
 
   @TempDir private Path directory;
+
+  private record Notes(List<String> texts) implements Progress {
+    @Override
+    public void begin(String what, long totalBytes) {}
+
+    @Override
+    public void advance(long bytes) {}
+
+    @Override
+    public void end() {}
+
+    @Override
+    public void note(String text) {
+      texts.add(text);
+    }
+  }
 
   private Path store() {
     return directory.resolve("store");
@@ -75,14 +93,86 @@ class MirrorFailureTest {
     }
   }
 
+  private String firstPack() throws IOException {
+    return Layout.select(remote(mirror(), "").list(3).keySet(), Layout::isPack).getFirst();
+  }
+
+  private static void corrupt(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.delete(file);
+    Files.write(file, bytes);
+  }
+
+  @Test
+  void failsIfFilesVanishDuringVerification() throws IOException {
+    update(mirror(), 0, "");
+    String pack = firstPack();
+    String deletePacks =
+        "case \"$*\" in *--download=true*) rm -rf '%s/packs' ;; esac".formatted(mirror());
+
+    assertThatThrownBy(() -> update(mirror(), 100, deletePacks))
+        .hasMessageContainingAll("no longer finds", pack);
+    assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.FAILED);
+  }
+
+  @Test
+  void ignoresVariablesThatChangeTheOutputOfChecksums() throws IOException {
+    update(mirror(), 0, "");
+    String pack = firstPack();
+    corrupt(mirror().resolve(pack));
+    Map<String, String> environment =
+        Map.of(
+            "PATH",
+            System.getenv("PATH"),
+            "RCLONE_CONFIG",
+            "",
+            "RCLONE_BASE64",
+            "true",
+            "RCLONE_OUTPUT_FILE",
+            directory.resolve("checksums").toString());
+    Remote remote =
+        new Remote(new Rclone(environment, Rclone.STALL), mirror().toString(), RateLimit.NONE);
+
+    try (Workspace workspace = new Workspace(store())) {
+      Mirror mirror = new Mirror(workspace, remote, false, Progress.none());
+      assertThat(mirror.updateAndVerify(100).repaired()).containsExactly(pack);
+    }
+  }
+
+  @Test
+  void reportsIdenticalDamageInStoreAndMirror() throws IOException {
+    update(mirror(), 0, "");
+    String pack = firstPack();
+    for (Path root : List.of(store(), mirror())) {
+      corrupt(root.resolve(pack));
+      Files.delete(root.resolve(Layout.parityOf(pack)));
+    }
+
+    assertThat(update(mirror(), 100, "").isDamaged()).isTrue();
+    assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.DAMAGED);
+  }
+
+  @Test
+  void warnsIfTheStoreHasDamagedParity() throws IOException {
+    update(mirror(), 0, "");
+    String parity = Layout.parityOf(firstPack());
+    corrupt(store().resolve(parity));
+    Files.delete(mirror().resolve(parity));
+    Notes notes = new Notes(new CopyOnWriteArrayList<>());
+
+    try (Workspace workspace = new Workspace(store())) {
+      new Mirror(workspace, remote(mirror(), ""), false, notes).updateAndVerify(100);
+    }
+    assertThat(notes.texts()).anyMatch(note -> note.contains(parity));
+    assertThat(mirror().resolve(parity)).doesNotExist();
+  }
+
   @Test
   void remembersDamageUntilItIsReplaced() throws IOException {
     assertThat(update(mirror(), 1e-6, "").verifiedFiles()).isEqualTo(1);
-    String pack = Layout.select(remote(mirror(), "").list(3).keySet(), Layout::isPack).getFirst();
-    byte[] bytes = Files.readAllBytes(mirror().resolve(pack));
-    bytes[bytes.length / 2] ^= 1;
-    Files.delete(mirror().resolve(pack));
-    Files.write(mirror().resolve(pack), bytes);
+    String pack = firstPack();
+    corrupt(mirror().resolve(pack));
 
     for (double percent : new double[] {100, 1e-6}) {
       assertThatThrownBy(() -> update(mirror(), percent, FAIL_UPLOADS))
