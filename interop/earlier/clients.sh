@@ -2,7 +2,7 @@
 # clients.sh [COMMIT]: lets the program of an earlier commit and that of this tree use each other's servers and stores.
 #
 # Clients of either send the same commands to servers of the other, and get the same answers. The program of this tree opens stores that the
-# earlier one wrote, with live images and, as root, a live directory. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
+# earlier one wrote, with live images, mirrors and, as root, a live directory. Prints "right:" and "FAULT:" lines; the status is 1 after a fault.
 #
 # COMMIT is a released one (default: c666f377). EARLIER names its program if that is built already. INTARSIA_COMMAND selects the current one.
 set -u
@@ -161,9 +161,16 @@ END
   exit $faults
 )
 
+# restores MIRROR VERSION FILE
+restores() {
+  rm -rf "$work/restored" "$work/restored.raw"
+  "$new" --store "$work/restored" mirror --restore "$1" && "$new" --store "$work/restored" checkout "$2" "$work/restored.raw" &&
+    cmp "$work/$3" "$work/restored.raw"
+}
+
 # stored OPTION...: a store that the earlier program wrote, made with these options, opens whole
 stored() {
-  local store=$work/store$* directory=
+  local store=$work/store$* directory= mirror=
   must "$old" --store "$store" init "$@"
   must "$old" --store "$store" checkin "$work/first.raw" web
   must "$old" --store "$store" clone web vm
@@ -178,8 +185,17 @@ stored() {
     cp "$directory/second.raw" "$work/changed.raw"
     must "$old" umount "$directory"
   fi
+  if "$old" --store "$store" mirror --help 2>&1 | grep -q -e --restore; then
+    mirror=$store.mirror
+    must "$old" --store "$store" mirror "$mirror"
+    judge "its mirror restores${*:+ ($*)}" restores "$mirror" web@1 first.raw
+  fi
   judge "its store opens${*:+ ($*)}" eval "$new --store $store commit vm && $new --store $store checkout web@1 $store.1 && $new --store $store checkout web@2 $store.2 &&
     cmp $work/first.raw $store.1 && cmp $work/written.raw $store.2 && $new --store $store rebuild catalog && $new --store $store gc && $new --store $store verify"
+  [ -z "$mirror" ] || {
+    judge "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
+    judge "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
+  }
   [ -z "$directory" ] || {
     must "$new" --store "$store" mount --live --background "$directory"
     judge "its live directory opens" eval "cmp $work/changed.raw $directory/second.raw && diff -r $work/tree $directory/tree"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# upgrade.sh OLD.deb DIST: tests the packages in DIST under systemd. It upgrades OLD.deb on a fresh Debian while its service, its timer
-# and a VM are running, and then runs the services of the tarball and the RPM on the same store.
+# upgrade.sh OLD.deb DIST: tests the packages in DIST under systemd. It upgrades OLD.deb, of 0.3.0 or later, on a fresh Debian while its
+# service, its timer and a VM are running. It then runs the services of the tarball and the RPM on the same store.
 #
 # The system boots in a container without network access. Needs root, mmdebstrap and systemd-container.
 set -eu
@@ -36,14 +36,14 @@ job() { systemctl show --value -p "$1" intarsia-backup.service; }
 lacks() { ! intarsia show "$1"; }
 is_stopped() { [ "$(systemctl is-active intarsia.service intarsia-backup.timer | sort -u)" = inactive ]; }
 url=http://127.0.0.1:8470
-variables=/etc/default/intarsia-backup
+settings=/etc/intarsia/nightly.toml
 eventually 'virsh uri'
 
 # This installation keeps all backups. The sample's retention would keep only one per day.
 install_deb ./old.deb
-sed -i '/^INTARSIA_BACKUP_OPTIONS/d' $variables
-echo "INTARSIA_BACKUP_POST_COMMAND='touch /root/post-command'" >>$variables
-cp $variables variables
+sed -i '/^keep-/d' $settings
+echo "post-command = 'touch /root/post-command'" >>$settings
+cp $settings settings
 systemctl enable --now intarsia.service intarsia-backup.timer
 eventually "curl -f $url/health"
 export INTARSIA_STORE=unix:/run/intarsia/socket
@@ -72,7 +72,7 @@ install_deb ./new.deb
 eventually "[ \$(systemctl show --value -p MainPID intarsia.service) != $server ] && curl -f $url/health"
 intarsia --version | grep -F "intarsia $(dpkg-deb -f new.deb Version) "
 systemctl is-active intarsia.service intarsia-backup.timer
-cmp variables $variables
+cmp settings $settings
 curl -fsS -H "Authorization: Bearer $token" $url/files/base/1/base-1.raw | cmp - first.raw
 
 # Let the timer start the job.
@@ -95,7 +95,7 @@ cmp after.raw second.raw
 intarsia verify
 
 # A job that is stopped or killed has failed.
-echo "INTARSIA_BACKUP_PRE_COMMAND='touch /root/waiting; sleep 500'" >>$variables
+echo "pre-command = 'touch /root/waiting; sleep 500'" >>$settings
 for end in stop 'kill --kill-whom=main --signal=KILL'; do
   rm -f waiting
   systemctl start --no-block intarsia-backup.service
@@ -107,7 +107,6 @@ done
 
 apt-get purge -qq intarsia </dev/null >/dev/null
 is_stopped
-[ ! -e $variables ]
 [ ! -e /etc/intarsia ]
 [ -s /var/lib/intarsia/store ]
 
@@ -122,7 +121,6 @@ apt-get purge -qq intarsia </dev/null >/dev/null
 
 # check_services VERSION: a new installation serves the store, and its job replaces the day's backup with that version.
 check_services() {
-  [ ! -e $variables ]
   systemctl enable --now intarsia.service intarsia-backup.timer
   eventually "curl -f $url/health"
   curl -fsS -H "Authorization: Bearer $token" $url/files/base/1/base-1.raw | cmp - first.raw
