@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Brings a mirror up to date, while other commands use the store.
@@ -25,10 +24,7 @@ import java.util.Set;
 public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, Progress progress) {
   private static final int MAX_ATTEMPTS = 3;
 
-  /**
-   * @param held the files of the snapshot that the mirror has
-   */
-  private record Updated(MirrorResult result, Set<String> held) {}
+  private record Updated(MirrorUpdate update, MirrorResult result) {}
 
   public MirrorResult update() throws IOException {
     return updateAndVerify(0);
@@ -114,7 +110,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     MirrorResult result = update.run(ancestry, status.damaged(), sampledPacks);
     status.forgetReplaced(result);
     known().add(remote.path());
-    return new Updated(result, update.held());
+    return new Updated(update, result);
   }
 
   /** An empty mount point looks like any other empty directory. */
@@ -150,11 +146,16 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       Snapshot snapshot, Updated updated, double percent, StatusKeeper status) throws IOException {
     MirrorSample sample = status.beginCheck(percent);
     MirrorSample.Findings found =
-        sample.compare(remote, snapshot, updated.held(), workspace.directory(), progress);
+        sample.compare(remote, snapshot, updated.update().held(), workspace.directory(), progress);
     MirrorResult result =
         updated
             .result()
             .plus(new MirrorResult(0, 0, 0, false, List.of(), found.files(), found.bytes()));
+    // These can be replaced only once the store has been repaired.
+    List<String> damagedInBoth = Layout.select(found.same(), updated.update()::isDamagedInStore);
+    if (!damagedInBoth.isEmpty()) {
+      status.foundDamage(damagedInBoth);
+    }
     if (!found.different().isEmpty()) {
       status.foundDamage(found.different());
       status.save(progress); // in case the process is killed

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,11 @@ record MirrorSample(double start, double percent) {
   /**
    * @param different the files that differ from the store's, or are unreadable
    */
-  record Findings(long files, long bytes, List<String> different) {}
+  record Findings(List<String> same, List<String> different, long bytes) {
+    long files() {
+      return (long) same.size() + different.size();
+    }
+  }
 
   private double width() {
     return percent / 100 * DRIFT;
@@ -98,11 +103,15 @@ record MirrorSample(double start, double percent) {
     } finally {
       progress.end();
     }
+    List<String> same = found.stream().flatMap(each -> each.same().stream()).toList();
     List<String> different = found.stream().flatMap(each -> each.different().stream()).toList();
-    List<String> compared = new ArrayList<>(different);
-    found.forEach(each -> compared.addAll(each.same()));
+    Set<String> compared = new HashSet<>(same);
+    compared.addAll(different);
+    if (!compared.containsAll(Layout.select(sizes.keySet(), Layout::isPack))) {
+      throw new MirrorUpdate.PackReplacedException();
+    }
     long bytes = compared.stream().mapToLong(file -> sizes.getOrDefault(file, 0L)).sum();
-    return new Findings(compared.size(), bytes, different);
+    return new Findings(same, different, bytes);
   }
 
   /** rclone silently skips files that it does not find, so each must be accounted for. */

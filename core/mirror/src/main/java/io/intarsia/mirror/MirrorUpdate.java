@@ -55,6 +55,7 @@ final class MirrorUpdate {
   /** Immutable files that the mirror has with other content, although the size may be right. */
   private final Set<String> different = new HashSet<>();
 
+  private Set<PackId> damagedInStore = Set.of();
   private long deletedFiles;
 
   /** Re-encryption has given a pack of the snapshot a new name. */
@@ -87,8 +88,8 @@ final class MirrorUpdate {
     findDifferences(suspects);
     List<String> packs = missing(snapshot.packs(), _ -> true);
     VerifyLibrary.Findings found = verify(Stream.concat(packs.stream(), sampled.stream()).toList());
-    List<String> intactPacks =
-        Layout.select(packs, pack -> !found.damagedPacks().contains(StoreParity.pack(pack)));
+    damagedInStore = found.damagedPacks();
+    List<String> intactPacks = Layout.select(packs, pack -> !isDamagedInStore(pack));
     boolean isIntact = found.result().damaged().isEmpty() && intactPacks.equals(packs);
     if (isIntact && !snapshot.hasAllPacks()) {
       throw new PackReplacedException();
@@ -116,6 +117,11 @@ final class MirrorUpdate {
   /** The files of the snapshot that the mirror has after {@link #run}. */
   Set<String> held() {
     return Set.copyOf(Layout.select(needed, file -> before.has(file) || copied.containsKey(file)));
+  }
+
+  /** Whether a file is a pack whose copy in the store {@link #run} found to be damaged. */
+  boolean isDamagedInStore(String file) {
+    return Layout.isPack(file) && damagedInStore.contains(StoreParity.pack(file));
   }
 
   private void findDifferences(List<String> suspects) throws IOException {

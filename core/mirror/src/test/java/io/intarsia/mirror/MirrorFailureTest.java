@@ -141,9 +141,10 @@ class MirrorFailureTest {
   }
 
   @Test
-  void reportsIdenticalDamageInStoreAndMirror() throws IOException {
+  void remembersIdenticalDamageUntilTheStoreIsRepaired() throws IOException {
     update(mirror(), 0, "");
     String pack = firstPack();
+    byte[] intact = Files.readAllBytes(store().resolve(pack));
     for (Path root : List.of(store(), mirror())) {
       corrupt(root.resolve(pack));
       Files.delete(root.resolve(Layout.parityOf(pack)));
@@ -151,6 +152,10 @@ class MirrorFailureTest {
 
     assertThat(update(mirror(), 100, "").isDamaged()).isTrue();
     assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.DAMAGED);
+
+    Files.write(store().resolve(pack), intact);
+    assertThat(update(mirror(), 0, "").repaired()).containsExactly(pack);
+    assertThat(mirror().resolve(pack)).hasBinaryContent(intact);
   }
 
   @Test
