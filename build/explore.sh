@@ -19,7 +19,7 @@ results=target/explore
 searches='store:20 fuzz:35 random:15 soak:20 nights:10'
 
 store() { echo "./check SimulationTest -Dintarsia.seed=$seed -Dintarsia.runs=500"; }
-nights() { echo "./check NightsSimulationTest -Dintarsia.long=true -Dintarsia.seed=$seed"; }
+nights() { echo "./check NightsSimulationTest -Dintarsia.long=true -Dintarsia.nights=$(clamp $((seconds / 60)) 20 400) -Dintarsia.seed=$seed"; }
 soak() { echo "./check SoakTest -Dintarsia.soak=$(clamp $((seconds / 600)) 1 20) -Dintarsia.seed=$seed"; }
 
 # One fuzz test for each processor. A later round resumes from the corpus, and replays failing inputs.

@@ -43,12 +43,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Two hosts run the real nightly job for ten VMs, with one store and an off-site store. Only
  * libvirt is simulated. VMs migrate and leave their disks behind, clocks are wrong, packs are lost,
  * hosts and stores are down, and jobs die at any access to a store. {@code -Dintarsia.long=true}
- * runs 400 nights.
+ * runs 400 nights, and {@code -Dintarsia.nights=N} sets their number.
  */
 @Tag("variants")
 class NightsSimulationTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
-  private static final int NIGHTS = LONG ? 400 : 12;
+  private static final int DEFAULT_NIGHTS = LONG ? 400 : 12;
+  private static final int NIGHTS = Integer.getInteger("intarsia.nights", DEFAULT_NIGHTS);
 
   /** Not every seed has each kind of event within a short run. */
   private static final long SEED =
@@ -107,17 +108,19 @@ class NightsSimulationTest {
       }
     }
     System.out.println(NIGHTS + " nights: " + events);
-    assertThat(events)
-        .containsKeys(
-            "migration",
-            "wrong clock",
-            "damage",
-            "outage",
-            "killed",
-            "protected",
-            "good",
-            "removed",
-            "pushed");
+    if (NIGHTS >= DEFAULT_NIGHTS) {
+      assertThat(events)
+          .containsKeys(
+              "migration",
+              "wrong clock",
+              "damage",
+              "outage",
+              "killed",
+              "protected",
+              "good",
+              "removed",
+              "pushed");
+    }
     int kept = vms.stream().mapToInt(vm -> vm.present.size()).sum();
     assertThat(kept).as("versions that retention has kept").isLessThan(60 * vms.size());
   }
