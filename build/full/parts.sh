@@ -62,6 +62,10 @@ program() {
 # simulate RUNS BATCH: runs consecutive seeds, so that a failed batch is repeated until its fault is fixed.
 simulate() {
   local passed=0
+  # The test JVM's options suit short runs. A batch runs long enough to profit from the JVM's default profiling and optimization.
+  export _JAVA_OPTIONS="-XX:+UnlockDiagnosticVMOptions -XX:+C1ProfileCalls -XX:+C1ProfileVirtualCalls -XX:+C1ProfileInlinedCalls
+    -XX:+C1ProfileBranches -XX:+C1ProfileCheckcasts -XX:Tier4InvocationThreshold=5000 -XX:Tier4MinInvocationThreshold=600
+    -XX:Tier4CompileThreshold=15000 -XX:Tier4BackEdgeThreshold=40000"
   [ ! -s "$progress" ] || passed=$(<"$progress")
   while [ "$passed" -lt "$1" ]; do
     junit core/store -Dtest=SimulationTest "-Dintarsia.seed=$((seed + passed))" "-Dintarsia.runs=$2"
@@ -217,4 +221,4 @@ part hosts/arm64 "$bootstrap qemu-user-static:qemu-aarch64-static unzip:unzip" "
 
 part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package' './package --test deb rpm tar oci'
 
-part simulations maven:mvn tests:core/store 'simulate 30000 1000'
+part simulations maven:mvn tests:core/store 'simulate 30000 5000'
