@@ -57,8 +57,12 @@ class NightlyBackupsTest {
   }
 
   private Result runJob(String toml) throws IOException {
+    return runJob(host, toml);
+  }
+
+  private Result runJob(SimulatedHost on, String toml) throws IOException {
     Path file = Files.writeString(home.resolve("nightly.toml"), "verify = false\n" + toml);
-    return host.job(new NightlySettings(file, null, environment())).run();
+    return on.job(new NightlySettings(file, null, environment())).run();
   }
 
   private static Outcome outcome(Result result, Vm vm) {
@@ -104,6 +108,23 @@ class NightlyBackupsTest {
     assertThat(outcome(result, WEB)).isEqualTo(Outcome.SKIPPED);
     assertThat(host.log).contains("web: skipped: the VM no longer exists");
     assertThat(run("backups")).contains("db@1").doesNotContain("web");
+  }
+
+  @Test
+  void skipsAStaleCopyIfItsBackupsAreUnreadableAndTheOtherHostHasFailed() throws IOException {
+    SimulatedHost other = new SimulatedHost("kvm2", StoreLocation::of);
+    other.guests.putAll(host.guests);
+    host.guests.put(WEB, new Guest(new byte[1 << 18], false));
+    assertThat(runJob(other, "").status()).isZero();
+    assertThat(outcome(runJob(other, "pre-command = 'false'"), WEB)).isEqualTo(Outcome.FAILED);
+    try (Stream<Path> files = Files.walk(home.resolve("store/packs"))) {
+      for (Path pack : files.filter(Files::isRegularFile).toList()) {
+        Files.delete(pack);
+      }
+    }
+
+    assertThat(outcome(runJob(""), WEB)).as("%s", host.log).isEqualTo(Outcome.SKIPPED);
+    assertThat(String.join("\n", host.log)).contains("came from host kvm2");
   }
 
   @Test

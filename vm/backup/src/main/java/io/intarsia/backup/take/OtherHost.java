@@ -35,21 +35,30 @@ public final class OtherHost {
   /** The host that took the VM's newest backup; null if that is this host, or unknown. */
   public static @Nullable String of(Library library, String image, Vm vm, String host)
       throws IOException {
-    String last = lastHost(library, image, vm);
+    String last = lastHost(library, image, vm, host);
     return last.isEmpty() || isSame(last, host) ? null : last;
   }
 
   /**
    * The backup list also knows backups that are unreadable or in another image, such as those of a
-   * renamed VM. It lags behind if a job was killed, and forgets the host when an attempt fails.
+   * renamed VM. It lags behind if a job was killed. After a failed attempt it names the host of
+   * that attempt, which need not own the VM. That host counts only if the newest backup is
+   * unreadable, and only as a reason to skip the VM here.
    */
-  private static String lastHost(Library library, String image, Vm vm) throws IOException {
+  private static String lastHost(Library library, String image, Vm vm, String here)
+      throws IOException {
     List<VersionSummary> unreadable = new ArrayList<>();
     LastBackup last = LastBackup.find(library, image, vm, unreadable::add);
     String stored = last == null ? "" : last.machine().origin().host();
     for (BackupStatus listed : library.backups().list()) {
       GoodBackup good = listed.lastGood();
-      if (!listed.uuid().equalsIgnoreCase(vm.uuid()) || listed.failed()) {
+      if (!listed.uuid().equalsIgnoreCase(vm.uuid())) {
+        continue;
+      }
+      if (listed.failed()) {
+        if (!unreadable.isEmpty() && !isSame(listed.host(), here)) {
+          return listed.host();
+        }
         continue;
       }
       if (good != null) {
