@@ -61,6 +61,7 @@ class NightsSimulationTest {
   private static final StoreOptions SMALL =
       new StoreOptions(SimulatedVm.CHUNK_BYTES, 16 << 10, 256 << 10, 1);
   private static final int KEEP_DAILY = 3;
+  private static final int NIGHTS_UNTIL_REPAIR = 3;
   private static final List<Integer> CLOCK_SKEWS_DAYS = List.of(-20_000, -400, -40, 40, 400, 3650);
   private static final Instant FIRST_NIGHT = Instant.parse("2031-01-27T01:00:00Z");
 
@@ -166,6 +167,9 @@ class NightsSimulationTest {
       check(library);
       undeleteOne(library, lastNight);
       changeProtection(library);
+      if (lastDamage >= 0 && night == lastDamage + NIGHTS_UNTIL_REPAIR) {
+        repair(library);
+      }
     }
   }
 
@@ -402,6 +406,29 @@ class NightsSimulationTest {
         count("undeleted");
         return;
       }
+    }
+  }
+
+  /**
+   * Follows docs/guides/damage.md. Otherwise every later job would report the same damage, and the
+   * checks of successful jobs would never run again.
+   */
+  private void repair(Library library) throws IOException {
+    library.repair(List.of(), KeySource.NONE, Progress.none());
+    RecoveryService recovery = RecoveryService.of(library);
+    for (SimulatedVm vm : vms) {
+      for (int number : vm.present) {
+        ImageReference version = new ImageReference(vm.name, number);
+        if (!recovery.verify(version, Progress.none()).result().damaged().isEmpty()) {
+          if (vm.protectedVersions.remove(number)) {
+            recovery.setProtected(version, false);
+          }
+          library.remove(version, false);
+          recovery.purge(vm.name, List.of(number));
+          count("purged");
+        }
+      }
+      vm.observe(library, vm.host, night);
     }
   }
 
