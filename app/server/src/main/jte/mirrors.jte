@@ -10,7 +10,7 @@
 @for(MirrorStatus mirror : mirrors)
 <tr>
 <th scope="row" class="name">${Shown.name(mirror.destination())}</th>
-<td class="nowrap" data-label="age">@if(mirror.updated() == null)<span class="badge problem">never completed</span>@else${MirrorsReport.age(mirror.updated(), java.time.Instant.now())}@endif</td>
+<td class="nowrap" data-label="age">@if(mirror.updated() == null)<span class="badge problem">never completed</span>@else${MirrorsReport.age(mirror.updated(), java.time.Instant.now(), "")}@endif</td>
 <td class="name wide" data-label="update">@template.mirror-run(run = mirror.lastUpdate())</td>
 <td class="name wide" data-label="verification">@template.mirror-run(run = mirror.lastCheck())</td>
 </tr>

@@ -10,6 +10,7 @@ import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -63,6 +64,20 @@ class BackupsTest {
 
     recordBootTest("web", 3, Outcome.PASSED);
     assertThat(Run.good(home, "backups").text()).contains("passed 0h ago");
+  }
+
+  @Test
+  void showsNoAgeForACheckThatIsDatedInTheFuture() throws IOException {
+    backUp(1);
+    Instant future = Instant.now().plus(Duration.ofDays(400));
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library
+          .backups()
+          .record(
+              "web",
+              new BackupCheck(BackupCheck.Kind.OFFSITE, 1, future, Outcome.PASSED, "", null));
+    }
+    assertThat(Run.good(home, "backups").text()).contains("(dated in the future)");
   }
 
   @Test

@@ -114,10 +114,11 @@ public record BackupsReport(
     if (check == null) {
       return "-";
     }
-    String age = MirrorsReport.age(check.time(), now(vm));
     return kind == Kind.OFFSITE
-        ? age + " old"
-        : BackupCheck.text(check.outcome()) + " " + age + " ago";
+        ? MirrorsReport.age(check.time(), now(vm), " old")
+        : BackupCheck.text(check.outcome())
+            + " "
+            + MirrorsReport.age(check.time(), now(vm), " ago");
   }
 
   public void json(JsonOutput json) {

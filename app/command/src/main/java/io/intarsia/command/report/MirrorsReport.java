@@ -13,10 +13,17 @@ import org.jspecify.annotations.Nullable;
 public final class MirrorsReport {
   private MirrorsReport() {}
 
-  /** In whole hours, or in days from the third day on. */
-  public static String age(Instant time, Instant now) {
+  /**
+   * In whole hours, or in days from the third day on.
+   *
+   * @param suffix follows a known age, such as {@code " ago"}
+   */
+  public static String age(Instant time, Instant now, String suffix) {
     long hours = Duration.between(time, now).toHours();
-    return hours < 48 ? hours + "h" : hours / 24 + "d";
+    if (hours < 0) {
+      return "(dated in the future)";
+    }
+    return (hours < 48 ? hours + "h" : hours / 24 + "d") + suffix;
   }
 
   static String line(MirrorStatus mirror, Instant now) {
@@ -26,14 +33,14 @@ public final class MirrorsReport {
         "mirror %s: %s; last update %s; %s"
             .formatted(
                 mirror.destination(),
-                updated == null ? "never completed" : age(updated, now) + " old",
+                updated == null ? "never completed" : age(updated, now, " old"),
                 text(mirror.lastUpdate(), now),
                 check == null ? "never verified" : "last verification " + text(check, now)));
   }
 
   private static String text(Run run, Instant now) {
     String why = run.message().isEmpty() ? "" : " (" + run.message() + ")";
-    return BackupCheck.text(run.result()) + " " + age(run.time(), now) + " ago" + why;
+    return BackupCheck.text(run.result()) + " " + age(run.time(), now, " ago") + why;
   }
 
   static void json(JsonOutput json, MirrorStatus mirror) {

@@ -42,10 +42,7 @@ final class BackupMetrics implements MultiCollector {
     for (BackupStatus vm : list()) {
       Labels labels = Labels.of("vm", vm.vm(), "uuid", vm.uuid(), "host", vm.host());
       GoodBackup backup = vm.lastGood();
-      good.merge(
-          labels,
-          backup == null || vm.isDatedInFuture() ? Double.POSITIVE_INFINITY : age(backup.time()),
-          Math::max);
+      good.merge(labels, backup == null ? Double.POSITIVE_INFINITY : age(backup.time()), Math::max);
       failed.merge(labels, vm.failed() ? 1.0 : 0.0, Math::max);
       for (BackupCheck check : vm.allChecks()) {
         Labels kind = labels.add("check", BackupCheck.text(check.kind()));
@@ -54,7 +51,7 @@ final class BackupMetrics implements MultiCollector {
       }
       BackupError error = vm.lastError();
       if (error != null) {
-        errors.merge(labels, age(error.time()), Math::min);
+        errors.merge(labels, secondsSince(error.time()), Math::min);
       }
     }
     Map<Labels, Double> jobsFailed = new HashMap<>();
@@ -100,7 +97,14 @@ final class BackupMetrics implements MultiCollector {
     }
   }
 
+  /** A time in the future must not look recent, or an alert on its age would never fire. */
   private static double age(Instant time) {
+    return time.isAfter(Instant.now().plus(BackupStatus.MAX_CLOCK_SKEW))
+        ? Double.POSITIVE_INFINITY
+        : secondsSince(time);
+  }
+
+  private static double secondsSince(Instant time) {
     return (double) Math.max(0, Duration.between(time, Instant.now()).toSeconds());
   }
 

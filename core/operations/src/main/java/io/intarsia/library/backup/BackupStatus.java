@@ -41,7 +41,7 @@ public record BackupStatus(
   public static final Duration USUAL_MAX_AGE = Duration.ofHours(36);
 
   /** The difference tolerated between the clocks of hosts that share a store. */
-  static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
+  public static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   /** A status whose off-site copies have not been verified. */
   public BackupStatus(
