@@ -146,11 +146,16 @@ class TinyGuestTest {
       assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).doesNotContain("'sync'");
       assertThat(Cli.end(cli.start(path, "commit", "dev")).err()).contains("could not run 'sync'");
 
-      List<String> limited = new ArrayList<>(path);
-      limited.addAll(List.of("prlimit", "--fsize=1000000"));
-      Cli.Outcome truncated = Cli.end(cli.start(limited, "exec", "dev", "--", "flood"));
-      assertThat(truncated.status()).isEqualTo(1);
-      assertThat(truncated.err()).contains("could not write all of the command's output");
+      for (List<String> limit :
+          List.of(
+              List.of("prlimit", "--fsize=1000000"),
+              List.of("sh", "-c", "exec \"$@\" >/dev/full", "sh"))) {
+        List<String> limited = new ArrayList<>(path);
+        limited.addAll(limit);
+        Cli.Outcome truncated = Cli.end(cli.start(limited, "exec", "dev", "--", "flood"));
+        assertThat(truncated.status()).as("%s", limit).isEqualTo(1);
+        assertThat(truncated.err()).contains("could not write all of the command's output");
+      }
 
       Cli.Running shutdown = cli.start("stop", "dev");
       await("the shutdown begins", () -> Files.exists(directory.resolve("ssh.stopping")));

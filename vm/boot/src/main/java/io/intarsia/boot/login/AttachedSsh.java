@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ssh on this process's standard streams. ssh ignores errors in writing its output, so output
- * that goes to a file or a block device passes through cat, which reports them.
+ * that goes to a file or a device, other than a terminal, passes through cat, which reports them.
  */
 record AttachedSsh(Process ssh, @Nullable Process cat) {
   private static final int TYPE = 0170000;
-  private static final int REGULAR_FILE = 0100000;
-  private static final int BLOCK_DEVICE = 0060000;
+  private static final int PIPE = 0010000;
+  private static final int SOCKET = 0140000;
 
   /** It ends with ssh, so that a command's last output after Ctrl-C is not lost. */
   private static final String CAT = "trap '' HUP INT TERM; exec cat";
@@ -24,7 +24,7 @@ record AttachedSsh(Process ssh, @Nullable Process cat) {
   static AttachedSsh start(ProcessBuilder ssh) throws IOException {
     ssh.inheritIO();
     int type = (int) Files.getAttribute(Path.of("/proc/self/fd/1"), "unix:mode") & TYPE;
-    if (type != REGULAR_FILE && type != BLOCK_DEVICE) {
+    if (type == PIPE || type == SOCKET || GuestCommand.isTerminal(1)) {
       return new AttachedSsh(ssh.start(), null);
     }
     List<Process> pipeline =

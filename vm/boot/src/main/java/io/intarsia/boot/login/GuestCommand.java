@@ -92,7 +92,7 @@ public record GuestCommand(
         : isTerminal(0) && isTerminal(1) && isTerminal(2) && !isBackgroundJob();
   }
 
-  private static boolean isTerminal(int descriptor) throws IOException {
+  static boolean isTerminal(int descriptor) throws IOException {
     Path link = Path.of("/proc/self/fd/" + descriptor);
     return Files.isSymbolicLink(link)
         && Files.readSymbolicLink(link)
