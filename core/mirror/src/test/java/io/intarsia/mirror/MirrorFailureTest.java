@@ -13,8 +13,11 @@ import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreOptions;
+import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MirrorFailureTest {
   private static final String FAIL_UPLOADS = "case \"$*\" in *' copy '*/tmp/mirror) exit 1 ;; esac";
+  private static final KeySource KEYS = () -> Secret.of(new byte[40]);
 
   @TempDir private Path directory;
 
@@ -48,6 +52,37 @@ class MirrorFailureTest {
     public void note(String text) {
       texts.add(text);
     }
+  }
+
+  /** Re-encrypts a store just before the first verification of its mirror reads anything. */
+  private static final class Reencryption implements Progress {
+    private final Path store;
+    private int verifications;
+
+    Reencryption(Path store) {
+      this.store = store;
+    }
+
+    @Override
+    public void begin(String what, long totalBytes) {
+      if (what.equals("verifying the mirror") && ++verifications == 1) {
+        try (Library library = Libraries.open(store, KEYS)) {
+          library.rotateKey();
+          library.reencrypt(Progress.none());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+
+    @Override
+    public void advance(long bytes) {}
+
+    @Override
+    public void end() {}
+
+    @Override
+    public void note(String text) {}
   }
 
   private Path store() {
@@ -114,6 +149,34 @@ class MirrorFailureTest {
     assertThatThrownBy(() -> update(mirror(), 100, deletePacks))
         .hasMessageContainingAll("no longer finds", pack);
     assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.FAILED);
+  }
+
+  @Test
+  void doesNotMistakeTheTransferLimitForDamage() throws IOException {
+    update(mirror(), 0, "");
+    String limit = "case \"$*\" in *--download=true*) export RCLONE_MAX_TRANSFER=1B ;; esac";
+
+    assertThatThrownBy(() -> update(mirror(), 100, limit)).hasMessageContaining("transfer limit");
+    assertThat(status().damaged()).isEmpty();
+  }
+
+  @Test
+  void startsAgainIfTheStoreIsReencryptedDuringVerification() throws IOException {
+    Path store = directory.resolve("encrypted");
+    StoreOptions options = StoreOptions.ofChunkSize(4096);
+    try (Library library =
+        Libraries.createEncrypted(store, options, Secret.of(new byte[40])).library()) {
+      library.checkIn(CheckInRequest.of(directory.resolve("disk"), "a"), Progress.none());
+    }
+    Reencryption reencryption = new Reencryption(store);
+
+    try (Workspace workspace = new Workspace(store, KEYS)) {
+      Remote remote = remote(mirror(), "");
+      MirrorResult result = new Mirror(workspace, remote, false, reencryption).updateAndVerify(100);
+      assertThat(reencryption.verifications).isEqualTo(2);
+      assertThat(result.repaired()).isEmpty();
+    }
+    assertThat(mirror().resolve(firstPack())).hasSameBinaryContentAs(store.resolve(firstPack()));
   }
 
   @Test
