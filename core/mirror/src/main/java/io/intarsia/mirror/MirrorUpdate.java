@@ -56,6 +56,7 @@ final class MirrorUpdate {
   private final Set<String> different = new HashSet<>();
 
   private Set<PackId> damagedInStore = Set.of();
+  private Set<String> sampledPacks = Set.of();
   private long deletedFiles;
 
   /** Re-encryption has given a pack of the snapshot a new name. */
@@ -81,10 +82,11 @@ final class MirrorUpdate {
 
   /**
    * @param suspects files that are already known to differ from the store's
-   * @param sampled packs to verify in the store, even if they need no upload
+   * @param sampled packs to verify in the store, with their parity, even if they need no upload
    */
   MirrorResult run(Ancestry ancestry, List<String> suspects, List<String> sampled)
       throws IOException {
+    sampledPacks = Set.copyOf(sampled);
     findDifferences(suspects);
     List<String> packs = missing(snapshot.packs(), _ -> true);
     VerifyLibrary.Findings found = verify(Stream.concat(packs.stream(), sampled.stream()).toList());
@@ -243,13 +245,16 @@ final class MirrorUpdate {
     for (String pack : snapshot.packs().keySet()) {
       String parity = Layout.parityOf(pack);
       long bytes = store.resolve(parity).toFile().length();
-      if (bytes == 0 || hasIntact(parity, bytes)) {
+      boolean isNeeded = !hasIntact(parity, bytes);
+      if (bytes == 0 || !(isNeeded || sampledPacks.contains(pack))) {
         continue;
       }
-      if (PackParity.isProtected(raw, pack, true)) {
+      if (!PackParity.isProtected(raw, pack, true)) {
+        if (Files.exists(store.resolve(pack))) {
+          unusable.add(parity);
+        }
+      } else if (isNeeded) {
         files.put(parity, bytes);
-      } else if (Files.exists(store.resolve(pack))) {
-        unusable.add(parity);
       }
     }
     if (!unusable.isEmpty()) {

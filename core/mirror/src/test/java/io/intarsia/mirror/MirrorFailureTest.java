@@ -237,6 +237,20 @@ class MirrorFailureTest {
   }
 
   @Test
+  void warnsIfTheStoreAndTheMirrorHaveTheSameDamagedParity() throws IOException {
+    update(mirror(), 0, "");
+    String parity = Layout.parityOf(firstPack());
+    corrupt(store().resolve(parity));
+    corrupt(mirror().resolve(parity));
+    Notes notes = new Notes(new CopyOnWriteArrayList<>());
+
+    try (Workspace workspace = new Workspace(store())) {
+      new Mirror(workspace, remote(mirror(), ""), false, notes).updateAndVerify(100);
+    }
+    assertThat(notes.texts()).anyMatch(note -> note.contains(parity));
+  }
+
+  @Test
   void remembersDamageUntilItIsReplaced() throws IOException {
     assertThat(update(mirror(), 1e-6, "").verifiedFiles()).isEqualTo(1);
     String pack = firstPack();
