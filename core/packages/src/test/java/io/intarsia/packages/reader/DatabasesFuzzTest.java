@@ -55,9 +55,10 @@ class DatabasesFuzzTest {
   }
 
   static Stream<byte[]> opkgFiles() {
-    return Stream.of(
-        "Package: a\nVersion: 1:2~b-r3\nStatus: install user installed\nLicense: MIT\nSourceName: b\n"
-            .getBytes(StandardCharsets.UTF_8));
+    String intact =
+        "Package: a\nVersion: 1:2~b-r3\nStatus: install user installed\nLicense: MIT\nSourceName: b\n";
+    String truncated = intact + "\nPackage: b\nVersion: 1\0";
+    return Stream.of(intact, truncated).map(text -> text.getBytes(StandardCharsets.UTF_8));
   }
 
   @MethodSource("hives")
@@ -96,12 +97,16 @@ class DatabasesFuzzTest {
 
   @MethodSource("opkgFiles")
   @FuzzTest(maxDuration = "3h")
-  void anyOpkgDatabaseYieldsValidPackages(byte[] bytes) throws IOException {
+  void anyOpkgDatabaseIsReadOrRefused(byte[] bytes) throws IOException {
     ByteSource source = new MemorySource("status", bytes);
     List<InstalledPackage> found = new ArrayList<>();
-    OpkgDatabase.readStatus(source, found::add);
-    if (!found.isEmpty()) {
-      OpkgDatabase.readControl(found.getFirst(), source, found::add);
+    try {
+      OpkgDatabase.readStatus(source, found::add);
+      if (!found.isEmpty()) {
+        OpkgDatabase.readControl(found.getFirst(), source, found::add);
+      }
+    } catch (InvalidFileException e) {
+      assertThat(e.getMessage()).contains("truncated");
     }
     check(found);
   }
