@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
 
 /** Observes the process that holds a file lock, through {@code /proc}. */
 final class LockHolder {
+  /** A read of {@code /proc/locks} can skip an entry while other locks are being released. */
+  private static final int MAX_READS = 10;
+
   private final Path lock;
   private String counters = "";
 
@@ -26,8 +29,13 @@ final class LockHolder {
     try {
       Pattern entry =
           Pattern.compile("WRITE (\\d+) \\w+:\\w+:" + Files.getAttribute(lock, "unix:ino") + " ");
-      Matcher holder = entry.matcher(Files.readString(Path.of("/proc/locks")));
-      return holder.find() ? Files.readString(Path.of("/proc", holder.group(1), "io")) : "";
+      for (int i = 0; i < MAX_READS; i++) {
+        Matcher holder = entry.matcher(Files.readString(Path.of("/proc/locks")));
+        if (holder.find()) {
+          return Files.readString(Path.of("/proc", holder.group(1), "io"));
+        }
+      }
+      return "";
     } catch (IOException | UnsupportedOperationException e) {
       return ""; // it has exited, or belongs to another user
     }
