@@ -3,7 +3,7 @@
 # virtnbdbackup. IMAGE.raw is an ext4 file system without a partition table, with room for NEW-FILES and 200 MB of logs; the XFS disk gets
 # a copy of its files. During the night, the directory NEW-FILES is installed, every 30th file is upgraded, and 20 logs grow. The kernel's
 # driver makes these changes, and QEMU replays them on each tool's own paused VM. --keep DIR keeps the disks and the changes for later runs.
-# Needs root, a running libvirtd, virtnbdbackup, qemu-utils and xfsprogs.
+# Needs root, a running libvirtd, virtnbdbackup, qemu-utils, xfsprogs and GNU time.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}
@@ -20,12 +20,8 @@ done
 image=$1 new_files=$2
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-real-night.XXXXXX")
 inputs=${keep:-$work/inputs} root=$work/root
-ours=benchmark-$$-a theirs=benchmark-$$-b
-export INTARSIA_STORE=$work/store LIBVIRT_DEFAULT_URI=qemu:///system LC_ALL=C.UTF-8
-
-remove_vms() {
-  for vm in $ours $theirs; do virsh -q "destroy $vm; undefine --checkpoints-metadata $vm" &>/dev/null || true; done
-}
+# shellcheck source=benchmarks/paused-vms.sh
+. "$home/benchmarks/paused-vms.sh"
 trap 'remove_vms; umount -q "$root" "$work/source" || true; rm -rf --one-file-system "$work"' EXIT
 
 # append_logs DAY LINES
@@ -91,75 +87,15 @@ END
   mv "$work/writes" "$inputs/$1.writes"
 }
 
-# start_vm VM TYPE
-start_vm() {
-  cp "$inputs/$2.qcow2" "$work/$1.qcow2"
-  virsh -q define /dev/stdin >/dev/null <<END
-<domain type='qemu'><name>$1</name><memory unit='MiB'>64</memory><os><type>hvm</type></os><devices>
-<disk type='file' device='disk'><driver name='qemu' type='qcow2'/><source file='$work/$1.qcow2'/><target dev='vda' bus='virtio'/></disk>
-</devices></domain>
-END
-  virsh -q start --paused "$1" >/dev/null
-}
-
-# replay VM TYPE: QEMU prints nothing unless a write fails.
-replay() {
-  local write='qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend "write -q -s %p %f %s"'
-  if find "$inputs/$2.writes" -type f -printf "qemu-monitor-command $1 --hmp '$write'\n" | virsh -q 2>&1 | grep -i -e error -e denied; then
-    exit 1
-  fi
-}
-
-# seconds VM COMMAND...: the wall time, including a sync. Each tool finds its program and its VM's disk in the page cache.
-seconds() {
-  cat "$work/$1.qcow2" >/dev/null
-  shift
-  "$1" --version >/dev/null
-  sync
-  local start=$EPOCHREALTIME
-  "$@" >"$work/output" 2>&1 || { tail -5 "$work/output" >&2; exit 1; }
-  sync -f "$work"
-  echo "$start $EPOCHREALTIME" | awk '{ print $2 - $1 }'
-}
-mebibytes() { du -sm "$work/$1" | cut -f1; }
-
-# back_up NAME LEVEL: appends both tools' seconds and total MiB to the results of NAME.
-back_up() {
-  local a b
-  a=$(seconds $ours "$intarsia" backup $ours)
-  b=$(seconds $theirs virtnbdbackup -d $theirs -o "$work/backups" -S "$work" --compress -l "$2")
-  echo "$a $b $(mebibytes store) $(mebibytes backups)" >>"$work/$1.results"
-}
-
-# round TYPE NUMBER
-round() {
-  for vm in $ours $theirs; do start_vm "$vm" "$1"; done
-  "$intarsia" init >/dev/null
-  back_up "$1 full backup" full
-  for vm in $ours $theirs; do replay "$vm" "$1"; done
-  back_up "$1 night" inc
-  back_up "$1 idle night" inc
-  if [ "$2" = "$rounds" ]; then
-    "$intarsia" -q checkout $ours "$work/restored.raw" --no-sync
-    virsh -q destroy $ours >/dev/null
-    qemu-img compare -q -f raw -F qcow2 "$work/restored.raw" "$work/$ours.qcow2" || { echo "the restored disk differs" >&2; exit 1; }
-  fi
-  remove_vms
-  rm -rf "$work"/{store,backups,restored.raw,*.qcow2}
-}
-
-# median NAME COLUMN
-median() { cut -d' ' -f"$2" "$work/$1.results" | sort -n | sed -n "$(((rounds + 1) / 2))p"; }
-row() {
-  echo "$(median "$1" 1) $(median "$1" 2) $(median "$1" 3) $(median "$1" 4)" |
-    awk -v name="$1" '{ printf "| %s | %.2f | %.2f | %.2f | %d | %d |\n", name, $1, $2, $1 / $2, $3, $4 }'
-}
-
-chmod 777 "$work"
 mkdir -p "$inputs" "$root" "$work/source"
-printf '| | Intarsia, s | virtnbdbackup, s | ratio | Intarsia, total MiB | virtnbdbackup, total MiB |\n|---|--:|--:|--:|--:|--:|\n'
+print_header
 for type in $types; do
   prepare "$type"
-  for ((number = 1; number <= rounds; number++)); do round "$type" $number; done
-  ((rounds == 0)) || for name in 'full backup' night 'idle night'; do row "$type $name"; done
+  for ((round = 1; round <= rounds; round++)); do
+    for vm in $ours $theirs; do cp "$inputs/$type.qcow2" "$work/$vm.qcow2"; done
+    three_backups "$type" "$inputs/$type.writes"
+    ((round < rounds)) || check_restored_disk
+    end_round
+  done
+  print_medians "$type"
 done
