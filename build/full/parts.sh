@@ -105,6 +105,32 @@ guestfs_luks() {
   LIBGUESTFS_PATH=$scratch/appliance interop/libguestfs/luks.sh
 }
 
+server_disk() {
+  benchmarks/server-disk.sh "$1/server.raw"
+}
+
+# on_server_disk SCRIPT ARGUMENT...
+on_server_disk() {
+  once server server_disk
+  # libvirt's QEMU reads the disk.
+  chmod a+x "$scratch"
+  "interop/many-files/$1" "$scratch/server/server.raw" "${@:2}"
+}
+
+# many_files TYPE FILES FILES-PER-DIRECTORY
+many_files() {
+  rm -f "$scratch/many-files.raw"
+  interop/many-files/disk.sh "$scratch/many-files.raw" "$@"
+  interop/many-files/commands.sh "$scratch/many-files.raw"
+  rm "$scratch/many-files.raw"
+}
+
+lint_many_files() {
+  flake8 --max-line-length 150 benchmarks/server interop/many-files
+  mypy --strict --cache-dir /dev/null benchmarks/server interop/many-files
+  shellcheck -x benchmarks/{server-*,paused-vms}.sh interop/many-files/*.sh
+}
+
 # on_debian_13 SCRIPT ARGUMENT...
 on_debian_13() {
   once system interop/hosts/system.sh
@@ -195,6 +221,17 @@ part backup/busy-guest 'root libvirtd debian tools busybox-static:/usr/share/doc
   'program interop/backup/busy-guest.sh' 'program interop/backup/busy-guest.sh'
 part backup/recovery 'root libvirtd tools binutils:as iproute2:ip openssh-server:/usr/sbin/sshd swtpm-tools:swtpm_setup tpm2-tools:tpm2_unseal' \
   'program interop/backup/disaster-recovery.sh' 'program interop/backup/disaster-recovery.sh'
+
+needs='mount tools jq:jq procps:pkill time:/usr/bin/time'
+many='program interop/many-files benchmarks/server benchmarks/server-disk.sh'
+part many-files/lint 'flake8:flake8 mypy:mypy shellcheck:shellcheck' 'interop/many-files benchmarks' lint_many_files
+part many-files/server "$needs" "$many" 'program on_server_disk commands.sh'
+part many-files/small-host "libvirtd $needs" "$many" 'program on_server_disk hosts.sh small'
+part many-files/large-host "$needs" "$many" 'program on_server_disk hosts.sh large'
+part many-files/one-directory "$needs" "$many" 'program many_files ext4 700000 700000'
+part many-files/ext4 "$needs" "$many" 'program many_files ext4 10000000 5000'
+part many-files/xfs "$needs" "$many" 'program many_files xfs 10000000 5000'
+part many-files/ntfs "$needs" "$many" 'program many_files ntfs 1200000 1000'
 
 bootstrap='mount debian tools mmdebstrap:mmdebstrap'
 for front_end in dnf zypper dnf5; do
