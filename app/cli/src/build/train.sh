@@ -109,7 +109,7 @@ train() {
   # Methods compiled here are compiled early in every command (see compiler.options). Only G1 can archive heap objects as well as classes.
   # The cache must hold no machine code: it would be specific to this processor, and the JVM does not check that.
   (export XDG_CONFIG_HOME="$config" XDG_DATA_HOME="$config" LIBVIRT_DEFAULT_URI=qemu:///session PATH="$mocks:$PATH"
-    jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" -XX:-AOTAdapterCaching -XX:-AOTStubCaching \
+    jvm -XX:+UseG1GC -XX:ErgoHeapSizeLimit=420m "-XX:AOTCacheOutput=$app/$2" -XX:-AOTAdapterCaching -XX:-AOTStubCaching \
       -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
       io.intarsia.cli.TrainingRun "$1/script") || { rm -r "$config" && exit 1; }
   rm -r "$config"

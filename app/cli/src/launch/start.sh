@@ -53,6 +53,10 @@ start() {
     -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;
   *) tuning= ;;
   esac
+  # The heap starts at 1/64 of the memory and never shrinks below that, so cap it at 400 MB. -Xms would conflict with a smaller -Xmx.
+  if read -r _ memory_kib _ 2>/dev/null </proc/meminfo && [ "$memory_kib" -gt $((64 * 409600)) ]; then
+    tuning="$tuning -XX:InitialRAMPercentage=$((409600 * 1000000 / memory_kib))e-4"
+  fi
   jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" $tuning \
     "-Dintarsia.demo=$app/demo.sh" "-Dintarsia.launcher=$launcher" io.intarsia.cli.Main "$@"
 }

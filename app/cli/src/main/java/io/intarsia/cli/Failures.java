@@ -1,5 +1,6 @@
 package io.intarsia.cli;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
@@ -56,8 +57,8 @@ final class Failures {
 
   private static String outOfMemory(Throwable e) {
     return ("out of memory: %s (the heap is limited to %d MiB); raise the memory limit of the container or service,"
-            + " or set a larger heap, as in JAVA_TOOL_OPTIONS=-Xmx2g")
-        .formatted(e.getMessage(), Runtime.getRuntime().maxMemory() >> 20);
+            + " or set a larger heap, as in JAVA_TOOL_OPTIONS=-Xmx%dg")
+        .formatted(e.getMessage(), Budget.maxHeap() >> 20, (Budget.maxHeap() >> 30) + 2);
   }
 
   private static String message(Throwable e) {

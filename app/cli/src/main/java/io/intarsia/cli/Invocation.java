@@ -9,7 +9,6 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Streams;
-import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.library.reference.NearestName;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -53,10 +52,8 @@ final class Invocation {
     line.registerConverter(Path.class, text -> Converters.parsed(() -> HostFiles.path(text)));
     line.setExecutionStrategy(new Execution(program));
     line.setParameterExceptionHandler((e, words) -> wrongUsage(e, streams));
-    line.setExecutionExceptionHandler((e, command, parsed) ->
-        e instanceof MoreHeapException more
-            ? LargerHeap.run(more, streams)
-            : Failures.report(new UpstreamHint(program).addTo(e), streams));
+    line.setExecutionExceptionHandler(
+        (e, command, parsed) -> Failures.report(new UpstreamHint(program).addTo(e), streams));
     line.setExitCodeExceptionMapper(e -> ExitStatus.FAILED);
     return line;
   }

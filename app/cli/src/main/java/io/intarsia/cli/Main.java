@@ -1,5 +1,6 @@
 package io.intarsia.cli;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.cli.command.FstabLine;
 import io.intarsia.cli.terminal.RawArguments;
 import io.intarsia.command.terminal.Streams;
@@ -13,9 +14,8 @@ public final class Main {
   /** Runs one command and ends the process with its exit status. */
   public static void main(String[] args) {
     Interruption.install();
-    LargerHeap.allow(args);
     SoftHeapLimit.startFor(args);
-    if (Runtime.getRuntime().maxMemory() < MIN_HEAP_BYTES) {
+    if (Budget.maxHeap() < MIN_HEAP_BYTES) {
       // The kernel would kill the process without a message.
       System.err.println(
           "intarsia: warning: too little memory; commands that read or write disks need at least 256 MB");

@@ -1,49 +1,106 @@
 package io.intarsia.cli;
 
+import io.intarsia.bytes.Budget;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a full collection before garbage fills the heap. Frames evicted from a cache die in the old
- * generation, which the serial collector otherwise grows to its maximum before it collects.
+ * Keeps the heap close to the size of its live data. Frames evicted from a cache die in the old
+ * generation, which the serial collector would grow to half of the host's memory before it
+ * collects.
  */
-final class SoftHeapLimit {
-  private static final long LIMIT_BYTES = 112L << 20;
-  private static final long MIN_GARBAGE_BYTES = 24L << 20;
+final class SoftHeapLimit implements Runnable {
+  private static final long CHECK_IN_BYTES = 112L << 20;
 
-  private SoftHeapLimit() {}
+  /** A backup also keeps the metadata of the VM's file systems. */
+  private static final long BACKUP_BYTES = 224L << 20;
 
-  /** Only check-ins are limited: servers keep a larger cache, and pauses would stall their VMs. */
+  /** Servers keep a larger cache, and frequent pauses would stall their VMs. */
+  private static final long DEFAULT_BYTES = 360L << 20;
+
+  /** The young generation, as in jvm.options. */
+  private static final long YOUNG_BYTES = 24L << 20;
+
+  /** Up to this much live data, a full collection is cheap. */
+  private static final long CHEAP_BYTES = 136L << 20;
+
+  private static final long GARBAGE_BYTES_PER_THREAD = 8L << 20;
+  private static final long MIN_WAIT_MILLIS = 20;
+  private static final long MAX_WAIT_MILLIS = 1000;
+  private static final long MIN_SHRINK_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long MAX_SHRINK_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+  private final long floorBytes;
+  private long limitBytes;
+  private long collectedNanos = System.nanoTime();
+  private long shrinkAfterNanos = MIN_SHRINK_NANOS;
+
+  private SoftHeapLimit(long floorBytes) {
+    this.floorBytes = floorBytes;
+    this.limitBytes = floorBytes;
+  }
+
   static void startFor(String[] args) {
-    if (!Collections.disjoint(List.of(args), List.of("checkin", "commit", "backup"))) {
-      // A backup also keeps the metadata of the VM's file systems.
-      long limit = List.of(args).contains("backup") ? 2 * LIMIT_BYTES : LIMIT_BYTES;
-      Thread.ofPlatform().daemon().name("soft heap limit").start(() -> watch(limit));
+    List<String> words = List.of(args);
+    boolean isCheckIn = words.contains("checkin") || words.contains("commit");
+    long floor =
+        words.contains("backup") ? BACKUP_BYTES : isCheckIn ? CHECK_IN_BYTES : DEFAULT_BYTES;
+    Thread.ofPlatform().daemon().name("soft heap limit").start(new SoftHeapLimit(floor));
+  }
+
+  @Override
+  public void run() {
+    for (long waitMillis = MIN_WAIT_MILLIS; ; ) {
+      try {
+        long before = used();
+        check(awaitYoungCollection(waitMillis) ? used() : used() - YOUNG_BYTES);
+        waitMillis = used() == before ? Math.min(2 * waitMillis, MAX_WAIT_MILLIS) : MIN_WAIT_MILLIS;
+      } catch (OutOfMemoryError e) {
+        // The operation that filled the heap reports this. A server outlives it.
+      } catch (InterruptedException e) {
+        return;
+      }
     }
   }
 
-  /** Gives up when there is much live data, because full collections are then too costly. */
-  private static void watch(long limitBytes) {
-    ReferenceQueue<Object> collected = new ReferenceQueue<>();
+  /** Needs the timeout, because a collection may promote the canary instead of clearing it. */
+  private boolean awaitYoungCollection(long millis) throws InterruptedException {
+    Reference<Object> canary = new WeakReference<>(new Object(), collected);
     try {
-      for (long live = 0; live < limitBytes + MIN_GARBAGE_BYTES; ) {
-        Reference<Object> canary = new WeakReference<>(new Object(), collected);
-        try {
-          collected.remove(); // waits for the next young collection
-        } finally {
-          Reference.reachabilityFence(canary);
-        }
-        if (used() > Math.max(limitBytes, live + MIN_GARBAGE_BYTES)) {
-          System.gc();
-          live = used();
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return collected.remove(millis) != null;
+    } finally {
+      canary.clear();
     }
+  }
+
+  private void check(long usedBytes) {
+    if (usedBytes > limitBytes) {
+      collect(MIN_SHRINK_NANOS);
+    } else if (System.nanoTime() - collectedNanos > shrinkAfterNanos
+        && Runtime.getRuntime().totalMemory() > Budget.baseHeap()) {
+      // A large job may have ended, and only a full collection returns its memory to the host.
+      collect(Math.min(2 * shrinkAfterNanos, MAX_SHRINK_NANOS));
+    }
+  }
+
+  /**
+   * A collection costs time in proportion to the live data, and stops all threads. The garbage
+   * allowed until the next one grows with both, which keeps the total cost linear.
+   */
+  private void collect(long nextShrinkNanos) {
+    System.gc();
+    long live = used();
+    long garbage =
+        YOUNG_BYTES
+            + Math.max(0, live - CHEAP_BYTES) / 2
+            + (live < CHEAP_BYTES ? 0 : Budget.threads() * GARBAGE_BYTES_PER_THREAD);
+    limitBytes = Math.max(floorBytes, live + garbage);
+    collectedNanos = System.nanoTime();
+    shrinkAfterNanos = nextShrinkNanos;
   }
 
   private static long used() {

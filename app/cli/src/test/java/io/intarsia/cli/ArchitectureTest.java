@@ -261,6 +261,16 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheBudgetReadsTheHeapLimit() {
+    assertThat(
+            classes.stream()
+                .filter(each -> each.calls().contains("maxMemory"))
+                .map(CompiledClass::name))
+        .as("caches must not grow with the host's memory")
+        .containsExactly(ROOT + "bytes.Budget");
+  }
+
+  @Test
   void onlyTheBudgetCountsProcessors() {
     Set<String> sizedByProcessors =
         Set.of(

@@ -76,19 +76,19 @@ final class VmSteps {
           }
         });
       }
-      pool.execute(() -> relieve(waiting, allStarted, jobs));
+      pool.execute(() -> relieve(waiting, allStarted));
     }
   }
 
   /** Adds a worker once a single VM has taken a quarter of the job's time. */
-  private void relieve(Queue<List<Vm>> waiting, CountDownLatch allStarted, int jobs) {
+  private void relieve(Queue<List<Vm>> waiting, CountDownLatch allStarted) {
     long quarterMillis = settings.duration(Key.TIMEOUT, null).toMillis() / 4;
     try {
       while (!allStarted.await(quarterMillis / 16 + 1, TimeUnit.MILLISECONDS)) {
         if (recorder.snapshot().steps().stream()
             .filter(step -> step.vm() != null && step.outcome() == NightlyStep.Outcome.RUNNING)
             .anyMatch(step -> step.millis() > quarterMillis)) {
-          if (jobs < Budget.maxProcesses()) {
+          if (Budget.spareProcesses() > 0) {
             work(waiting);
           }
           return;

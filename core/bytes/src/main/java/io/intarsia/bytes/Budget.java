@@ -1,15 +1,17 @@
 package io.intarsia.bytes;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how many threads and how much cache an operation may use, from the size of the heap.
+ * Decides how much memory and how many threads an operation may use.
  *
- * <p>Each running operation claims the memory that it needs with two threads. The rest of the heap
- * pays for additional threads, in equal shares. Operations ask for their share as they go, so they
- * shrink when another one starts and grow when it ends. A claim never blocks, so the budget cannot
+ * <p>Caches are sized from the {@linkplain #baseHeap base heap}, so that small jobs stay small on a
+ * large host. Threads, and the data that a job cannot do without, may fill the {@link #capacity}.
+ *
+ * <p>Each running operation claims the memory that it needs with two threads. The rest pays for
+ * additional threads, in equal shares. Operations ask for their share as they go, so they shrink
+ * when another one starts and grow when it ends. A claim never blocks, so the budget cannot
  * deadlock. Thread-safe.
  */
 public final class Budget {
@@ -31,13 +33,58 @@ public final class Budget {
   /** Caches have their usual sizes in a heap of at least this size. */
   private static final long USUAL_HEAP_BYTES = 400L << 20;
 
+  /** Operations also wait for disks and networks, so even a small host overlaps this many. */
+  private static final int MIN_OVERLAP = 8;
+
+  private static final long SAMPLE_NANOS = 200_000_000;
+
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+  private static final long BASE_HEAP_BYTES = Math.min(HEAP_BYTES, 420L << 20);
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
   private static volatile int limit = Integer.MAX_VALUE;
   private static volatile Load load = new Load(0, 0, THREAD_BYTES);
+  private static volatile @Nullable Sample sample;
 
   private Budget() {}
+
+  private record Sample(long capacityBytes, long nanos) {}
+
+  /** The JVM's limit in bytes, for messages. The host may not have that much to spare. */
+  public static long maxHeap() {
+    return HEAP_BYTES;
+  }
+
+  /** The bytes of heap that any job may count on: 420 MiB, or all of a smaller heap. */
+  public static long baseHeap() {
+    return BASE_HEAP_BYTES;
+  }
+
+  /** The bytes of heap that this process may fill at this moment; at least the base heap. */
+  public static long capacity() {
+    Sample last = sample;
+    long now = System.nanoTime();
+    if (last == null || now - last.nanos > SAMPLE_NANOS) {
+      last = new Sample(capacity(HostMemory.LOCAL, BASE_HEAP_BYTES, HEAP_BYTES), now);
+      sample = last;
+    }
+    return last.capacityBytes;
+  }
+
+  /**
+   * A process leaves as much memory available as it takes. Parallel backups see each other's use,
+   * so they leave room for the host's VMs without having to communicate.
+   */
+  static long capacity(HostMemory host, long minBytes, long maxBytes) {
+    return minBytes == maxBytes
+        ? maxBytes
+        : Math.clamp((host.available() + host.resident()) / 2, minBytes, maxBytes);
+  }
+
+  /** The bytes of the capacity that no running operation has claimed; may be negative. */
+  public static long unclaimed() {
+    return capacity() - load.claimedBytes;
+  }
 
   /** The running operations, the sum of their claims, and the cost of an additional thread. */
   record Load(int operations, long claimedBytes, long threadBytes) {
@@ -92,26 +139,33 @@ public final class Budget {
 
   /** The threads that each operation may use at this moment. */
   public static int threads() {
-    return load.threads(HEAP_BYTES, PROCESSORS, limit);
+    return threads(load);
   }
 
   /** The same for work that needs more than the usual memory for each thread. */
   public static int threads(long bytesEach) {
     Load now = load;
-    return new Load(now.operations, now.claimedBytes, Math.max(bytesEach, now.threadBytes))
-        .threads(HEAP_BYTES, PROCESSORS, limit);
+    return threads(
+        new Load(now.operations, now.claimedBytes, Math.max(bytesEach, now.threadBytes)));
   }
 
-  /** How many operations fit into the heap at once; at least 1. */
+  /** Asks the kernel only if the base heap does not pay for all processors. */
+  private static int threads(Load now) {
+    int threads = now.threads(BASE_HEAP_BYTES, PROCESSORS, limit);
+    return threads == threadLimit() ? threads : now.threads(capacity(), PROCESSORS, limit);
+  }
+
+  /** How many operations the memory and the processors allow at once; at least 1. */
   public static int maxOperations() {
-    return Math.clamp(HEAP_BYTES / OPERATION_BYTES, 1, Integer.MAX_VALUE);
+    return Math.clamp(capacity() / OPERATION_BYTES, 1, Math.max(MIN_OVERLAP, PROCESSORS));
   }
 
-  /** How many processes like this one fit into the host's or container's memory; at least 1. */
-  public static int maxProcesses() {
-    long memory =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    return Math.clamp(memory / (HEAP_BYTES + HEAP_BYTES / 2), 1, Integer.MAX_VALUE);
+  /**
+   * How many more processes with a full base heap would leave a quarter of the available memory.
+   */
+  public static int spareProcesses() {
+    long bytesEach = BASE_HEAP_BYTES + BASE_HEAP_BYTES / 2;
+    return Math.clamp(HostMemory.LOCAL.available() / 4 * 3 / bytesEach, 0, Integer.MAX_VALUE);
   }
 
   /** The size of a cache or window, reduced in proportion if the heap is small. */

@@ -25,6 +25,7 @@ class BudgetTest {
     "large frames, 417, 768, 999, 1, 128, 48, 5",
     "a small container, 125, 768, 999, 1, 128, 12, 2",
     "a large heap, 24000, 768, 999, 1, 128, 12, 32",
+    "ten million files on a large host, 10000, 24, 999, 1, 1900, 12, 24",
     "the limit, 417, 768, 4, 1, 128, 12, 4",
     "the limit is shared, 24000, 768, 8, 2, 256, 12, 4",
     "but nothing starves, 24000, 768, 1, 3, 384, 12, 1",

@@ -23,7 +23,6 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
-import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.workspace.Threads;
@@ -172,7 +171,6 @@ final class BackupCommand extends LibraryCommand {
   /** The first backup creates the default store, as the first check-in does. */
   @Override
   protected Library open() throws IOException {
-    System.clearProperty(MoreHeapException.ALLOWED); // a restart would repeat backups and hooks
     if (!worker.get()) {
       chooseVms();
     }

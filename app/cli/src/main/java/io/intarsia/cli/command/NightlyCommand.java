@@ -148,10 +148,10 @@ final class NightlyCommand extends Subcommand {
       settings.set(Key.JOBS, jobs.get().toString(), "--jobs");
     }
     int wanted = Integer.parseInt(settings.get(Key.JOBS));
-    if (wanted > 1 && wanted > Budget.maxProcesses()) {
-      String affordable = Integer.toString(Budget.maxProcesses());
+    int affordable = Math.max(1, Budget.spareProcesses());
+    if (wanted > affordable) {
       program.note("not enough memory for " + wanted + " backups at once; using " + affordable);
-      settings.set(Key.JOBS, affordable, "--jobs");
+      settings.set(Key.JOBS, Integer.toString(affordable), "--jobs");
     }
     return settings;
   }

@@ -9,7 +9,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.Library;
-import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.nbd.ListenAddress;
 import io.intarsia.nbd.TlsIdentity;
 import io.intarsia.remote.client.OutboundConnections;
@@ -146,7 +145,6 @@ final class ServeCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect all clients
     library.list(); // asks for the key, if one is needed
     ListenAddress address = network();
     OutboundConnections outward = new OutboundConnections(program.streams().environment());

@@ -9,7 +9,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.ssh.SshAddress;
@@ -64,7 +63,6 @@ final class ServeSshCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect the client
     library.list(); // fails before the greeting if the store's key is missing
     AtMost limit = appendOnly.get() ? new AtMost(AccessRight.WRITE, Set.of()) : AtMost.ALL;
     Principal user = new Principal(Principal.ofProcess().name(), Set.of(), true, limit);

@@ -25,7 +25,7 @@ final class SystemChecks {
                 build.version(),
                 build.commit(),
                 Runtime.version(),
-                Sizes.text(Runtime.getRuntime().maxMemory()),
+                Sizes.text(Budget.maxHeap()),
                 Budget.threads()));
   }
 

@@ -198,7 +198,7 @@ class NightlyOutcomeTest {
 
   @Test
   void pushesFinishedBackupsWhileASlowOneIsStillRunning() throws IOException {
-    assumeTrue(Budget.maxProcesses() > 1, "there is memory for only one backup at a time");
+    assumeTrue(Budget.spareProcesses() > 1, "there is memory for only one backup at a time");
     Vm slow = SimulatedHost.vm("archive"); // it goes first
     host.guests.put(slow, RUNNING);
     Thread job = Thread.currentThread();

@@ -1,7 +1,8 @@
 package io.intarsia.nightly.worker;
 
+import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.HostMemory;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -20,28 +21,21 @@ public record ProcessSize(long usedHeapBytes, long residentBytes, long openFiles
 
   /** Whether this process has grown so much that the next backup is better off in a new one. */
   public static boolean hasGrown() throws IOException {
-    Runtime jvm = Runtime.getRuntime();
-    if (usedHeap() > jvm.maxMemory() / 2) {
+    if (usedHeap() > Budget.baseHeap() / 2) {
       System.gc();
     }
-    return new ProcessSize(usedHeap(), resident(), countOpenFiles()).isTooLarge(jvm.maxMemory());
+    return new ProcessSize(usedHeap(), HostMemory.LOCAL.resident(), countOpenFiles())
+        .isTooLarge(Budget.baseHeap());
   }
 
-  boolean isTooLarge(long maxHeapBytes) {
-    return usedHeapBytes > maxHeapBytes / 2
-        || residentBytes > maxHeapBytes + MAX_NATIVE_BYTES
+  boolean isTooLarge(long baseHeapBytes) {
+    return usedHeapBytes > baseHeapBytes / 2
+        || residentBytes > baseHeapBytes + MAX_NATIVE_BYTES
         || openFiles > MAX_OPEN_FILES;
   }
 
   private static long usedHeap() {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-  }
-
-  private static long resident() throws IOException {
-    return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1).stream()
-        .filter(line -> line.startsWith("RssAnon:"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
-        .sum();
   }
 
   private static long countOpenFiles() throws IOException {

@@ -1,5 +1,6 @@
 package io.intarsia.library.file;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileRuns;
@@ -16,8 +17,7 @@ import java.util.zip.Inflater;
 /** The parts of an image file that can be reconstructed from its disk, according to its format. */
 final class FilePlan implements FileRuns {
   /** An eighth of the heap. Pieces beyond the limit are stored verbatim. */
-  private static final int MAX_PIECES =
-      (int) Math.min(16_000_000, Runtime.getRuntime().maxMemory() / 8 / 64);
+  private final int maxPieces = (int) Math.min(16_000_000, Budget.capacity() / 8 / 64);
 
   private static final int BATCH = 64;
 
@@ -62,7 +62,7 @@ final class FilePlan implements FileRuns {
   }
 
   private void add(FilePiece piece) {
-    if (runs.size() < MAX_PIECES) {
+    if (runs.size() < maxPieces) {
       runs.add(piece);
     }
   }

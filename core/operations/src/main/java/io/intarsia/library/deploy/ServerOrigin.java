@@ -1,5 +1,6 @@
 package io.intarsia.library.deploy;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.library.cache.Parcels;
@@ -84,7 +85,7 @@ final class ServerOrigin implements Origin {
     if (objects.put(name, Arrays.copyOfRange(bytes, offset, offset + length)) == null) {
       objectBytes += length + ENTRY_BYTES;
     }
-    if (objectBytes > Runtime.getRuntime().maxMemory() / 2) {
+    if (objectBytes > Budget.capacity() / 2) {
       throw new LibraryException(
           "the block maps for "
               + name()

@@ -1,5 +1,6 @@
 package io.intarsia.library.space;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
@@ -51,7 +52,7 @@ final class SpaceWalk {
       IndexView view, ChunkReader reader, int images, double parityFactor, double entryOverhead)
       throws LibraryException {
     long entries = entries(view);
-    if (entries > Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 2 / BYTES_PER_ENTRY)) {
+    if (entries > Math.min(1 << 30, Budget.capacity() / 2 / BYTES_PER_ENTRY)) {
       throw new LibraryException(
           "not enough memory to compute space usage for " + entries + " index entries");
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
@@ -32,11 +33,10 @@ public final class DiskSession {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** For all open disks of the process. The heap has only what the read cache does not take. */
-  private static final FrameCache FRAMES = new FrameCache(Runtime.getRuntime().maxMemory() / 4);
+  private static final FrameCache FRAMES = new FrameCache(Budget.baseHeap() / 4);
 
   /** A smaller cache for short tasks, which need the rest of the heap for their own work. */
-  private static final FrameCache TASK_FRAMES =
-      new FrameCache(Runtime.getRuntime().maxMemory() / 16);
+  private static final FrameCache TASK_FRAMES = new FrameCache(Budget.baseHeap() / 16);
 
   private static int sessions;
 

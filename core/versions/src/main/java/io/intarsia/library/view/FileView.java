@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.AbstractSource;
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.Ranges;
@@ -25,7 +26,7 @@ public final class FileView extends AbstractSource {
 
   /** Shared by all open files. */
   private static final PageCache PAGES =
-      new PageCache(Math.clamp(Runtime.getRuntime().maxMemory() / 16 / PAGE_BYTES, 8, 128));
+      new PageCache(Math.clamp(Budget.baseHeap() / 16 / PAGE_BYTES, 8, 128));
 
   private static final AtomicInteger OPENED = new AtomicInteger();
 

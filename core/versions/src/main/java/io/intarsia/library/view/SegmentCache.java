@@ -1,9 +1,13 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.library.manifest.BlockMap;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +18,20 @@ import org.jspecify.annotations.Nullable;
 final class SegmentCache {
   private static final int MAX_SEGMENTS = 1 << 14;
 
+  /** At about 90 bytes each. Otherwise one pass over a large disk would fill a large heap. */
+  private static final int MAX_PLACES = Budget.scaled(1 << 21);
+
   private final BlockMap map;
 
   /** Direct-mapped by segment number. */
   private final AtomicReferenceArray<@Nullable SoftReference<SegmentPlaces>> segments;
 
   private final Object[] loading = new Object[64];
+
+  /** The number of places in each occupied slot, oldest first. */
+  private final SequencedMap<Integer, Integer> placesBySlot = new LinkedHashMap<>();
+
+  private long places;
 
   SegmentCache(BlockMap map) {
     this.map = map;
@@ -39,9 +51,20 @@ final class SegmentCache {
       known = known(slot, start);
       if (known == null) {
         known = SegmentPlaces.load(map, start);
-        segments.set(slot, new SoftReference<>(known));
+        put(slot, known);
       }
       return known;
+    }
+  }
+
+  private synchronized void put(int slot, SegmentPlaces segment) {
+    Integer replaced = placesBySlot.putLast(slot, segment.places().size());
+    places += segment.places().size() - (replaced == null ? 0 : replaced);
+    segments.set(slot, new SoftReference<>(segment));
+    while (places > MAX_PLACES && placesBySlot.size() > 1) {
+      Map.Entry<Integer, Integer> oldest = placesBySlot.pollFirstEntry();
+      places -= oldest.getValue();
+      segments.set(oldest.getKey(), null);
     }
   }
 

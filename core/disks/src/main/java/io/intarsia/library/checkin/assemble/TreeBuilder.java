@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -37,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  * reads ahead.
  */
 final class TreeBuilder {
-  /** Real images need less than a megabyte; a malicious one could have gigabytes of paths. */
-  private static final int MAX_LINKED_PATH_BYTES = 32 << 20;
+  /** The paths of hard links may always take this much memory. */
+  private static final int MIN_LINKED_PATH_BYTES = 32 << 20;
+
+  /** Beyond that, their average is limited, since a small malicious image could have terabytes. */
+  private static final int LINKED_PATH_BYTES_PER_FILE = 512;
 
   /**
    * The limit for buffered entries and attributes of open directories. Real trees need a thousandth
@@ -62,7 +66,7 @@ final class TreeBuilder {
   private final Map<Absence, Long> absent = new EnumMap<>(Absence.class);
   private long files;
   private long directories;
-  private int linkedPathBytes;
+  private long linkedPathBytes;
   private boolean linksLeftOut;
   private boolean xattrsLeftOut;
 
@@ -238,11 +242,13 @@ final class TreeBuilder {
   }
 
   private void link(Inode inode, byte[] path) {
-    if (path.length > MAX_LINKED_PATH_BYTES - linkedPathBytes) {
+    long bytes = linkedPathBytes + path.length;
+    if (bytes > MIN_LINKED_PATH_BYTES
+        && bytes > Math.min(files * LINKED_PATH_BYTES_PER_FILE, Budget.capacity() / 16)) {
       linksLeftOut = true;
       return;
     }
-    linkedPathBytes += path.length;
+    linkedPathBytes = bytes;
     linked.computeIfAbsent(inode.number(), _ -> new ArrayList<>()).add(path);
   }
 

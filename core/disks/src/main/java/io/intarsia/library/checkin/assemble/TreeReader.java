@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -7,17 +8,17 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
+import io.intarsia.library.checkin.plan.InodeMap;
 import io.intarsia.library.checkin.plan.KeptFiles;
+import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.Problems;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class TreeReader {
   private static final int MAX_DEPTH = 4096;
 
-  /**
-   * The limit for the entries of open directories, including overhead. It allows one directory with
-   * a million 24-byte names.
-   */
-  private static final long MAX_NAME_BYTES = 64 << 20;
-
-  private static final int ENTRY_BYTES = 40;
+  /** The entries of open directories may take this much, or half of the memory if that is more. */
+  private static final long MIN_NAME_BYTES = 64 << 20;
 
   /** Attributes of one file; Linux stores values of up to 64 KiB, and real files have few. */
   private static final int MAX_XATTR_BYTES = 1 << 20;
@@ -88,7 +84,7 @@ final class TreeReader {
   private final FileSystem fs;
   private final @Nullable KeptFiles kept;
   private final Problems problems;
-  private final Set<Long> visited = new HashSet<>();
+  private final InodeMap visited = new InodeMap();
   private final ArrayDeque<OpenDirectory> open = new ArrayDeque<>();
   private long nameBytes;
 
@@ -101,7 +97,7 @@ final class TreeReader {
 
   void read(Visitor visitor) throws IOException {
     Inode root = fs.root();
-    visited.add(root.number());
+    visited.putIfAbsent(root.number(), 0);
     enter(found(new byte[0], root), visitor);
     while (!open.isEmpty()) {
       OpenDirectory top = open.element();
@@ -129,7 +125,7 @@ final class TreeReader {
     }
     if (found.inode.type() != FileType.DIRECTORY) {
       visitor.step(found);
-    } else if (open.size() < MAX_DEPTH && visited.add(found.inode.number())) {
+    } else if (open.size() < MAX_DEPTH && visited.putIfAbsent(found.inode.number(), 0)) {
       enter(found, visitor);
     } else {
       problems.add(
@@ -145,8 +141,8 @@ final class TreeReader {
   }
 
   private void hold(byte[] name) throws MalformedException {
-    long bytes = (long) name.length + ENTRY_BYTES;
-    if (bytes > MAX_NAME_BYTES - nameBytes) {
+    long bytes = PlanLimits.entryBytes(name);
+    if (nameBytes + bytes > MIN_NAME_BYTES && nameBytes + bytes > Budget.capacity() / 2) {
       throw new MalformedException(fs.type(), "too many directory entries to index");
     }
     nameBytes += bytes;

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.formats.filesystem.Absence;
 import org.jspecify.annotations.Nullable;
 
@@ -9,16 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param root the root's number in {@link FileNames}, or none where no file is listed
  */
-public record ContentOfInode(LongIntMap map, int root) {
+public record ContentOfInode(InodeMap map, int root) {
   /** What {@link #get} returns for an inode whose bytes could not be planned. */
-  public static final int NONE = LongIntMap.ABSENT;
+  public static final int NONE = InodeMap.ABSENT;
 
   /** Values below {@link #NONE} encode the reason why there is no content. */
   private static final int FIRST_ABSENCE = NONE - 1;
 
   /** For a file system whose files are not listed. */
   static ContentOfInode none() {
-    return new ContentOfInode(new LongIntMap(), FileNames.NONE);
+    return new ContentOfInode(new InodeMap(), FileNames.NONE);
   }
 
   /** The content's number, or {@link #NONE}. */

@@ -2,6 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.LongColumn;
 import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Ranges;
@@ -11,29 +12,30 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.partition.VolumeMap;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The regular files of a disk, numbered from 0, and how to read them. Each takes about 24 bytes
+ * The regular files of a disk, numbered from 0, and how to read them. Each takes up to 24 bytes
  * plus its claims. Reading is thread-safe once the plan is complete.
  */
 public final class Contents {
   private final ByteSource disk;
   private final Claims claims;
   private final List<FileSystem> fileSystems = new ArrayList<>();
-  private long[] inode = new long[1024];
-  private long[] size = new long[1024];
-  private int[] firstClaim = new int[1025];
-  private short[] fileSystem = new short[1024];
-  private boolean[] indirect = new boolean[1024];
-  private int count;
+  private final LongColumn inode = new LongColumn();
+  private final LongColumn size = new LongColumn();
+  private final LongColumn fileSystem = new LongColumn();
+  private final BitSet indirect = new BitSet();
+
+  /** Has one more row, where the claims of the last content end. */
+  private final LongColumn firstClaim = new LongColumn();
 
   /** Maps a disk offset to the latest content whose first claim starts there. */
-  private final LongIntMap byFirstOffset = new LongIntMap();
+  private LongIntMap byFirstOffset = new LongIntMap();
 
   private final FileNames names = new FileNames();
 
@@ -46,6 +48,7 @@ public final class Contents {
   Contents(ByteSource disk, Claims claims) {
     this.disk = disk;
     this.claims = claims;
+    firstClaim.add(0);
   }
 
   /** The paths of the contents. */
@@ -60,23 +63,17 @@ public final class Contents {
 
   /** Adds a content whose claims were just added; {@code readIndirect} reads it by file system. */
   int add(int fs, long inodeNumber, long sizeBytes, int firstClaimIndex, boolean readIndirect) {
-    if (count == inode.length) {
-      inode = Arrays.copyOf(inode, count * 2);
-      size = Arrays.copyOf(size, count * 2);
-      firstClaim = Arrays.copyOf(firstClaim, count * 2 + 1);
-      fileSystem = Arrays.copyOf(fileSystem, count * 2);
-      indirect = Arrays.copyOf(indirect, count * 2);
-    }
-    inode[count] = inodeNumber;
-    size[count] = sizeBytes;
-    firstClaim[count] = firstClaimIndex;
-    firstClaim[count + 1] = claims.size();
-    fileSystem[count] = (short) fs;
-    indirect[count] = readIndirect;
+    int content = count();
+    inode.add(inodeNumber);
+    size.add(sizeBytes);
+    firstClaim.set(content, firstClaimIndex);
+    firstClaim.add(claims.size());
+    fileSystem.add(fs);
+    indirect.set(content, readIndirect);
     if (firstClaimIndex < claims.size()) {
-      byFirstOffset.put(claims.disk(firstClaimIndex), count);
+      byFirstOffset.put(claims.disk(firstClaimIndex), content);
     }
-    return count++;
+    return content;
   }
 
   /** A content with the claims just added (a reflink), or {@link ContentOfInode#NONE}. */
@@ -85,13 +82,13 @@ public final class Contents {
     int known =
         claimCount == 0 ? LongIntMap.ABSENT : byFirstOffset.get(claims.disk(firstClaimIndex));
     if (known == LongIntMap.ABSENT
-        || known >= count
-        || size[known] != sizeBytes
-        || firstClaim[known + 1] - firstClaim[known] != claimCount) {
+        || known >= count()
+        || size.get(known) != sizeBytes
+        || firstClaim.getInt(known + 1) - firstClaim.getInt(known) != claimCount) {
       return ContentOfInode.NONE;
     }
     for (int i = 0; i < claimCount; i++) {
-      if (!claims.same(firstClaim[known] + i, firstClaimIndex + i)) {
+      if (!claims.same(firstClaim.getInt(known) + i, firstClaimIndex + i)) {
         return ContentOfInode.NONE;
       }
     }
@@ -99,21 +96,30 @@ public final class Contents {
   }
 
   void truncate(int newCount) {
-    count = newCount;
+    inode.truncate(newCount);
+    size.truncate(newCount);
+    fileSystem.truncate(newCount);
+    firstClaim.truncate(newCount + 1);
+    names.truncate(newCount);
+  }
+
+  /** Frees what only {@link #sameAs} needs. */
+  void complete() {
+    byFirstOffset = new LongIntMap();
   }
 
   public int count() {
-    return count;
+    return size.size();
   }
 
   /** Logical size in bytes. */
   public long size(int content) {
-    return size[content];
+    return size.get(content);
   }
 
   /** Visits the disk ranges that a content claims, in file order. */
   public void visitClaims(int content, VolumeMap.PlaceVisitor visitor) throws IOException {
-    for (int claim = firstClaim[content]; claim < firstClaim[content + 1]; claim++) {
+    for (int claim = firstClaim.getInt(content); claim < firstClaim.getInt(content + 1); claim++) {
       visitor.place(claims.file(claim), claims.disk(claim), claims.length(claim));
     }
   }
@@ -122,7 +128,7 @@ public final class Contents {
   public void visitClaims(int content, long from, long to, VolumeMap.PlaceVisitor visitor)
       throws IOException {
     for (int claim = firstClaimEndingAfter(content, from);
-        claim < firstClaim[content + 1] && claims.file(claim) < to;
+        claim < firstClaim.getInt(content + 1) && claims.file(claim) < to;
         claim++) {
       long file = claims.file(claim);
       long start = Math.max(from, file);
@@ -133,22 +139,24 @@ public final class Contents {
 
   /** Whether the content must be read through its file system, as compressed files are. */
   public boolean isIndirect(int content) {
-    return indirect[content];
+    return indirect.get(content);
   }
 
   /** The next offset that is not known to be a hole, else the content's size. */
   public long nextClaimed(int content, long offset) throws IOException {
-    if (indirect[content]) {
+    if (indirect.get(content)) {
       return nextIndirect(content, offset);
     }
     int claim = firstClaimEndingAfter(content, offset);
-    return claim < firstClaim[content + 1] ? Math.max(offset, claims.file(claim)) : size[content];
+    return claim < firstClaim.getInt(content + 1)
+        ? Math.max(offset, claims.file(claim))
+        : size.get(content);
   }
 
   /** If the file cannot be opened here, the failure is reported later, when it is read. */
   private long nextIndirect(int content, long offset) throws IOException {
     try {
-      return Math.clamp(open(content).nextData(offset), offset, size[content]);
+      return Math.clamp(open(content).nextData(offset), offset, size.get(content));
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       return offset;
     }
@@ -173,7 +181,7 @@ public final class Contents {
    */
   public void read(int content, long offset, byte[] target, int targetOffset, int length)
       throws IOException {
-    if (indirect[content]) {
+    if (indirect.get(content)) {
       readIndirect(content, offset, target, targetOffset, length);
       return;
     }
@@ -188,7 +196,7 @@ public final class Contents {
     long end = offset + length;
     long filled = offset;
     for (int claim = firstClaimEndingAfter(content, offset);
-        claim < firstClaim[content + 1] && claims.file(claim) < end;
+        claim < firstClaim.getInt(content + 1) && claims.file(claim) < end;
         claim++) {
       long from = Math.max(offset, claims.file(claim));
       long to = Math.min(end, claims.file(claim) + claims.length(claim));
@@ -213,8 +221,8 @@ public final class Contents {
     if (known != null && known.content() == content) {
       return known.source();
     }
-    FileSystem fs = fileSystems.get(fileSystem[content]);
-    ByteSource file = fs.open(fs.inode(inode[content]));
+    FileSystem fs = fileSystems.get(fileSystem.getInt(content));
+    ByteSource file = fs.open(fs.inode(inode.get(content)));
     openFiles.put(Thread.currentThread(), new OpenFile(content, file));
     if (known != null) {
       known.source().close();
@@ -224,8 +232,8 @@ public final class Contents {
 
   private int firstClaimEndingAfter(int content, long offset) {
     return BinarySearch.first(
-        firstClaim[content],
-        firstClaim[content + 1],
+        firstClaim.getInt(content),
+        firstClaim.getInt(content + 1),
         i -> claims.file(i) + claims.length(i) > offset);
   }
 }

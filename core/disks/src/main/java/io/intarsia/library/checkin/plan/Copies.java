@@ -83,13 +83,17 @@ public final class Copies {
   }
 
   /** Assigns to files the copies of their data in {@code candidates} that are verified as equal. */
-  OwnedRanges claim(OwnedRanges owned, RangeList candidates, ByteSource space, PlanTotals totals)
+  OwnedRanges claim(
+      OwnedRanges owned,
+      RangeList candidates,
+      ByteSource space,
+      PlanTotals totals,
+      PlanMemory memory)
       throws IOException {
     OwnedRanges all = owned;
     OwnedRanges added = owned;
     for (int level = 0; level < MAX_LEVELS && !runs.isEmpty() && added.size() > 0; level++) {
-      Comparison comparison =
-          new Comparison(added, PlanLimits.MAX_CLAIMS - all.size(), space, totals);
+      Comparison comparison = new Comparison(added, memory.maxRanges() - all.size(), space, totals);
       for (Run run : runs) {
         long shift = run.copy - run.original;
         candidates.visit(

@@ -16,17 +16,19 @@ final class ExtentClaims {
   private final @Nullable VolumeMap map;
   private final long placeLength;
   private final Claims claims;
+  private final PlanMemory memory;
   private final int content;
   private boolean indirect;
   private long bytes;
   private long fileEnd;
 
-  ExtentClaims(String type, @Nullable VolumeMap map, long placeLength, Claims claims, int content) {
+  ExtentClaims(String type, @Nullable VolumeMap map, long placeLength, PlanState state) {
     this.type = type;
     this.map = map;
     this.placeLength = placeLength;
-    this.claims = claims;
-    this.content = content;
+    this.claims = state.claims();
+    this.memory = state.memory();
+    this.content = state.contents().count();
   }
 
   /** Whether any of the file's data is not stored as plain disk blocks. */
@@ -69,9 +71,7 @@ final class ExtentClaims {
         extent.diskOffset(),
         extent.length(),
         (from, disk, length) -> {
-          if (claims.size() > PlanLimits.MAX_CLAIMS) {
-            throw new TooLargeException(type);
-          }
+          memory.require(type);
           long fileOffset = extent.fileOffset() + (from - extent.diskOffset());
           claims.add(content, fileOffset, disk, length);
         });

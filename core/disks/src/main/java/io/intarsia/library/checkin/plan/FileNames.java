@@ -1,23 +1,23 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.LongColumn;
 import java.util.Arrays;
 
 /**
  * The first path found for each content, used to look up the same path in another version. Only
- * hashes of names are kept, so a lookup may return a different file. Takes 12 bytes per content and
- * directory.
+ * hashes of names are kept, so a lookup may return a different file. Takes up to 12 bytes per
+ * content and directory.
  */
 public final class FileNames {
   /** The directory of an unnamed content, and the parent of a root. */
   public static final int NONE = -1;
 
-  private int[] parent = new int[256];
-  private int[] directoryHash = new int[256];
-  private int[] directoryFuzzyHash = new int[256];
-  private int directories;
-  private int[] directoryOf = new int[0];
-  private int[] hashOf = new int[0];
-  private int[] fuzzyHashOf = new int[0];
+  private final LongColumn parent = new LongColumn();
+  private final LongColumn directoryHash = new LongColumn();
+  private final LongColumn directoryFuzzyHash = new LongColumn();
+  private final LongColumn directoryOf = new LongColumn();
+  private final LongColumn hashOf = new LongColumn();
+  private final LongColumn fuzzyHashOf = new LongColumn();
 
   public static int hash(byte[] name) {
     return Arrays.hashCode(name);
@@ -39,55 +39,48 @@ public final class FileNames {
 
   /** Adds a directory, in {@link #NONE} for a root, and returns its number. */
   int addDirectory(int inDirectory, byte[] name) {
-    if (directories == parent.length) {
-      parent = Arrays.copyOf(parent, directories * 2);
-      directoryHash = Arrays.copyOf(directoryHash, directories * 2);
-      directoryFuzzyHash = Arrays.copyOf(directoryFuzzyHash, directories * 2);
-    }
-    parent[directories] = inDirectory;
-    directoryHash[directories] = hash(name);
-    directoryFuzzyHash[directories] = fuzzyHash(name);
-    return directories++;
+    parent.add(inDirectory);
+    directoryHash.add(hash(name));
+    directoryFuzzyHash.add(fuzzyHash(name));
+    return parent.size() - 1;
   }
 
-  /** Sets a content's name, replacing any earlier one. */
-  void name(int content, int inDirectory, byte[] name) {
-    if (content >= directoryOf.length) {
-      int length = Math.max(1024, content * 2);
-      int known = directoryOf.length;
-      directoryOf = Arrays.copyOf(directoryOf, length);
-      Arrays.fill(directoryOf, known, length, NONE);
-      hashOf = Arrays.copyOf(hashOf, length);
-      fuzzyHashOf = Arrays.copyOf(fuzzyHashOf, length);
-    }
-    directoryOf[content] = inDirectory;
-    hashOf[content] = hash(name);
-    fuzzyHashOf[content] = fuzzyHash(name);
+  /** Names the next content. */
+  void addContent(int inDirectory, byte[] name) {
+    directoryOf.add(inDirectory);
+    hashOf.add(hash(name));
+    fuzzyHashOf.add(fuzzyHash(name));
+  }
+
+  void truncate(int contents) {
+    directoryOf.truncate(contents);
+    hashOf.truncate(contents);
+    fuzzyHashOf.truncate(contents);
   }
 
   /** The directory in which a content has its name, or {@link #NONE}. */
   public int directoryOf(int content) {
-    return content < directoryOf.length ? directoryOf[content] : NONE;
+    return content < directoryOf.size() ? directoryOf.getInt(content) : NONE;
   }
 
   public int hashOf(int content) {
-    return hashOf[content];
+    return hashOf.getInt(content);
   }
 
   public int fuzzyHashOf(int content) {
-    return fuzzyHashOf[content];
+    return fuzzyHashOf.getInt(content);
   }
 
   /** The parent of a directory; {@link #NONE} for a root. */
   public int parent(int directory) {
-    return parent[directory];
+    return parent.getInt(directory);
   }
 
   public int directoryHash(int directory) {
-    return directoryHash[directory];
+    return directoryHash.getInt(directory);
   }
 
   public int directoryFuzzyHash(int directory) {
-    return directoryFuzzyHash[directory];
+    return directoryFuzzyHash.getInt(directory);
   }
 }

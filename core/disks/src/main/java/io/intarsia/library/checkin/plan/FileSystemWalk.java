@@ -1,6 +1,5 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -36,12 +35,13 @@ final class FileSystemWalk {
   private final Problems problems;
   private final @Nullable KeptFiles kept;
   private final int fsNumber;
-  private final LongIntMap seen = new LongIntMap();
-  private final LongIntMap contentOf = new LongIntMap();
+  private final InodeMap seen = new InodeMap();
+  private final InodeMap contentOf = new InodeMap();
   private final ArrayDeque<Directory> directories = new ArrayDeque<>();
   private final OrderedWork<List<PrefetchedInode>> ahead;
   private List<PrefetchedInode.Entry> batch = new ArrayList<>(ENTRIES_PER_BATCH);
-  private long absent;
+  private long files;
+  private long listedBytes;
   private long claimedBytes;
   private long decompressedBytes;
 
@@ -71,6 +71,7 @@ final class FileSystemWalk {
    * @throws TooLargeException if the file system exceeds {@link PlanLimits}
    */
   ContentOfInode walk() throws IOException {
+    state.memory().begin();
     Inode root = fs.root();
     seen.putIfAbsent(root.number(), 0);
     FileNames names = state.contents().names();
@@ -79,11 +80,13 @@ final class FileSystemWalk {
     try (ahead) {
       do {
         while (!directories.isEmpty()) {
+          listedBytes = 0;
           list(directories.pop());
         }
         submit();
       } while (ahead.takeFirst());
     }
+    state.memory().accept();
     return new ContentOfInode(contentOf, rootNumber);
   }
 
@@ -96,14 +99,17 @@ final class FileSystemWalk {
   }
 
   long files() {
-    return contentOf.size() - absent + (kept == null ? 0 : kept.contents());
+    return files + (kept == null ? 0 : kept.contents());
   }
 
   private void add(Directory directory, byte[] name, long number) throws IOException {
+    listedBytes += PlanLimits.entryBytes(name);
+    state.memory().holdDirectory(fs.type(), listedBytes);
     if (isKept(directory, name) || number < 0 || !seen.putIfAbsent(number, 0)) {
       return;
     }
     state.totals().inode(fs.type());
+    state.memory().addInode(fs.type());
     batch.add(new PrefetchedInode.Entry(directory, name, number));
     if (batch.size() == ENTRIES_PER_BATCH) {
       submit();
@@ -154,12 +160,12 @@ final class FileSystemWalk {
         int content = claim(read);
         if (content != ContentOfInode.NONE) {
           contentOf.putIfAbsent(entry.number(), content);
+          files++;
           special.file(fs, directory, entry.name(), inode, content);
         }
       }
     } catch (AbsentDataException e) {
       contentOf.putIfAbsent(entry.number(), ContentOfInode.absent(e.absence()));
-      absent++;
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       problems.add(e);
     }
@@ -174,8 +180,7 @@ final class FileSystemWalk {
     }
     Claims claims = state.claims();
     int firstClaim = claims.size();
-    ExtentClaims claimed =
-        new ExtentClaims(fs.type(), map, place.length(), claims, state.contents().count());
+    ExtentClaims claimed = new ExtentClaims(fs.type(), map, place.length(), state);
     try {
       read.extents(fs, claimed::add);
       if (claimed.isIndirect()) {
@@ -200,7 +205,7 @@ final class FileSystemWalk {
     Contents contents = state.contents();
     int content =
         contents.add(fsNumber, file.number(), file.size(), firstClaim, claimed.isIndirect());
-    contents.names().name(content, read.entry().directory().number(), read.entry().name());
+    contents.names().addContent(read.entry().directory().number(), read.entry().name());
     return content;
   }
 

@@ -39,7 +39,7 @@ public record ImagePlan(
 
   /** An estimate of the heap that the image's files need until they are stored. */
   public long heapBytes() {
-    return (long) contents.count() * HeapLimit.BYTES_PER_INODE;
+    return PlanMemory.bytes(contents.count(), owned.size());
   }
 
   /** The first offset at or after this one that is dropped, or the size of all disks. */

@@ -12,13 +12,11 @@ import java.util.List;
 public final class OwnedRanges extends Claims {
   private final BitSet overlapping = new BitSet();
 
-  private OwnedRanges(int capacity) {
-    super(capacity);
-  }
+  private OwnedRanges() {}
 
   /** Settles overlapping claims: a byte belongs to the claim that begins first on the disk. */
   static OwnedRanges settle(Claims claims) {
-    OwnedRanges owned = new OwnedRanges(Math.max(16, claims.size()));
+    OwnedRanges owned = new OwnedRanges();
     long end = 0;
     int last = -1;
     for (int claim : claims.byDiskOffset()) {
@@ -40,7 +38,7 @@ public final class OwnedRanges extends Claims {
 
   /** The intersection of these ranges with others. */
   OwnedRanges within(RangeList ranges) {
-    OwnedRanges inside = new OwnedRanges(Math.max(16, size()));
+    OwnedRanges inside = new OwnedRanges();
     for (int i = 0; i < size(); i++) {
       long end = disk(i) + length(i);
       for (long pos = ranges.next(disk(i), end); pos < end; ) {
@@ -55,7 +53,7 @@ public final class OwnedRanges extends Claims {
 
   /** The union of these ranges with others. */
   OwnedRanges with(OwnedRanges others) {
-    Claims both = new Claims(Math.max(16, size() + others.size()));
+    Claims both = new Claims();
     for (OwnedRanges each : List.of(this, others)) {
       for (int i = 0; i < each.size(); i++) {
         both.add(each.content(i), each.file(i), each.disk(i), each.length(i));

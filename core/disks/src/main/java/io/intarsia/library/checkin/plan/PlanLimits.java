@@ -6,13 +6,10 @@ package io.intarsia.library.checkin.plan;
  * still correct.
  */
 public final class PlanLimits {
-  /**
-   * The limit for files and directories in an image: a million with the default heap, more with a
-   * larger one.
-   */
-  static final int MAX_INODES = HeapLimit.inodes(Runtime.getRuntime().maxMemory());
+  /** Files and directories of an image, if there is memory for them. */
+  static final int MAX_INODES = 64_000_000;
 
-  /** Claims of an image; about 60 bytes each while they are settled. */
+  /** Claims of an image, if there is memory for them. */
   static final int MAX_CLAIMS = 2 * MAX_INODES;
 
   /** Partitions, volumes and file systems in files. */
@@ -32,6 +29,16 @@ public final class PlanLimits {
   private static final long DECOMPRESSED_BASE_BYTES = 64L << 20;
 
   private PlanLimits() {}
+
+  /** About how many files an image may have, given the memory that is available at this moment. */
+  public static int maxFiles() {
+    return (int) Math.min(MAX_INODES, PlanMemory.room() / PlanMemory.bytes(1, 1));
+  }
+
+  /** The memory of a directory entry while its directory is sorted. */
+  public static long entryBytes(byte[] name) {
+    return name.length + 40L;
+  }
 
   /**
    * The limit for bytes that contents may claim on a disk of this size. Bytes shared by different

@@ -29,10 +29,10 @@ final class PlanTotals {
     }
   }
 
+  /** Bounds the work, including that for file systems that turn out to be too large. */
   void inode(String type) throws IOException {
     requireNotStopped();
-    if (++inodes > PlanLimits.MAX_INODES) {
-      HeapLimit.requestLargerHeap();
+    if (++inodes > 2 * PlanLimits.MAX_INODES) {
       throw new TooLargeException(type);
     }
   }

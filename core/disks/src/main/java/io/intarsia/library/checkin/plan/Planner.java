@@ -29,6 +29,7 @@ public final class Planner {
   private final PlanOptions options;
   private final HiddenRanges hidden = new HiddenRanges();
   private final Claims claims = new Claims();
+  private final PlanMemory memory = new PlanMemory(claims);
   private final ByteSource filtered;
   private final Contents contents;
   private final List<ByteSource> sources;
@@ -47,7 +48,8 @@ public final class Planner {
     this.totals = new PlanTotals(space.size());
     boolean isRemote = disks.stream().anyMatch(ByteSource::isRemote);
     this.reader =
-        new PlaceReader(new PlanState(contents, claims, totals, isRemote), options.dropJunk());
+        new PlaceReader(
+            new PlanState(contents, claims, totals, memory, isRemote), options.dropJunk());
   }
 
   /** Plans an image's disks; throws only if a disk cannot be read. */
@@ -78,7 +80,8 @@ public final class Planner {
   public ImagePlan plan(ReuseFinder reuseFinder) throws IOException {
     ReuseFinder.Kept kept =
         options.equals(PlanOptions.exact()) ? reuseFinder.of(places, copies) : null;
-    try (ExecutorService readers = Threads.start("inodes", 1)) {
+    try (memory;
+        ExecutorService readers = Threads.start("inodes", 1)) {
       for (int i = 0; i < places.size(); i++) {
         totals.requireNotStopped();
         KeptFiles files = kept == null ? null : kept.files().get(i);
@@ -89,11 +92,16 @@ public final class Planner {
       }
     }
     totals.requireNotStopped();
+    contents.complete();
     RangeList everything = new RangeList();
     everything.add(0, space.size());
     OwnedRanges owned =
         copies.claim(
-            OwnedRanges.settle(claims), kept == null ? everything : kept.changed(), space, totals);
+            OwnedRanges.settle(claims),
+            kept == null ? everything : kept.changed(),
+            space,
+            totals,
+            memory);
     RemappedRanges remapped = kept == null ? null : kept.remapped();
     if (remapped != null) {
       owned = owned.within(remapped.ranges());

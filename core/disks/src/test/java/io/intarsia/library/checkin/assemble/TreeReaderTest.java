@@ -2,6 +2,7 @@ package io.intarsia.library.checkin.assemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.checkin.plan.Problems;
 import io.intarsia.library.fixture.FakeFileSystem;
@@ -35,9 +36,9 @@ class TreeReaderTest {
   void skipsADirectoryWithTooManyEntries() throws IOException {
     FakeFileSystem fs = new FakeFileSystem(new MemorySource("disk", new byte[4096]));
     long file = fs.file("file", 0, List.of());
-    byte[] name = new byte[200];
-    int count = (64 << 20) / name.length;
-    for (int i = 0; i < count; i++) {
+    byte[] name = new byte[20_000];
+    long count = Budget.maxHeap() / name.length;
+    for (long i = 0; i < count; i++) {
       fs.name(ROOT, name, file);
     }
     Problems problems = new Problems();

@@ -30,19 +30,19 @@ class FileNamesTest {
     int last = root;
     for (int i = 0; i < 1000; i++) {
       last = names.addDirectory(last, name("d" + i));
-      names.name(i * 3, last, name("f" + i));
+      names.addContent(last, name("f" + i));
     }
     assertThat(names.directoryOf(5000)).isEqualTo(FileNames.NONE);
-    assertThat(names.directoryOf(4)).isEqualTo(FileNames.NONE);
-    assertThat(names.hashOf(999 * 3)).isEqualTo(FileNames.hash(name("f999")));
-    assertThat(names.fuzzyHashOf(999 * 3)).isEqualTo(fuzzyHash("f1"));
-    assertThat(names.directoryHash(names.directoryOf(999 * 3)))
-        .isEqualTo(FileNames.hash(name("d999")));
+    assertThat(names.hashOf(999)).isEqualTo(FileNames.hash(name("f999")));
+    assertThat(names.fuzzyHashOf(999)).isEqualTo(fuzzyHash("f1"));
+    assertThat(names.directoryHash(names.directoryOf(999))).isEqualTo(FileNames.hash(name("d999")));
     assertThat(names.directoryFuzzyHash(last)).isEqualTo(fuzzyHash("d4"));
     int depth = 0;
     for (int at = last; at != root; at = names.parent(at)) {
       depth++;
     }
     assertThat(depth).isEqualTo(1000);
+    names.truncate(4);
+    assertThat(names.directoryOf(4)).isEqualTo(FileNames.NONE);
   }
 }

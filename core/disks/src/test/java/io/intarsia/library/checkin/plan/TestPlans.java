@@ -44,7 +44,8 @@ public final class TestPlans {
     ByteSource shown = drop ? new HidingSource(disk, hidden) : disk;
     Claims claims = new Claims();
     Contents contents = new Contents(shown, claims);
-    PlanState state = new PlanState(contents, claims, new PlanTotals(disk.size()), false);
+    PlanState state =
+        new PlanState(contents, claims, new PlanTotals(disk.size()), new PlanMemory(claims), false);
     List<PlacePlan> places = new ArrayList<>();
     List<Partition> partitions = new ArrayList<>();
     for (Entry<Place, ? extends FileSystem> entry : fileSystems.entrySet()) {

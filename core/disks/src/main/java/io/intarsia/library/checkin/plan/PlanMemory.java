@@ -1,0 +1,107 @@
+package io.intarsia.library.checkin.plan;
+
+import io.intarsia.bytes.Budget;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the heap that an image's files need until they are stored, and claims it from the
+ * {@link Budget} while the plan grows, so that concurrent check-ins do not count on the same
+ * memory.
+ */
+final class PlanMemory implements AutoCloseable {
+  private static final int INODE_BYTES = 128;
+  private static final int CLAIM_BYTES = 56;
+
+  /** The part of the heap that a check-in needs for its buffers and caches. */
+  private static final long RESERVED_BYTES = 96L << 20;
+
+  /** Memory is claimed in steps of this size. Any heap has room for the first. */
+  private static final long STEP_BYTES = 8L << 20;
+
+  private final Claims claims;
+  private final LongSupplier room;
+  private Budget.@Nullable Claim claim;
+  private long grantedBytes = STEP_BYTES;
+  private int inodes;
+  private int acceptedInodes;
+  private long directoryBytes;
+  private long acceptedDirectoryBytes;
+
+  PlanMemory(Claims claims) {
+    this(claims, PlanMemory::room);
+  }
+
+  /** {@code room} gives the bytes that the plan may take at the moment. */
+  PlanMemory(Claims claims, LongSupplier room) {
+    this.claims = claims;
+    this.room = room;
+  }
+
+  static long bytes(long inodes, long claims) {
+    return inodes * INODE_BYTES + claims * CLAIM_BYTES;
+  }
+
+  /** The bytes for one more plan. Claims are generous, so other operations cannot take them all. */
+  static long room() {
+    long guaranteed = Math.max(STEP_BYTES, (Budget.baseHeap() - RESERVED_BYTES) / 2);
+    return Math.max(guaranteed, Budget.unclaimed() - RESERVED_BYTES);
+  }
+
+  void addInode(String type) throws TooLargeException {
+    inodes++;
+    require(type);
+  }
+
+  /** Makes room for sorting a directory whose entries take this many bytes. */
+  void holdDirectory(String type, long bytes) throws TooLargeException {
+    directoryBytes = Math.max(directoryBytes, 2 * bytes);
+    require(type);
+  }
+
+  /** Throws if the plan has outgrown the memory while reading a file system of this type. */
+  void require(String type) throws TooLargeException {
+    if (inodes > PlanLimits.MAX_INODES
+        || claims.size() > PlanLimits.MAX_CLAIMS
+        || (neededBytes() > grantedBytes && !grow())) {
+      throw new TooLargeException(type);
+    }
+  }
+
+  private long neededBytes() {
+    return bytes(inodes, claims.size()) + directoryBytes;
+  }
+
+  private boolean grow() {
+    close();
+    grantedBytes = Math.min(neededBytes() + STEP_BYTES, room.getAsLong());
+    claim = Budget.claim(grantedBytes);
+    return neededBytes() <= grantedBytes;
+  }
+
+  /** The number of owned ranges that fit, including those of the present claims. */
+  int maxRanges() {
+    long spare = (room.getAsLong() - neededBytes()) / (2 * CLAIM_BYTES);
+    return Math.clamp(claims.size() + spare, 0, PlanLimits.MAX_CLAIMS);
+  }
+
+  /** Starts a file system. If the previous one was not accepted, its memory is free again. */
+  void begin() {
+    inodes = acceptedInodes;
+    directoryBytes = acceptedDirectoryBytes;
+  }
+
+  /** Keeps the memory of the current file system. */
+  void accept() {
+    acceptedInodes = inodes;
+    acceptedDirectoryBytes = directoryBytes;
+  }
+
+  /** Releases the claim. The operation that stores the plan makes its own. */
+  @Override
+  public void close() {
+    if (claim != null) {
+      claim.close();
+    }
+  }
+}
