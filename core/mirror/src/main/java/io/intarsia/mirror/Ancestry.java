@@ -1,19 +1,21 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.HousekeepingFiles;
-import io.intarsia.bytes.LittleEndian;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
+import io.intarsia.store.StoreHeaderFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.TooNewException;
-import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.LocalCoordination;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,22 +24,15 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Distinguishes an earlier state of a store, even a damaged one, from a destination that an update
  * must not touch: another store, a diverged or newer copy, or unrelated files.
  */
 final class Ancestry {
-  /** Every version of the header has its checksum here. */
-  private static final int HEADER_CHECKSUM = 56;
-
-  /** The start of a sealed file, up to the end of its random salt, and the tag at its end. */
-  private static final int SALTED_BYTES = 48;
-
-  private static final int TAG_BYTES = 16;
-
-  private static final Pattern NOT_DIGITS = Pattern.compile("\\D");
+  /** The folders that a copy may have before it has a header. */
+  private static final String FIRST_FOLDERS =
+      "%s(../)?|%s|tmp/".formatted(StoreFile.PACK.folder(), StoreFile.SEGMENT.folder());
 
   private final Store store;
   private final MirrorState mirror;
@@ -59,7 +54,7 @@ final class Ancestry {
 
   /** Throws unless the remote is empty, or holds an earlier state of this store. */
   void require() throws IOException {
-    if (mirror.has("sessions/%016x".formatted(store.parts().sessionId()))) {
+    if (mirror.has(LocalCoordination.sessionFile(store.parts().sessionId()))) {
       throw new LibraryException(
           mirror.remote() + " is the store itself; choose another destination");
     }
@@ -84,7 +79,7 @@ final class Ancestry {
       boolean isOwn =
           snapshot.packs().containsKey(file)
               || (Layout.isSegment(file) && snapshot.metadata().containsKey(file))
-              || file.matches("(packs|index|tmp)/|packs/../")
+              || file.matches(FIRST_FOLDERS)
               || file.equals(Layout.LAST_RECORD)
               || file.startsWith(Layout.INCOMING + "/")
               || HousekeepingFiles.matches(file.split("/", 2)[0]);
@@ -107,11 +102,9 @@ final class Ancestry {
     }
     boolean hasOwn = false;
     for (String file : Layout.HEADERS) {
-      byte[] bytes = mirror.bytes(file);
       if (mirror.hasSame(file)) {
         hasOwn = true;
-      } else if (bytes.length >= HEADER_CHECKSUM + Long.BYTES
-          && TwinCrc.of(bytes, 0, HEADER_CHECKSUM) == LittleEndian.i64(bytes, HEADER_CHECKSUM)) {
+      } else if (StoreHeaderFile.isIntact(mirror.bytes(file))) {
         throw notAMirror();
       }
     }
@@ -168,7 +161,7 @@ final class Ancestry {
   private static List<Long> numbers(Collection<String> files) {
     return files.stream()
         .filter(file -> Layout.isRecord(file) || Layout.isRecordCopy(file))
-        .map(file -> Long.parseLong(NOT_DIGITS.matcher(file).replaceAll("")))
+        .map(RecordFile::numberOfEither)
         .distinct()
         .sorted(Comparator.reverseOrder())
         .toList();
@@ -201,14 +194,8 @@ final class Ancestry {
         return true;
       }
     }
-    byte[] found = mirror.bytes(record);
-    byte[] ours = Files.readAllBytes(snapshot.directory().resolve(record));
-    int salted = Math.min(found.length, SALTED_BYTES);
-    int end = ours.length;
-    return Arrays.equals(found, new byte[found.length])
-        || Arrays.equals(found, 0, salted, ours, 0, salted)
-        || (found.length == end
-            && Arrays.equals(found, end - TAG_BYTES, end, ours, end - TAG_BYTES, end));
+    return EncryptedFiles.isDamagedCopy(
+        mirror.bytes(record), Files.readAllBytes(snapshot.directory().resolve(record)));
   }
 
   private LibraryException notAMirror() {

@@ -1,17 +1,15 @@
 package io.intarsia.mirror;
 
 import io.intarsia.store.StoreFile;
+import io.intarsia.store.heal.StoreParity;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The files of a mirror, by their paths relative to its root. {@link StoreFile} defines them. */
 final class Layout {
-  static final List<String> HEADERS = List.of("store", "store.copy");
-  static final List<String> KEYS = List.of("keys", "keys.copy");
-  static final String SETTINGS = "settings";
-  static final String SETTINGS_COPY = "settings.copy";
-  static final String CONDEMNED = "condemned";
+  static final List<String> HEADERS = StoreFile.HEADER.names();
+  static final List<String> KEYS = StoreFile.KEYS.names();
 
   /** Only in a mirror: the number of its last record, once an upload has finished. */
   static final String LAST_RECORD = "last-record";
@@ -30,7 +28,7 @@ final class Layout {
   }
 
   static String parityOf(String pack) {
-    return pack.replaceFirst("^packs/(.*)\\.pack$", "heal/$1.heal");
+    return StoreParity.parityOf(pack);
   }
 
   static boolean isSegment(String file) {

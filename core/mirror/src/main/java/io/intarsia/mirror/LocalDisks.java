@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.DurationText;
 import io.intarsia.bytes.HostFileSystem;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.StoreFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -70,11 +71,9 @@ final class LocalDisks {
   /** rclone writes through a symbolic link to a directory, but does not list what is behind it. */
   void requireNoLinks() throws IOException {
     for (Path directory : directories) {
-      requireNoLinks(directory.resolve("packs"), 1);
-      requireNoLinks(directory.resolve("heal"), 1);
-      requireNoLinks(directory.resolve("index"), 0);
-      requireNoLinks(directory.resolve("records"), 0);
-      requireNoLinks(directory.resolve("service"), 1);
+      for (String folder : StoreFile.mirroredFolders()) {
+        requireNoLinks(directory.resolve(folder), 1);
+      }
     }
   }
 

@@ -1,14 +1,13 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.LittleEndian;
+import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.StoreException;
-import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.SegmentPack;
@@ -16,12 +15,9 @@ import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
@@ -30,8 +26,6 @@ import java.util.Set;
  * than new or outdated. That decides only what is reported; if in doubt, a file was not damaged.
  */
 final class MirrorDamage {
-  private static final int MAX_BYTES = 32 << 20;
-
   private final Store store;
   private final MirrorState mirror;
   private final BlobStore raw;
@@ -106,7 +100,7 @@ final class MirrorDamage {
     Set<String> common = new HashSet<>();
     for (String file : Layout.select(mirror.snapshot().metadata().keySet(), Layout::isSegment)) {
       if (mirror.has(file)) {
-        common.add(file.replaceFirst("\\.\\d+\\.idx$", ".idx")); // the index omits the epoch
+        common.add(EncryptedFiles.blobKey(file));
       }
     }
     Set<PackId> packs = new HashSet<>();
@@ -128,23 +122,7 @@ final class MirrorDamage {
     return packs;
   }
 
-  /** Each small file ends with a checksum of the rest, which service files have as a line. */
   private boolean isIntact(String file) throws IOException {
-    boolean isSealed = !Layout.HEADERS.contains(file) && !Layout.KEYS.contains(file);
-    byte[] bytes;
-    try {
-      bytes = Blobs.readAll(isSealed ? store.parts().keys().blobs(raw) : raw, file, MAX_BYTES);
-    } catch (NoSuchFileException | StoreException | KeyException | EOFException e) {
-      return false;
-    }
-    int end = bytes.length - (Layout.isService(file) ? 17 : Long.BYTES);
-    if (end <= 0) {
-      return false;
-    }
-    long checksum = TwinCrc.of(bytes, 0, end);
-    return Layout.isService(file)
-        ? new String(bytes, end, bytes.length - end, StandardCharsets.ISO_8859_1)
-            .equals("\n" + HexFormat.of().toHexDigits(checksum))
-        : LittleEndian.i64(bytes, end) == checksum;
+    return SmallFiles.isIntact(store, raw, file);
   }
 }

@@ -5,6 +5,7 @@ import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
@@ -214,24 +215,21 @@ public final class MirrorRestore {
   /** A plain copy of a store also has its live directory. */
   private static boolean isRestored(String file) {
     return (Layout.isMirrored(file) && !Layout.HEADERS.contains(file))
-        || file.matches("directory(/[\\w-][\\w.-]*)+");
+        || StoreFile.LIVE_DIRECTORY.matches(file);
   }
 
   /** The mirror may have changed since an interrupted restore, or be a different one. */
   private void discardAllBut(Set<String> wanted) throws IOException {
     BlobStore local = StoreLocation.of(directory).blobs();
-    Set<String> found = new HashSet<>(Layout.KEYS);
-    found.addAll(List.of(Layout.SETTINGS, Layout.SETTINGS_COPY, Layout.CONDEMNED));
-    for (String folder : List.of("packs/", "heal/", "index/", "records/", "service/")) {
+    Set<String> found = new HashSet<>(StoreFile.mirroredNames());
+    for (String folder : StoreFile.mirroredFolders()) {
       found.addAll(local.list(folder));
     }
     for (String file : found) {
       // Under these names, size and time do not show reliably that the content is the same.
       if (!wanted.contains(file)
           || Layout.isMutable(file)
-          || Layout.isRecord(file)
-          || Layout.isRecordCopy(file)
-          || Layout.isManifestCopy(file)) {
+          || Differences.isResealed(file)) {
         local.delete(file);
       }
     }
@@ -277,7 +275,7 @@ public final class MirrorRestore {
   }
 
   private void finish(Path pending) throws IOException {
-    for (String folder : List.of("packs", "index", "records", "sessions", "locks", "tmp")) {
+    for (String folder : StoreFile.REQUIRED_DIRECTORIES) {
       Files.createDirectories(directory.resolve(folder));
     }
     syncAll(directory);

@@ -7,9 +7,11 @@ import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.library.service.SmallFiles;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.PackId;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.heal.PackParity;
@@ -37,10 +39,6 @@ import java.util.stream.Stream;
 final class MirrorUpdate {
   /** Damage of these kinds leaves the store's metadata usable. */
   private static final Set<Kind> DATA = EnumSet.of(Kind.CHUNK, Kind.OBJECT, Kind.PACK);
-
-  /** No command deletes these, so a store that lacks one has lost it. */
-  private static final String PERMANENT =
-      "settings(\\.copy)?|service/((copies/)?(accounts|tokens)|backups/..)\\.json";
 
   private final Workspace workspace;
   private final Snapshot snapshot;
@@ -320,7 +318,7 @@ final class MirrorUpdate {
     for (String file : changed) {
       try {
         if (Layout.isService(file)) {
-          ServiceFiles.read(workspace, file.replaceAll("^service/|\\.json$", ""));
+          ServiceFiles.read(workspace, ServiceFiles.nameOf(file));
         }
         intact.add(file);
       } catch (DamagedException e) {
@@ -334,13 +332,13 @@ final class MirrorUpdate {
   /** Deletes what the store no longer needs. No step leaves the index with a missing pack. */
   private void prune() throws IOException {
     List<String> unneeded = Layout.select(before.files().keySet(), file -> !needed.contains(file));
-    for (String lost : Layout.select(unneeded, file -> file.matches(PERMANENT))) {
+    for (String lost : Layout.select(unneeded, SmallFiles::isPermanent)) {
       progress.note(
           "the store has lost %s; the mirror keeps it, and you can copy it back with rclone"
               .formatted(lost));
     }
     delete(Layout.select(unneeded, Layout::isSegment));
-    uploadChanged(Layout.CONDEMNED::equals);
+    uploadChanged(StoreFile.CONDEMNED::matches);
     delete(Layout.select(unneeded, MirrorUpdate::isDisposable));
   }
 
@@ -348,8 +346,8 @@ final class MirrorUpdate {
     return Layout.isPack(file)
         || Layout.isParity(file)
         || Layout.isDerived(file)
-        || file.equals(Layout.CONDEMNED)
-        || (Layout.isService(file) && !file.matches(PERMANENT));
+        || StoreFile.CONDEMNED.matches(file)
+        || (Layout.isService(file) && !SmallFiles.isPermanent(file));
   }
 
   private List<String> changed(List<String> sampled) throws IOException {

@@ -4,7 +4,9 @@ import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
@@ -15,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,8 @@ import java.util.function.BinaryOperator;
 record Snapshot(
     Path directory, Map<String, Long> metadata, Map<String, Long> packs, boolean hasAllPacks) {
 
-  /** While a pack is re-encrypted it has two files, and the newer has the higher key epoch. */
-  private static final Comparator<String> BY_EPOCH =
-      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+  private static final List<String> DATA_FOLDERS =
+      List.of(StoreFile.PACK.folder(), StoreFile.PARITY.folder());
 
   /** Holds up commits only while it creates the links. */
   static Snapshot take(Store store, Path directory) throws IOException {
@@ -48,13 +48,13 @@ record Snapshot(
     try (var _ = locks.lock(Coordination.Lock.INDEX);
         var _ = locks.lock(Coordination.Lock.COMMIT)) {
       // What the mirror gets must survive a power failure here, or the mirror would be ahead.
-      raw.sync("records/");
+      raw.sync(StoreFile.RECORD.folder());
       raw.sync("");
-      List<String> files = new ArrayList<>(Layout.HEADERS);
-      files.addAll(Layout.KEYS);
-      files.addAll(List.of(Layout.SETTINGS, Layout.SETTINGS_COPY, Layout.CONDEMNED));
-      for (String folder : List.of("index/", "records/", "service/")) {
-        files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
+      List<String> files = new ArrayList<>(StoreFile.mirroredNames());
+      for (String folder : StoreFile.mirroredFolders()) {
+        if (!DATA_FOLDERS.contains(folder)) {
+          files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
+        }
       }
       Map<String, Long> metadata = new TreeMap<>();
       for (String file : files) {
@@ -83,10 +83,10 @@ record Snapshot(
   private static Map<String, Long> packs(BlobStore raw, Set<PackId> needed) throws IOException {
     Map<PackId, String> newest = new HashMap<>();
     Map<String, Long> sizes = new TreeMap<>();
-    for (String file : Layout.select(raw.list("packs/"), Layout::isPack)) {
+    for (String file : Layout.select(raw.list(StoreFile.PACK.folder()), Layout::isPack)) {
       PackId id = StoreParity.pack(file);
       if (id != null && needed.contains(id)) {
-        newest.merge(id, file, BinaryOperator.maxBy(BY_EPOCH));
+        newest.merge(id, file, BinaryOperator.maxBy(EncryptedFiles.BY_EPOCH));
       }
     }
     for (String file : newest.values()) {

@@ -31,9 +31,6 @@ import java.util.regex.Pattern;
 record DirectoryLocation(Path root) implements StoreLocation {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rwx------");
-  private static final List<String> DIRECTORIES =
-      List.of("packs", "index", "records", "sessions", "locks", "tmp");
-
   private static final List<String> DATA = List.of("packs", "records");
 
   /** Directory sizes, keyed by path and mtime: these files are never modified in place. */
@@ -47,7 +44,7 @@ record DirectoryLocation(Path root) implements StoreLocation {
     Files.createDirectories(root, ownerOnly);
     checkEmpty();
     makePrivate();
-    for (String directory : DIRECTORIES) {
+    for (String directory : StoreFile.REQUIRED_DIRECTORIES) {
       DirectoryOwner.give(Files.createDirectories(root.resolve(directory), ownerOnly));
     }
     DirectoryBlobs.syncDirectory(root);
@@ -82,7 +79,7 @@ record DirectoryLocation(Path root) implements StoreLocation {
         String name = String.valueOf(entry.getFileName());
         boolean isData = DATA.contains(name) && hasEntries(name); // the store has no header
         boolean isLeftOver =
-            DIRECTORIES.contains(name) || name.equals("reserve") || isUnusedKey(name);
+            StoreFile.REQUIRED_DIRECTORIES.contains(name) || name.equals("reserve") || isUnusedKey(name);
         if (isData || !isLeftOver) {
           throw new StoreExistsException(root, name);
         }

@@ -1,6 +1,13 @@
 package io.intarsia.store;
 
+import io.intarsia.store.crypt.EncryptedFiles;
+import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.pack.PackLayout;
+import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.Condemned;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,18 +15,18 @@ import org.jspecify.annotations.Nullable;
  * relative to the store. Specified in docs/internals/formats/store.md.
  */
 public enum StoreFile {
-  HEADER(Role.IMMUTABLE, "store(\\.copy)?"),
-  KEYS(Role.MUTABLE, "keys(\\.copy)?"),
-  SETTINGS(Role.MUTABLE, "settings(\\.copy)?"),
-  CONDEMNED(Role.MUTABLE, "condemned"),
-  PACK(Role.IMMUTABLE, "packs/[0-9a-f]{2}/[0-9a-f.]+\\.pack"),
-  PARITY(Role.IMMUTABLE, "heal/[0-9a-f]{2}/[0-9a-f.]+\\.heal"),
-  SEGMENT(Role.IMMUTABLE, "index/NAME\\.idx"),
-  RECORD(Role.IMMUTABLE, "records/(?!0{16})\\d{16}\\.rec"),
-  RECORD_COPY(Role.IMMUTABLE, "records/(?!0{16})\\d{16}-copy"),
-  MANIFEST_COPY(Role.IMMUTABLE, "service/manifests/[a-zA-Z0-9-]+\\.json"),
+  HEADER(Role.IMMUTABLE, List.of(StoreHeaderFile.KEY, StoreHeaderFile.COPY)),
+  KEYS(Role.MUTABLE, EncryptedFiles.KEY_FILES),
+  SETTINGS(Role.MUTABLE, List.of(StoreSettingsFile.KEY, StoreSettingsFile.COPY)),
+  CONDEMNED(Role.MUTABLE, List.of(Condemned.KEY)),
+  PACK(Role.IMMUTABLE, PackLayout.PREFIX, "[0-9a-f]{2}/[0-9a-f.]+\\.pack"),
+  PARITY(Role.IMMUTABLE, "heal/", "[0-9a-f]{2}/[0-9a-f.]+\\.heal"),
+  SEGMENT(Role.IMMUTABLE, IndexLayout.PREFIX, "NAME\\.idx"),
+  RECORD(Role.IMMUTABLE, RecordFile.PREFIX, "(?!0{16})\\d{16}\\.rec"),
+  RECORD_COPY(Role.IMMUTABLE, RecordFile.PREFIX, "(?!0{16})\\d{16}-copy"),
+  MANIFEST_COPY(Role.IMMUTABLE, "service/", "manifests/[a-zA-Z0-9-]+\\.json"),
   /** The service files other than copies of manifests. */
-  SERVICE(Role.MUTABLE, "service/(?!manifests/)([a-zA-Z0-9-]+/)?[a-zA-Z0-9-]+\\.json"),
+  SERVICE(Role.MUTABLE, "service/", "(?!manifests/)([a-zA-Z0-9-]+/)?[a-zA-Z0-9-]+\\.json"),
 
   CATALOG(Role.DERIVED, "catalog(-\\d+)?\\.db(-wal|-shm)?"),
   /** The progress and findings of verification. */
@@ -47,12 +54,58 @@ public enum StoreFile {
     LOCAL
   }
 
+  /** The directories that every store has, even if they are empty. */
+  public static final List<String> REQUIRED_DIRECTORIES =
+      List.of("packs", "index", "records", "sessions", "locks", "tmp");
+
   private final Role role;
+  private final String folder;
   private final Pattern paths;
 
+  @SuppressWarnings("ImmutableEnumChecker") // from List.of
+  private final List<String> names;
+
+  StoreFile(Role role, List<String> names) {
+    this(role, "", String.join("|", names).replace(".", "\\."), names);
+  }
+
   StoreFile(Role role, String paths) {
+    this(role, "", paths);
+  }
+
+  StoreFile(Role role, String folder, String paths) {
+    this(role, folder, paths, List.of());
+  }
+
+  StoreFile(Role role, String folder, String paths, List<String> names) {
     this.role = role;
-    this.paths = Pattern.compile(paths.replace("NAME", "[\\w-][\\w.-]*"));
+    this.folder = folder;
+    this.paths = Pattern.compile(folder + paths.replace("NAME", "[\\w-][\\w.-]*"));
+    this.names = names;
+  }
+
+  /** The mirrored files that are not in a folder. */
+  public static List<String> mirroredNames() {
+    return Stream.of(values()).flatMap(kind -> kind.names.stream()).toList();
+  }
+
+  /** The top-level folders that hold mirrored files, each with a trailing slash. */
+  public static List<String> mirroredFolders() {
+    return Stream.of(values())
+        .filter(kind -> kind.isMirrored() && kind.names.isEmpty())
+        .map(StoreFile::folder)
+        .distinct()
+        .toList();
+  }
+
+  /** The file and then its spare copy, if any; empty unless they are mirrored and in no folder. */
+  public List<String> names() {
+    return names;
+  }
+
+  /** The top-level folder of a mirrored kind, with a trailing slash; empty if it has none. */
+  public String folder() {
+    return folder;
   }
 
   /** The kind of a file; null if no store has such a file. */

@@ -83,8 +83,14 @@ public final class StoreHeaderFile {
   }
 
   /** Reads and checks one of the two. */
-  static StoreHeader read(BlobStore blobs, String key) throws IOException {
+  public static StoreHeader read(BlobStore blobs, String key) throws IOException {
     return decode(key, Blobs.readAll(blobs, key, LENGTH));
+  }
+
+  /** Whether these bytes are an undamaged header of any format version, even an unknown one. */
+  public static boolean isIntact(byte[] bytes) {
+    return bytes.length >= LENGTH
+        && TwinCrc.of(bytes, 0, CHECKSUM) == LittleEndian.i64(bytes, CHECKSUM);
   }
 
   static void write(BlobStore blobs, StoreHeader header) throws IOException {

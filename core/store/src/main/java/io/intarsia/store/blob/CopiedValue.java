@@ -49,6 +49,11 @@ public record CopiedValue(BlobStore blobs, String key, String copy, int maxBytes
     }
   }
 
+  /** Throws if {@link #key} or {@link #copy} is damaged or of an unknown version. */
+  public void check(String file) throws IOException {
+    read(file);
+  }
+
   private State state(String file) throws IOException {
     try {
       return new State(read(file), null);

@@ -105,13 +105,13 @@ final class SealedFiles {
     return key.substring(0, key.lastIndexOf('/') + 1);
   }
 
-  private static String key(String file) {
+  static String key(String file) {
     int epoch = epoch(file);
     return epoch == 0 ? file : file.replace("." + epoch + ".", ".");
   }
 
   /** The epoch in the name of a file; 0 if there is none. */
-  private static int epoch(String file) {
+  static int epoch(String file) {
     int end = file.lastIndexOf('.');
     int start = file.lastIndexOf('.', end - 1);
     if (!isRenamedOnRewrite(file) || start < 0 || end - start > 5) {

@@ -86,4 +86,14 @@ final class SealedLayout {
   static long plainLength(long length) {
     return Math.max(0, length - HEADER_LENGTH - units(length) * Primitives.TAG_LENGTH);
   }
+
+  /** Files that were sealed separately share neither their salt nor their last tag. */
+  static boolean isDamagedCopy(byte[] found, byte[] original) {
+    int salted = Math.min(found.length, SALT + SALT_LENGTH);
+    int end = original.length;
+    int tag = end - Primitives.TAG_LENGTH;
+    return Arrays.equals(found, new byte[found.length])
+        || Arrays.equals(found, 0, salted, original, 0, salted)
+        || (found.length == end && Arrays.equals(found, tag, end, original, tag, end));
+  }
 }

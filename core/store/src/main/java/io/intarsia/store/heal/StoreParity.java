@@ -68,4 +68,9 @@ public record StoreParity(StoreLocation location) {
   public static @Nullable PackId pack(String file) {
     return PackLayout.id(file.replaceFirst("\\.[0-9]+\\.pack$", ".pack"));
   }
+
+  /** The parity file that protects a pack's file. */
+  public static String parityOf(String pack) {
+    return ParityFile.key(pack);
+  }
 }

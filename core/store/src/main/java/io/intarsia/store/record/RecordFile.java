@@ -3,10 +3,12 @@ package io.intarsia.store.record;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
+import java.io.IOException;
 import java.util.Arrays;
 
 /** The name and encoding of a record's file. Specified in docs/internals/formats/record.md. */
@@ -69,6 +71,11 @@ public final class RecordFile {
     int end = HEADER_LENGTH + payload.length;
     LittleEndian.put64(bytes, end, TwinCrc.of(bytes, 0, end));
     return bytes;
+  }
+
+  /** Throws if a record or its copy is missing, damaged or of an unknown version. */
+  public static void check(BlobStore blobs, String key) throws IOException {
+    decode(key, numberOfEither(key), Blobs.readAll(blobs, key, OVERHEAD + RecordLog.MAX_PAYLOAD));
   }
 
   /** The payload. */

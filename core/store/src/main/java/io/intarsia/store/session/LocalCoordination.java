@@ -262,4 +262,9 @@ public final class LocalCoordination implements Coordination {
   static IOException translate(Path file, IOException e) {
     return DirectoryBlobs.translate(String.valueOf(file.getFileName()), e);
   }
+
+  /** The file of a running session, relative to the store. */
+  public static String sessionFile(long id) {
+    return "sessions/" + SessionFile.name(id);
+  }
 }

@@ -35,6 +35,9 @@ public final class ServiceFiles {
 
   static final String COPIES = "copies/";
 
+  /** Matches the names of the files that no command deletes. */
+  static final String PERMANENT = "(" + COPIES + ")?(accounts|tokens)|backups/..";
+
   private static final String FOLDER = "service/";
   private static final String SUFFIX = ".json";
   private static final int CHECKSUM_LENGTH = 17;
@@ -100,8 +103,18 @@ public final class ServiceFiles {
   /** Lists a folder within a running call. */
   public static List<String> list(Workspace workspace, String folder) throws IOException {
     return workspace.store().parts().blobs().list(FOLDER + folder).stream()
-        .map(key -> key.substring(FOLDER.length(), key.length() - SUFFIX.length()))
+        .map(ServiceFiles::nameOf)
         .toList();
+  }
+
+  /** The name of the text in a file, whose path is relative to the store. */
+  public static String nameOf(String file) {
+    return file.substring(FOLDER.length(), file.length() - SUFFIX.length());
+  }
+
+  /** Throws if this file is missing or damaged, whatever the state of its copy. */
+  static void check(BlobStore blobs, String file) throws IOException {
+    decode(file, Blobs.readAll(blobs, file, MAX_BYTES + CHECKSUM_LENGTH));
   }
 
   /** Replaces a text, or deletes it, while no other process does. */

@@ -3,14 +3,24 @@ package io.intarsia.library.service;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
+import io.intarsia.store.StoreHeaderFile;
 import io.intarsia.store.StoreSettings;
+import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.CopiedValue;
+import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.ReadOnlyStoreException;
+import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.StoreFullException;
+import io.intarsia.store.error.TooNewException;
 import io.intarsia.store.record.RecordCopies;
+import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +47,38 @@ public final class SmallFiles {
       }
     } catch (DamagedException | ReadOnlyStoreException | StoreFullException e) {
       return; // the store is complete without them
+    }
+  }
+
+  /** Whether no command deletes this file, so that a store that once had it has lost it. */
+  public static boolean isPermanent(String file) {
+    return StoreFile.SETTINGS.matches(file)
+        || (StoreFile.SERVICE.matches(file)
+            && ServiceFiles.nameOf(file).matches(ServiceFiles.PERMANENT));
+  }
+
+  /**
+   * Whether a copy of a store has a small file undamaged, even if its format version is unknown.
+   *
+   * @param raw the files of the copy, still encrypted
+   */
+  public static boolean isIntact(Store store, BlobStore raw, String file) throws IOException {
+    BlobStore plain = store.parts().keys().blobs(raw);
+    try {
+      switch (StoreFile.of(file)) {
+        case HEADER -> StoreHeaderFile.read(raw, file);
+        case KEYS -> EncryptedFiles.checkKeyFile(raw, file);
+        case SETTINGS -> StoreSettings.files(plain, store.header()).check(file);
+        case CONDEMNED -> Condemned.read(plain);
+        case RECORD, RECORD_COPY -> RecordFile.check(plain, file);
+        case SERVICE, MANIFEST_COPY -> ServiceFiles.check(plain, file);
+        case null, default -> throw new IllegalArgumentException(file + " is not a small file");
+      }
+      return raw.exists(file);
+    } catch (TooNewException e) {
+      return true;
+    } catch (NoSuchFileException | StoreException | KeyException | EOFException e) {
+      return false;
     }
   }
 
