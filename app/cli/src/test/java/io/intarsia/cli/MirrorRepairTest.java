@@ -289,4 +289,18 @@ class MirrorRepairTest {
     assertThat(withoutHeaders.err() + new String(withoutHeaders.out(), UTF_8))
         .contains("mirror --restore " + mirror());
   }
+
+  @Test
+  void restoreRejectsAWrongKeyBeforeItDownloadsButNeedsNone() throws IOException {
+    createMirror(true);
+    Path scratch = home.resolve("scratch");
+    String[] restore = {"--store", scratch.toString(), "mirror", "--restore", mirror().toString()};
+    Files.writeString(home.resolve("key"), "02".repeat(32));
+
+    assertThat(run(ExitStatus.FAILED, restore).err()).contains("wrong passphrase or key");
+    assertThat(scratch).isEmptyDirectory();
+
+    options.clear();
+    assertThat(run(0, restore).err()).contains("was not verified");
+  }
 }

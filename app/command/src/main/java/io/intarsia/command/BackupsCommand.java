@@ -56,7 +56,8 @@ final class BackupsCommand extends LibraryCommand {
         "Shows each VM's last good backup, retention policy, last error and warnings, the state of the store's mirrors,"
             + " and the last and next run of each nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"
             + " if a VM's latest backup or boot test failed, if a VM lacks a recent good backup, if the latest run of a nightly"
-            + " job failed or was killed, or if there are no backups at all.");
+            + " job failed or was killed, or if there are no backups at all.",
+        "If you have no store of your own, the command uses the nightly job's store and key file.");
     examples(
         "intarsia backups",
         "intarsia backups --max-age 8d",
@@ -75,6 +76,7 @@ final class BackupsCommand extends LibraryCommand {
         (runs.get() || !run.isAbsent())
             && (!forget.isAbsent() || !maxAge.isAbsent() || !next.isAbsent()),
         "--runs and --run cannot be used with --forget, --max-age or --next-to-boot");
+    program.stores().defaultToNightlyJob();
   }
 
   @Override

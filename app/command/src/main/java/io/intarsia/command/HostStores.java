@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.WrittenText;
+import io.intarsia.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the stores that the host's configuration file, the packaged service and the nightly job
- * use, so that a command can warn when it works on another one. The result never selects a store,
- * so files that are unreadable or invalid are ignored.
+ * use, so that a command can warn when it works on another one. The result never overrides a user's
+ * choice, so files that are unreadable or invalid are ignored.
  */
 final class HostStores {
   private static final String HOST_FILE_VARIABLE = "INTARSIA_HOST_CONFIG";
@@ -125,6 +126,25 @@ final class HostStores {
       return location;
     }
     return configured == null ? root.resolve(DEFAULT_DIRECTORY) : configured.location();
+  }
+
+  /** The directory that the nightly job uses, even without its timer; null if it has no store. */
+  @Nullable DefaultStore existingJobStore() {
+    Path location = jobStore();
+    if (location == null && Files.isReadable(root.resolve(JOB_SETTINGS))) {
+      location = configured == null ? root.resolve(DEFAULT_DIRECTORY) : configured.location();
+    }
+    return location != null && location.isAbsolute() && Store.exists(location)
+        ? new DefaultStore(location, root.resolve(JOB_SETTINGS).toString())
+        : null;
+  }
+
+  /** The nightly job's key file, if the job uses this store and this user can read the file. */
+  @Nullable Path jobKeyFile(Path store) {
+    DefaultStore job = existingJobStore();
+    Path file = setting(JOB_SETTINGS, "key-file");
+    boolean isJobStore = job != null && realPath(job.location()).equals(realPath(store));
+    return isJobStore && file != null && file.isAbsolute() && Files.isReadable(file) ? file : null;
   }
 
   /** Returns a store's canonical path. The addresses of the local service map to its directory. */

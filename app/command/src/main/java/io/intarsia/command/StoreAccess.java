@@ -24,6 +24,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 
@@ -39,6 +40,7 @@ public final class StoreAccess {
   private final Intarsia.Locator locator;
   private final @Nullable ServerContext context;
   private @Nullable DefaultStore chosen;
+  private @Nullable Path jobKeyFile;
 
   /**
    * @param context supplies the library if a server runs the command; overrides {@code --store}
@@ -119,6 +121,20 @@ public final class StoreAccess {
   public @Nullable String hostStore() throws IOException {
     DefaultStore ofHost = DefaultStore.ofHost(streams.environment());
     return ofHost == null ? null : WhereCommand.text(ofHost.location());
+  }
+
+  /** Uses the nightly job's store if the user has none, and its key file if no key is given. */
+  synchronized void defaultToNightlyJob() {
+    if (context != null) {
+      return;
+    }
+    HostStores host = HostStores.of(streams.environment());
+    if (storeSource() == null && Files.notExists(configuredPath(), LinkOption.NOFOLLOW_LINKS)) {
+      chosen = Objects.requireNonNullElse(host.existingJobStore(), chosen());
+    }
+    if (!keys().isConfigured()) {
+      jobKeyFile = host.jobKeyFile(configuredPath());
+    }
   }
 
   private Path configuredPath() {
@@ -205,7 +221,7 @@ public final class StoreAccess {
 
   /** The source of the store's key, used only if it is encrypted. */
   public KeyInput keys() {
-    return new KeyInput(keyFile.orNull(), streams);
+    return new KeyInput(keyFile.isAbsent() ? jobKeyFile : keyFile.get(), streams);
   }
 
   public @Nullable Path keyFile() {

@@ -86,4 +86,19 @@ class HostStoresTest {
     configured = new DefaultStore(Path.of("https://images.example.org"), "config.toml");
     assertThat(warning("https://images.example.org")).isNull();
   }
+
+  @Test
+  void offersTheKeyOfTheNightlyJobOnlyForItsStore() throws IOException {
+    HostStores host = new HostStores(root, null);
+    Path store = root.resolve("var/lib/intarsia");
+    write("key", "secret");
+    write("etc/intarsia/nightly.toml", "key-file = '%s/key'".formatted(root));
+    assertThat(host.existingJobStore()).isNull();
+
+    write("var/lib/intarsia/store", "");
+
+    assertThat(host.existingJobStore()).extracting(DefaultStore::location).isEqualTo(store);
+    assertThat(host.jobKeyFile(store)).isEqualTo(root.resolve("key"));
+    assertThat(host.jobKeyFile(USER_STORE)).isNull();
+  }
 }

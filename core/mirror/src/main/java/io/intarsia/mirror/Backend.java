@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What rclone says about the storage behind a remote.
  *
  * @param canRename false for object stores, whose uploads are atomic instead
+ * @param isBucket whether it is an object store, or a layer above one
  * @param isDirectory whether it is a local directory, with no layer such as crypt above it
  * @param isLayered whether it wraps another remote, as crypt and chunker do
  * @param listedHash a checksum that comes with a listing, by rclone's name; null if there is none
@@ -25,7 +26,8 @@ record Backend(
     List<String> hashes = description.at("Hashes").elements().stream().map(Json::text).toList();
     return new Backend(
         has(description, "Move"),
-        has(description, "BucketBased"),
+        // An SMB share is a "bucket" too, but has real directories.
+        has(description, "BucketBased") && !has(description, "DirMove"),
         has(description, "IsLocal"),
         has(description, "UnWrap"),
         has(description, "SlowHash")
@@ -35,13 +37,5 @@ record Backend(
 
   private static boolean has(Json description, String feature) {
     return description.text("Features/" + feature).equals("true");
-  }
-
-  /**
-   * Whether damage can make a file unreadable, as a bad sector or crypt's authentication does. An
-   * object store refuses a read for other reasons, such as permissions or an archive class.
-   */
-  boolean failsOnDamage() {
-    return !isBucket || isLayered;
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.mirror;
 
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.SizeText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,39 +49,32 @@ public final class MirrorRestore {
   private final Source remote;
   private final Path directory;
   private final Progress progress;
+  private final Set<String> unreadable = new HashSet<>();
 
   /** The reading half of a {@link Remote}. Its text is the name to show. */
   interface Source {
     Map<String, Long> list(int depth) throws IOException;
 
-    void download(List<String> files, Path to, int transfers, Progress progress) throws IOException;
+    /** Returns the files that damage has made unreadable, each with its error. */
+    Map<String, String> download(List<String> files, Path to, int transfers, Progress progress)
+        throws IOException;
 
+    /**
+     * Downloads the copy of a file that an interrupted upload did not rename, if it is readable.
+     */
     void downloadIncoming(String file, Path to) throws IOException;
+
+    /** Downloads a file with zeros for its unreadable parts, and returns the bytes that it read. */
+    long salvage(String file, long bytes, Path to) throws IOException;
   }
 
-  private record RemoteSource(Remote remote) implements Source {
-    @Override
-    public Map<String, Long> list(int depth) throws IOException {
-      Map<String, Long> files = remote.list(depth);
-      remote.disks().requireNoLinks();
-      return files;
-    }
-
-    @Override
-    public void download(List<String> files, Path to, int transfers, Progress progress)
-        throws IOException {
-      remote.download(files, to, transfers, progress);
-    }
-
-    @Override
-    public void downloadIncoming(String file, Path to) throws IOException {
-      remote.downloadIncoming(file, to);
-    }
-
-    @Override
-    public String toString() {
-      return remote.toString();
-    }
+  /** Rejects a wrong key before the download begins. */
+  @FunctionalInterface
+  public interface KeyCheck {
+    /**
+     * @param store has only the mirror's header and key files
+     */
+    void check(StoreLocation store) throws IOException;
   }
 
   public MirrorRestore(Remote remote, Path directory, Progress progress) {
@@ -93,13 +88,16 @@ public final class MirrorRestore {
   }
 
   public MirrorResult run() throws IOException {
+    return run(_ -> {});
+  }
+
+  public MirrorResult run(KeyCheck key) throws IOException {
     Path pending = directory.resolve(PENDING);
     boolean isResumed = Files.exists(pending.resolve("lock"));
     requireUnused(isResumed);
     LocalDisks.requireUnchangedName(directory);
     Map<String, Long> top = remote.list(1);
-    List<String> headers = Layout.select(top.keySet(), Layout.HEADERS::contains);
-    if (headers.isEmpty()) {
+    if (Layout.HEADERS.stream().noneMatch(top::containsKey)) {
       throw new LibraryException(
           "there is no mirror in %s; check the path with 'rclone lsf %1$s'".formatted(remote));
     }
@@ -111,24 +109,63 @@ public final class MirrorRestore {
       if (held.tryLock() == null) {
         throw new LibraryException("another restore into " + directory + " is running");
       }
-      for (String header : Layout.HEADERS) {
-        Files.deleteIfExists(pending.resolve(header));
-      }
-      remote.download(headers, pending, 1, Progress.none());
-      boolean hasBothHeaders = !replaceDamagedHeader(pending);
-      if (StoreHeader.stored(StoreLocation.of(pending).blobs()) == null) {
+      boolean hasBothHeaders;
+      try {
+        hasBothHeaders = downloadHeaderAndKeys(top.keySet(), pending);
+        key.check(StoreLocation.of(pending));
+      } catch (IOException e) {
         if (!isResumed) {
           FileTrees.delete(pending);
         }
-        throw new LibraryException(
-            remote + " is not a mirror, or its header is damaged or from a later release");
+        throw e;
       }
       // Read before the listing, because an update writes it after the records.
       String lastRecord = readLastRecord(top.get(Layout.LAST_RECORD), pending);
       MirrorResult result = download(remote.list(MAX_DEPTH), lastRecord);
       finish(pending);
-      return new MirrorResult(
-          result.copiedFiles(), result.copiedBytes(), 0, result.isDamaged() || !hasBothHeaders);
+      if (!unreadable.isEmpty()) {
+        progress.note(
+            "check the storage of %s. Run 'intarsia repair' on the restored store; 'intarsia mirror --verify 100%%' then replaces the unreadable files"
+                .formatted(remote));
+      }
+      boolean isDamaged = result.isDamaged() || !hasBothHeaders || !unreadable.isEmpty();
+      return new MirrorResult(result.copiedFiles(), result.copiedBytes(), 0, isDamaged);
+    }
+  }
+
+  /** Returns whether both copies of the header are intact. */
+  private boolean downloadHeaderAndKeys(Set<String> listed, Path pending) throws IOException {
+    List<String> files = Stream.concat(Layout.HEADERS.stream(), Layout.KEYS.stream()).toList();
+    for (String file : files) {
+      Files.deleteIfExists(pending.resolve(file));
+    }
+    remote
+        .download(Layout.select(files, listed::contains), pending, 4, Progress.none())
+        .forEach(this::leaveOut);
+    boolean hasBothHeaders = !replaceDamagedHeader(pending);
+    if (StoreHeader.stored(StoreLocation.of(pending).blobs()) == null) {
+      throw new LibraryException(
+          remote + " is not a mirror, or its header is damaged or from a later release");
+    }
+    return hasBothHeaders;
+  }
+
+  private void leaveOut(String file, String error) {
+    if (unreadable.add(file)) {
+      progress.note("left out the mirror's unreadable file %s: %s".formatted(file, error));
+    }
+  }
+
+  /** One bad block must not cost a whole pack, since parity can usually reconstruct it. */
+  private void salvage(String file, long bytes, String error) throws IOException {
+    long readBytes = Layout.isPack(file) ? remote.salvage(file, bytes, directory) : 0;
+    if (readBytes == 0) {
+      leaveOut(file, error);
+    } else {
+      unreadable.add(file);
+      progress.note(
+          "left out an unreadable part (%s) of the mirror's file %s: %s"
+              .formatted(SizeText.of(Math.max(0, bytes - readBytes)), file, error));
     }
   }
 
@@ -187,7 +224,9 @@ public final class MirrorRestore {
     }
     Path file = pending.resolve(Layout.LAST_RECORD);
     Files.deleteIfExists(file);
-    remote.download(List.of(Layout.LAST_RECORD), pending, 1, Progress.none());
+    remote
+        .download(List.of(Layout.LAST_RECORD), pending, 1, Progress.none())
+        .forEach(this::leaveOut);
     return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1).strip() : null;
   }
 
@@ -195,21 +234,31 @@ public final class MirrorRestore {
       throws IOException {
     List<String> files = Layout.select(listing.keySet(), MirrorRestore::isRestored);
     long bytes = files.stream().mapToLong(file -> listing.getOrDefault(file, 0L)).sum();
-    discardAllBut(Set.copyOf(files));
+    Set<String> wanted = Set.copyOf(files);
+    // The mirror may have changed since an interrupted restore, or be a different one. Under some
+    // names, size and time do not show reliably that the content is the same.
+    discard(
+        file -> !wanted.contains(file) || Layout.isMutable(file) || Differences.isResealed(file));
     progress.begin("downloading", bytes);
     try {
-      remote.download(files, directory, 8, progress);
+      for (var failed : remote.download(files, directory, 8, progress).entrySet()) {
+        salvage(failed.getKey(), listing.getOrDefault(failed.getKey(), 0L), failed.getValue());
+      }
     } finally {
       progress.end();
     }
-    for (String file : files) {
-      if (!Files.exists(directory.resolve(file))) {
+    discard(file -> !wanted.contains(file)); // the partial files of an rclone that was stopped
+    List<String> missing = Layout.select(files, file -> !Files.exists(directory.resolve(file)));
+    for (String file : missing) {
+      bytes -= listing.getOrDefault(file, 0L);
+      if (!unreadable.contains(file)) {
         throw new LibraryException(
             "%s changed during the restore (%s is gone); run the command again to continue"
                 .formatted(remote, file));
       }
     }
-    return new MirrorResult(files.size(), bytes, 0, !checkRecords(listing, lastRecord));
+    return new MirrorResult(
+        (long) files.size() - missing.size(), bytes, 0, !checkRecords(listing, lastRecord));
   }
 
   /** A plain copy of a store also has its live directory. */
@@ -218,20 +267,14 @@ public final class MirrorRestore {
         || StoreFile.LIVE_DIRECTORY.matches(file);
   }
 
-  /** The mirror may have changed since an interrupted restore, or be a different one. */
-  private void discardAllBut(Set<String> wanted) throws IOException {
+  private void discard(Predicate<String> test) throws IOException {
     BlobStore local = StoreLocation.of(directory).blobs();
     Set<String> found = new HashSet<>(StoreFile.mirroredNames());
     for (String folder : StoreFile.mirroredFolders()) {
       found.addAll(local.list(folder));
     }
-    for (String file : found) {
-      // Under these names, size and time do not show reliably that the content is the same.
-      if (!wanted.contains(file)
-          || Layout.isMutable(file)
-          || Differences.isResealed(file)) {
-        local.delete(file);
-      }
+    for (String file : Layout.select(found, test)) {
+      local.delete(file);
     }
   }
 
@@ -253,6 +296,7 @@ public final class MirrorRestore {
         present.add(number);
       }
     }
+    present.removeIf(number -> number > 0 && !hasRecord(number));
     long missing = last - (present.size() - 1);
     if (!present.contains(last)) {
       // Without a trace of the newest record, the store would pass for complete.
@@ -272,6 +316,11 @@ public final class MirrorRestore {
       return false;
     }
     return missing == 0;
+  }
+
+  private boolean hasRecord(long number) {
+    return Files.exists(directory.resolve(RecordFile.key(number)))
+        || Files.exists(directory.resolve(RecordFile.copyKey(number)));
   }
 
   private void finish(Path pending) throws IOException {

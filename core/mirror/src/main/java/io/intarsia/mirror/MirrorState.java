@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.library.progress.Progress;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,7 @@ final class MirrorState {
       }
     }
     if (!added.isEmpty()) {
-      remote.downloadReadable(added, samples, sampled);
+      remote.download(added, samples, 16, Progress.none());
     }
   }
 

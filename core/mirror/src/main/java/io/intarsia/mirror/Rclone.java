@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +32,14 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
   static final int DIRECTORY_NOT_FOUND = 3;
 
+  /** The status of a process that was killed after {@link #MAX_ERRORS} errors. */
+  static final int TOO_MANY_ERRORS = -2;
+
+  static final int MAX_ERRORS = 50;
+
   private static final int MAX_TRANSFER_REACHED = 8;
   private static final int MAX_DURATION_REACHED = 10;
   private static final int CHECKS_PER_STALL = 20;
-  private static final int MAX_ERRORS = 50;
   private static final int MAX_TEXT = 4096;
   private static final int MAX_LINES = 20_000_000;
   private static final List<String> COUNTERS =
@@ -64,8 +69,10 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   /**
    * @param lines what it printed, even if it failed later
    * @param error why it failed; null if it succeeded
+   * @param failedFiles the first error that it logged for each file
    */
-  record Outcome(int status, List<String> lines, @Nullable String error) {
+  record Outcome(
+      int status, List<String> lines, @Nullable String error, Map<String, String> failedFiles) {
     /** Whether it was killed, or reached one of the user's limits. */
     boolean wasStopped() {
       return status < 0 || status == MAX_TRANSFER_REACHED || status == MAX_DURATION_REACHED;
@@ -92,13 +99,18 @@ public record Rclone(Map<String, String> environment, Duration stall) {
    * @param progress receives the bytes transferred
    */
   Outcome run(List<String> words, Progress progress) throws IOException {
+    return run(words, Redirect.PIPE, progress);
+  }
+
+  /** Runs a command whose output is not text. */
+  Outcome run(List<String> words, Redirect output, Progress progress) throws IOException {
     List<String> command = new ArrayList<>(PROGRAM);
     command.addAll(OPTIONS);
     command.addAll(words);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
     builder.environment().keySet().removeIf(name -> name.matches(IGNORED_VARIABLES));
-    Process process = builder.start();
+    Process process = builder.redirectOutput(output).start();
     try {
       process.getOutputStream().close();
       return await(process, new Output(progress));
@@ -123,7 +135,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
         return output.failed(-1, "rclone made no progress for " + DurationText.of(stall));
       }
       if (output.errors.get() > MAX_ERRORS) {
-        return output.failed(-1, "rclone was stopped after " + MAX_ERRORS + " errors");
+        return output.failed(TOO_MANY_ERRORS, "rclone was stopped after " + MAX_ERRORS + " errors");
       }
     }
     if (!results.join(stall)) {
@@ -154,6 +166,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     private final AtomicLong errors = new AtomicLong();
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Long> counters = new HashMap<>();
+    private final Map<String, String> failedFiles = new HashMap<>();
     private String firstError = "";
     private String plainText = "";
 
@@ -181,8 +194,14 @@ public record Rclone(Map<String, String> environment, Duration stall) {
       if (entry.members().containsKey("stats")) {
         count(entry.at("stats"));
       } else if (entry.text("level").matches("error|critical|fatal")) {
+        String message = entry.text("msg");
+        if (entry.text("objectType").endsWith("Object")) {
+          String file = entry.text("object");
+          failedFiles.putIfAbsent(file, message);
+          message = message.contains(file) ? message : file + ": " + message;
+        }
         if (errors.incrementAndGet() == 1) {
-          firstError = entry.text("msg"); // later ones only sum up
+          firstError = message; // later ones only sum up
         }
       }
     }
@@ -202,7 +221,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
     synchronized Outcome succeeded() {
       return lines.size() < MAX_LINES
-          ? new Outcome(0, lines, null)
+          ? new Outcome(0, lines, null, Map.of())
           : failed(-1, "rclone listed too many files");
     }
 
@@ -210,7 +229,10 @@ public record Rclone(Map<String, String> environment, Duration stall) {
       String reason =
           (firstError.isEmpty() ? plainText : firstError).strip().replaceAll("\\s+", " ");
       return new Outcome(
-          status, List.copyOf(lines), reason.isEmpty() ? what : what + ": " + reason);
+          status,
+          List.copyOf(lines),
+          reason.isEmpty() ? what : what + ": " + reason,
+          Map.copyOf(failedFiles));
     }
   }
 }

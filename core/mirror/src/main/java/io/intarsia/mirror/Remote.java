@@ -5,6 +5,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class Remote {
   private final String path;
   private final RateLimit limit;
   private Rclone rclone;
+  private @Nullable Remote parent;
   private @Nullable Backend backend;
   private @Nullable LocalDisks disks;
 
@@ -52,7 +54,13 @@ public final class Remote {
   Remote child(String folder) {
     Remote child = new Remote(rclone, at(folder), limit);
     child.backend = backend;
+    child.parent = this;
     return child;
+  }
+
+  /** The whole mirror, even if this is one of its folders. */
+  Remote root() {
+    return parent == null ? this : parent.root();
   }
 
   Backend backend() throws IOException {
@@ -134,48 +142,80 @@ public final class Remote {
    */
   Map<String, String> checksums(
       List<String> files, String hash, boolean downloads, Progress progress) throws IOException {
-    List<String> options = new ArrayList<>(List.of(hash, "--download=" + downloads));
-    options.addAll(moreTransfers(16));
+    List<String> options = List.of(hash, "--download=" + downloads);
     Map<String, String> checksums = new HashMap<>();
     List<String> rest = files;
     // Unlike copy, hashsum does not try again by itself.
     for (int attempt = 1; !rest.isEmpty(); attempt++) {
-      Rclone.Outcome outcome = run("hashsum", options, rest, progress, path);
-      for (String line : outcome.lines()) {
-        Matcher entry = CHECKSUM.matcher(line);
-        if (entry.matches()) {
-          checksums.put(entry.group(2), entry.group(1));
-        }
-      }
+      Rclone.Outcome outcome = hashsum(options, rest, progress);
+      checksums.putAll(checksums(outcome));
       if (outcome.error() == null || outcome.status() == Rclone.DIRECTORY_NOT_FOUND) {
         break;
       }
       rest = Layout.select(rest, file -> !checksums.containsKey(file));
-      if (attempt > 1 || outcome.wasStopped()) {
-        requireDamage(outcome, downloads);
-        rest.forEach(file -> checksums.put(file, ""));
+      if (outcome.wasStopped() || (attempt > 1 && !downloads)) {
+        throw readFailure(outcome);
+      }
+      if (attempt > 1) {
+        checksums.putAll(new FailedReads(this, outcome, rest).readAgain(hash));
         break;
       }
     }
     return checksums;
   }
 
-  /** Copies files into a local directory, except those that it already has. */
-  void download(List<String> files, Path to, int transfers, Progress progress) throws IOException {
-    requireRead(copy(files, to, transfers, progress));
+  Rclone.Outcome hashsum(List<String> options, List<String> files, Progress progress)
+      throws IOException {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(moreTransfers(16));
+    return run("hashsum", all, files, progress, path);
+  }
+
+  /** Parses the output of {@link #hashsum}. */
+  static Map<String, String> checksums(Rclone.Outcome outcome) {
+    return outcome.lines().stream()
+        .map(CHECKSUM::matcher)
+        .filter(Matcher::matches)
+        .collect(Collectors.toMap(entry -> entry.group(2), entry -> entry.group(1), (a, _) -> a));
   }
 
   /**
-   * Like {@link #download}, but leaves out the files that damage has made unreadable.
+   * Copies files into a local directory, except those that it already has. Throws if the remote
+   * refuses one, the connection fails or the directory is full.
    *
-   * @param witnesses files of which one must be in {@code to} afterwards, to prove that the remote
-   *     can be read at all
+   * @return the files that damage has made unreadable, each with rclone's error
    */
-  void downloadReadable(List<String> files, Path to, Set<String> witnesses) throws IOException {
-    Rclone.Outcome outcome = copy(files, to, 16, Progress.none());
-    if (outcome.error() != null) {
-      requireDamage(outcome, witnesses.stream().map(to::resolve).anyMatch(Files::exists));
+  Map<String, String> download(List<String> files, Path to, int transfers, Progress progress)
+      throws IOException {
+    Map<String, String> unreadable = new TreeMap<>();
+    while (true) {
+      List<String> rest = Layout.select(files, file -> !unreadable.containsKey(file));
+      Rclone.Outcome outcome = copy(rest, to, transfers, progress);
+      if (outcome.error() == null) {
+        return unreadable;
+      }
+      if (outcome.wasStopped() && outcome.status() != Rclone.TOO_MANY_ERRORS) {
+        throw readFailure(outcome);
+      }
+      Map<String, String> errors = outcome.failedFiles();
+      List<String> failed =
+          Layout.select(rest, file -> errors.containsKey(file) && !Files.exists(to.resolve(file)));
+      List<String> damaged = new FailedReads(this, outcome, failed).damaged();
+      if (damaged.isEmpty()) {
+        throw failure(outcome, "download from");
+      }
+      damaged.forEach(file -> unreadable.put(file, redacted(errors.getOrDefault(file, ""))));
     }
+  }
+
+  /** Appends the rest of a file to a local copy of its start, up to the first read error. */
+  Rclone.Outcome append(String file, Path copy) throws IOException {
+    List<String> words = command("cat", List.of("--offset=" + Files.size(copy)), at(file));
+    Rclone.Outcome outcome = rclone.run(words, Redirect.appendTo(copy.toFile()), Progress.none());
+    if (outcome.wasStopped()) {
+      throw readFailure(outcome);
+    }
+    return outcome;
   }
 
   private Rclone.Outcome copy(List<String> files, Path to, int transfers, Progress progress)
@@ -190,30 +230,15 @@ public final class Remote {
     return run("copy", List.of("--no-traverse=false"), rest, progress, path, root);
   }
 
-  /** Throws unless damaged files explain a failed read, rather than the connection or the class. */
-  private void requireDamage(Rclone.Outcome failed, boolean isPossible) throws IOException {
-    if (!isPossible || failed.wasStopped() || !backend().failsOnDamage() || list(1).isEmpty()) {
-      requireRead(failed);
-    }
-  }
-
-  private void requireRead(Rclone.Outcome outcome) throws IOException {
-    try {
-      checked(outcome, "read");
-    } catch (LibraryException e) {
-      throw outcome.wasStopped() || !backend().isBucket()
-          ? e
-          : new LibraryException(
-              e.getMessage()
-                  + "; if the files are in an archive storage class such as Glacier, thaw them first. Only packs/ and"
-                  + " heal/ may be archived; see docs/guides/mirror.md",
-              e);
-    }
-  }
-
-  /** Downloads the copy of a file that an interrupted upload did not rename. */
-  void downloadIncoming(String file, Path to) throws IOException {
-    child(Layout.INCOMING).download(List.of(file), to, 1, Progress.none());
+  LibraryException readFailure(Rclone.Outcome outcome) throws IOException {
+    LibraryException failure = failure(outcome, "read");
+    boolean mayBeArchived = !outcome.wasStopped() || outcome.status() == Rclone.TOO_MANY_ERRORS;
+    return mayBeArchived && backend().isBucket()
+        ? new LibraryException(
+            failure.getMessage()
+                + "; if the files are in an archive storage class such as Glacier, thaw them first. Only packs/ and"
+                + " heal/ may be archived; see docs/guides/mirror.md")
+        : failure;
   }
 
   /**
@@ -267,7 +292,7 @@ public final class Remote {
       String verb, List<String> options, List<String> files, Progress progress, String... paths)
       throws IOException {
     if (files.isEmpty()) {
-      return new Rclone.Outcome(0, List.of(), null);
+      return new Rclone.Outcome(0, List.of(), null, Map.of());
     }
     Path list = Files.createTempFile("intarsia-mirror-", ".txt");
     try {
@@ -295,12 +320,19 @@ public final class Remote {
 
   /** Returns the output of a command that has succeeded. */
   private List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
-    String error = outcome.error();
-    if (error != null) {
-      String reason = error.replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
-      throw new LibraryException("cannot %s %s: %s".formatted(action, this, reason));
+    if (outcome.error() != null) {
+      throw failure(outcome, action);
     }
     return outcome.lines();
+  }
+
+  private LibraryException failure(Rclone.Outcome outcome, String action) {
+    return new LibraryException(
+        "cannot %s %s: %s".formatted(action, this, redacted(String.valueOf(outcome.error()))));
+  }
+
+  private static String redacted(String error) {
+    return error.replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
   }
 
   /**

@@ -29,6 +29,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +51,9 @@ class MirrorDamageTest {
   private static final KeySource KEYS = () -> Secret.of(new byte[40]);
   private static final List<String> VERSIONS = List.of("a@2", "b@1");
 
+  /** The content of a file that {@link LocalFiles} cannot read. */
+  private static final byte[] BAD_SECTOR = {-1};
+
   @TempDir private Path directory;
   private final Random random = new Random(1);
 
@@ -63,6 +67,7 @@ class MirrorDamageTest {
   private enum Fault {
     DELETED,
     EMPTIED,
+    UNREADABLE,
     CHANGED
   }
 
@@ -138,6 +143,7 @@ class MirrorDamageTest {
     switch (fault) {
       case DELETED -> Files.delete(file);
       case EMPTIED -> Files.write(file, new byte[0]);
+      case UNREADABLE -> Files.write(file, BAD_SECTOR);
       case CHANGED -> {
         byte[] changed = intact.clone();
         changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(8));
@@ -260,12 +266,23 @@ class MirrorDamageTest {
     }
 
     @Override
-    public void download(List<String> files, Path to, int transfers, Progress progress)
-        throws IOException {
+    public Map<String, String> download(
+        List<String> files, Path to, int transfers, Progress progress) throws IOException {
+      Map<String, String> unreadable = new TreeMap<>();
       for (String file : files) {
         Files.createDirectories(Objects.requireNonNull(to.resolve(file).getParent()));
-        Files.copy(root.resolve(file), to.resolve(file));
+        if (Arrays.equals(Files.readAllBytes(root.resolve(file)), BAD_SECTOR)) {
+          unreadable.put(file, "input/output error");
+        } else {
+          Files.copy(root.resolve(file), to.resolve(file));
+        }
       }
+      return unreadable;
+    }
+
+    @Override
+    public long salvage(String file, long bytes, Path to) {
+      return 0;
     }
 
     @Override

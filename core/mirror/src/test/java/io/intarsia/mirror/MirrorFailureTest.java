@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -11,6 +12,7 @@ import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Result;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An update must not succeed while the mirror cannot be restored. */
 @Tag("slow")
@@ -308,5 +312,78 @@ class MirrorFailureTest {
     Files.write(store().resolve(RecordFile.copyKey(1)), new byte[10]);
 
     assertThatThrownBy(() -> update(mirror(), 0, "")).hasMessageContaining("repair --from");
+  }
+
+  /** The mirror's directory below crypt, whose files have the suffix {@code .bin}. */
+  private Remote crypt(String password, String hook) {
+    String path = ":crypt,remote='%s',filename_encryption=off,password=%s:";
+    // Any Base64 text of this length is a valid obscured password.
+    return remote(Path.of(path.formatted(mirror(), password.repeat(32))), hook);
+  }
+
+  /** Makes rclone describe its remote with these features. */
+  private static String withFeatures(String features) {
+    return "case \"$*\" in *' features '*) echo '{\"Features\":{%s}}'; exit ;; esac\n"
+        .formatted(features.replaceAll("\\w+", "\"$0\":true"));
+  }
+
+  private MirrorResult restore(Remote remote, Progress progress) throws IOException {
+    return new MirrorRestore(remote, directory.resolve("restored"), progress).run();
+  }
+
+  @Test
+  void restoresAroundBlocksThatCryptRejects() throws IOException {
+    byte[] bytes = new byte[8 << 20];
+    new Random(2).nextBytes(bytes);
+    try (Library library = Libraries.open(store())) {
+      Path disk = Files.write(directory.resolve("large"), bytes);
+      library.checkIn(CheckInRequest.of(disk, "large"), Progress.none());
+    }
+    Remote remote = crypt("A", "");
+    Map<String, Long> sizes = remote(store(), "").list(3);
+    List<String> files = Layout.select(sizes.keySet(), Layout::isMirrored);
+    remote.transfer("copy", List.of(), files, Progress.none(), store().toString(), remote.path());
+    String pack = Layout.select(files, file -> sizes.getOrDefault(file, 0L) > 4 << 20).getFirst();
+    corrupt(mirror().resolve(pack + ".bin"));
+    corrupt(mirror().resolve(RecordFile.key(2) + ".bin"));
+    Notes notes = new Notes(new CopyOnWriteArrayList<>());
+
+    assertThatThrownBy(() -> restore(crypt("B", ""), notes)).hasMessageContaining("cannot read");
+    assertThat(notes.texts()).as("a wrong password is not damage").isEmpty();
+    assertThat(restore(remote, notes).isDamaged()).isTrue();
+
+    assertThat(notes.texts().toString()).contains(pack, RecordFile.key(2));
+    try (Library library = Libraries.open(directory.resolve("restored"));
+        ByteSource disk = library.openDisk(ImageReference.parse("large"), 0)) {
+      assertThat(disk.read(0, bytes.length)).isEqualTo(bytes);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BucketBased", "BucketBased,UnWrap", "Move"})
+  void doesNotMistakeADownloadCapForDamage(String features) throws IOException {
+    String refusePacks =
+        """
+        export RCLONE_CONFIG_FAR_TYPE=local
+        for word; do case $word in --files-from-raw=*)
+          pack=$(grep -m1 ^packs/ "${word#*=}") || break
+          echo '{"level":"error","msg":"cap exceeded","objectType":"Object","object":"'$pack'"}' >&2
+          exit 1
+        esac; done
+        """;
+    Remote remote = remote(Path.of("far:" + store()), withFeatures(features) + refusePacks);
+
+    assertThatThrownBy(() -> restore(remote, Progress.none()))
+        .hasMessageContainingAll("cannot read", "packs/", "cap exceeded");
+    assertThat(directory.resolve("restored/store")).doesNotExist();
+  }
+
+  @Test
+  void doesNotMistakeALocalWriteErrorForDamage() {
+    String smallDisk = "trap '' XFSZ; ulimit -f 4";
+
+    assertThatThrownBy(() -> restore(remote(store(), smallDisk), Progress.none()))
+        .hasMessageContaining("cannot download from");
+    assertThat(directory.resolve("restored/store")).doesNotExist();
   }
 }

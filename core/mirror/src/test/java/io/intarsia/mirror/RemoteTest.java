@@ -73,4 +73,10 @@ class RemoteTest {
         .hasMessageStartingWith("cannot list :s3,...:bucket/images: ")
         .hasMessageNotContaining("hunter2");
   }
+
+  @Test
+  void anSmbShareIsNotAnObjectStore() throws Exception {
+    String share = "echo '{\"Features\":{\"BucketBased\":true,\"DirMove\":true}}'";
+    assertThat(remote("smb:share", Rclone.STALL, share).backend().isBucket()).isFalse();
+  }
 }

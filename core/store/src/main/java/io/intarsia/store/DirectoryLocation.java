@@ -79,7 +79,9 @@ record DirectoryLocation(Path root) implements StoreLocation {
         String name = String.valueOf(entry.getFileName());
         boolean isData = DATA.contains(name) && hasEntries(name); // the store has no header
         boolean isLeftOver =
-            StoreFile.REQUIRED_DIRECTORIES.contains(name) || name.equals("reserve") || isUnusedKey(name);
+            StoreFile.REQUIRED_DIRECTORIES.contains(name)
+                || name.equals("reserve")
+                || isUnusedKey(name);
         if (isData || !isLeftOver) {
           throw new StoreExistsException(root, name);
         }

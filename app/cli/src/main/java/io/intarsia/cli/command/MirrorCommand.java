@@ -9,7 +9,9 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
+import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.MirroredRuns;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.maintenance.VerifyRequest;
@@ -20,6 +22,10 @@ import io.intarsia.mirror.MirrorRestore;
 import io.intarsia.mirror.MirrorResult;
 import io.intarsia.mirror.Rclone;
 import io.intarsia.mirror.Remote;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.crypt.Secret;
+import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +58,9 @@ final class MirrorCommand extends LibraryCommand {
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final long startNanos = System.nanoTime();
   private @Nullable MirrorResult restored;
+
+  /** Read only once, because it may come from a prompt or a pipe. */
+  private @Nullable Secret secret;
 
   MirrorCommand(Intarsia program) {
     super(
@@ -114,11 +123,38 @@ final class MirrorCommand extends LibraryCommand {
   @Override
   protected Library open() throws IOException {
     HostPackage.RCLONE.require("rclone");
-    if (restore.get()) {
-      restored =
-          new MirrorRestore(remote(), program.stores().storeDirectory(), program.progress()).run();
+    if (!restore.get()) {
+      return super.open();
     }
-    return super.open();
+    Path store = program.stores().storeDirectory();
+    restored = new MirrorRestore(remote(), store, program.progress()).run(this::checkKey);
+    return Libraries.open(store, this::secret);
+  }
+
+  private Secret secret() throws IOException {
+    if (secret == null) {
+      secret = program.stores().keys().secret();
+    }
+    return secret;
+  }
+
+  private boolean isKeyGiven() {
+    return secret != null || program.stores().keys().isConfigured();
+  }
+
+  private void checkKey(StoreLocation mirror) throws IOException {
+    if (program.stores().keyFile() != null && !StoreKeys.exist(mirror)) {
+      throw new KeyException(remote() + " is not encrypted; omit --key-file");
+    }
+    try {
+      StoreKeys.open(mirror, this::secret);
+    } catch (KeyException e) {
+      if (isKeyGiven()) {
+        throw e;
+      }
+    } catch (DamagedException e) {
+      // Verification reports it, and another copy of the store may have the key files.
+    }
   }
 
   @Override
@@ -158,6 +194,9 @@ final class MirrorCommand extends LibraryCommand {
   private int verify(Library library, MirrorResult result) throws IOException {
     VerifyResult verified = null;
     try {
+      try (Workspace workspace = new Workspace(library.directory(), this::secret)) {
+        MirroredRuns.finish(workspace);
+      }
       boolean isUsable =
           library.verify(new VerifyRequest(0, false), program.progress()).damaged().isEmpty();
       program.hint(
@@ -166,6 +205,9 @@ final class MirrorCommand extends LibraryCommand {
               : "the restored store needs 'intarsia repair'; verifying its data first");
       verified = library.verify(VerifyRequest.full(), program.progress());
     } catch (KeyException e) {
+      if (isKeyGiven()) {
+        throw e;
+      }
       program.note(
           "the store was not verified (%s); run 'intarsia verify' with its key"
               .formatted(e.getMessage()));

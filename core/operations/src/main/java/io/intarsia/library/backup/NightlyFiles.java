@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The runs of the nightly job. The latest runs of a host's jobs have their own file, because it is
@@ -85,6 +86,16 @@ record NightlyFiles(Workspace workspace) {
       }
     }
     return isFound;
+  }
+
+  void changeLatest(UnaryOperator<NightlyRun> change) throws IOException {
+    for (String name : visible()) {
+      List<NightlyRun> before = read(name);
+      List<NightlyRun> after = before.stream().map(change).toList();
+      if (!after.equals(before)) {
+        ServiceFiles.changeOrBeginAnew(workspace, name, _ -> LIST.encode(after));
+      }
+    }
   }
 
   private void archive(String name, NightlyRun run) throws IOException {

@@ -240,8 +240,11 @@ public record NightlyRun(
     if (state != State.RUNNING) {
       return this;
     }
-    List<NightlyStep> ended = steps.stream().map(NightlyStep::abandoned).toList();
-    return new NightlyRun(id, host, process, started, updated, State.KILLED, next, settings, ended);
+    return ended(State.KILLED, steps.stream().map(NightlyStep::abandoned).toList());
+  }
+
+  NightlyRun ended(State result, List<NightlyStep> ended) {
+    return new NightlyRun(id, host, process, started, updated, result, next, settings, ended);
   }
 
   NightlyRun at(Instant start, Instant update) {

@@ -80,9 +80,13 @@ public record NightlyStep(
         : new NightlyStep(name, vm, retention, outcome, millis, message, shortened(log, length));
   }
 
+  boolean hasEnded() {
+    return outcome != Outcome.PENDING && outcome != Outcome.RUNNING;
+  }
+
   /** This step after its job has ended. It has failed unless it had finished. */
   public NightlyStep abandoned() {
-    if (outcome != Outcome.PENDING && outcome != Outcome.RUNNING) {
+    if (hasEnded()) {
       return this;
     }
     String why = "the job ended " + (outcome == Outcome.PENDING ? "before" : "during");
