@@ -14,3 +14,4 @@ ntfs) mkntfs -q -F -f "$disk" 2>/dev/null ;;
 esac
 mount -o loop -t "${type/ntfs/lowntfs-3g}" "$disk" "$root"
 python3 "$(dirname -- "$0")/fill.py" "$root" "$files" "$per_directory"
+sync -f "$root"
