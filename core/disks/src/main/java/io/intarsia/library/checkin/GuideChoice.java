@@ -10,8 +10,10 @@ import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.guide.JoinedGuide;
 import io.intarsia.library.checkin.guide.VersionGuide;
 import io.intarsia.library.checkin.plan.ImagePlan;
+import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.rights.ImagePermissions;
@@ -92,14 +94,17 @@ final class GuideChoice {
   private static FileGuide files(
       ObjectSource objects, StoredImage image, String prefix, ImagePlan plan, int chunkSize) {
     Map<Integer, Fingerprint> roots = new HashMap<>();
+Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
     for (PlacePlan planned : plan.places()) {
       StoredPlace stored = image.place(prefix + planned.place().name());
       if (planned.files() != null && stored != null && stored.fileSystem() != null) {
         roots.put(
             planned.files().contentOf().root(), stored.fileSystem().root().requireDirectory());
+KeptFiles kept = planned.files().kept();
+if (kept != null) { predecessors.putAll(kept.predecessors()); }
       }
     }
-    return new FileGuide(objects, plan.contents().names(), roots, chunkSize);
+    return new FileGuide(objects, plan.contents().names(), roots, predecessors, chunkSize);
   }
 
   private static @Nullable Version version(

@@ -44,6 +44,11 @@ public final class DirectoryObject {
     return parts;
   }
 
+  /** The first name in a part of a split directory. */
+  public static byte[] firstName(StoredObject part) throws IOException {
+    return DirectoryEntry.read(References.open(part, Kinds.DIRECTORY), part).name();
+  }
+
   /** Visits the entries of a directory that is not split, or of a part. */
   public static void readPart(StoredObject object, EntryVisitor visitor) throws IOException {
     BodyReader body = References.open(object, Kinds.DIRECTORY);

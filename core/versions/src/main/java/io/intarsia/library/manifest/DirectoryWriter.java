@@ -38,6 +38,16 @@ public final class DirectoryWriter {
     }
   }
 
+  /** Whether the next entry begins a piece. */
+  public boolean isBetweenPieces() {
+    return entries == 0;
+  }
+
+  /** Adds a stored piece, which is possible only {@linkplain #isBetweenPieces between pieces}. */
+  public void addPiece(Fingerprint piece) {
+    pieces.add(piece);
+  }
+
   /** Bytes of the entries that are kept until they make an object. */
   public int unfinishedBytes() {
     return body.length();

@@ -21,10 +21,10 @@ final class ReadAhead implements AutoCloseable {
   /** A batch is handed over early once its names, attributes and link targets exceed this size. */
   private static final int BATCH_BYTES = 1 << 20;
 
-  private final ArrayBlockingQueue<List<TreeReader.@Nullable Step>> batches =
+  private final ArrayBlockingQueue<List<TreeReader.@Nullable Found>> batches =
       new ArrayBlockingQueue<>(MAX_BATCHES);
   private final Thread thread;
-  private List<TreeReader.@Nullable Step> filling = new ArrayList<>(STEPS_PER_BATCH);
+  private List<TreeReader.@Nullable Found> filling = new ArrayList<>(STEPS_PER_BATCH);
   private int fillingBytes;
   private volatile boolean cancelled;
   private volatile @Nullable Throwable failure;
@@ -43,9 +43,9 @@ final class ReadAhead implements AutoCloseable {
    * The next entries in depth-first order, with null at the end of each directory. An empty list
    * ends the tree.
    */
-  List<TreeReader.@Nullable Step> next() throws IOException {
+  List<TreeReader.@Nullable Found> next() throws IOException {
     try {
-      List<TreeReader.@Nullable Step> batch = batches.take();
+      List<TreeReader.@Nullable Found> batch = batches.take();
       if (batch.isEmpty()) {
         Workers.rethrow(failure);
       }
@@ -66,7 +66,7 @@ final class ReadAhead implements AutoCloseable {
     enqueue(List.of());
   }
 
-  private void add(TreeReader.@Nullable Step step) throws IOException {
+  private void add(TreeReader.@Nullable Found step) throws IOException {
     filling.add(step);
     fillingBytes += step == null ? 0 : step.heldBytes();
     if (filling.size() == STEPS_PER_BATCH || fillingBytes > BATCH_BYTES) {
@@ -79,7 +79,7 @@ final class ReadAhead implements AutoCloseable {
     }
   }
 
-  private void enqueue(List<TreeReader.@Nullable Step> batch) {
+  private void enqueue(List<TreeReader.@Nullable Found> batch) {
     try {
       while (!cancelled && !batches.offer(batch, WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
         Thread.onSpinWait();

@@ -10,12 +10,12 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.library.checkin.plan.ContentOfInode;
 import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.KeptDirectory;
 import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.PlacePlan.FilePlan;
 import io.intarsia.library.checkin.plan.Problems;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.DirectoryWriter;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSink;
@@ -155,16 +155,12 @@ final class TreeBuilder {
   private DirectoryEntry buildTree() throws IOException {
     try (ReadAhead tree = ReadAhead.start(new TreeReader(fs, kept, unread))) {
       DirectoryEntry finished = null;
-      for (List<TreeReader.@Nullable Step> steps = tree.next();
+      for (List<TreeReader.@Nullable Found> steps = tree.next();
           !steps.isEmpty();
           steps = tree.next()) {
-        for (TreeReader.Step step : steps) {
+        for (TreeReader.Found step : steps) {
           finished =
-              switch (step) {
-                case null -> leave();
-                case TreeReader.Found found -> enterOrAdd(found);
-                case TreeReader.Kept same -> keep(same);
-              };
+              step == null ? leave() : enterOrAdd(step);
         }
       }
       return Objects.requireNonNull(finished);
@@ -172,20 +168,18 @@ final class TreeBuilder {
   }
 
   private @Nullable DirectoryEntry enterOrAdd(TreeReader.Found found) throws IOException {
-    TreeReader.Found kept = bounded(found);
+    TreeReader.Found bounded = bounded(found);
     if (found.inode().type() == FileType.DIRECTORY) {
       directories++;
-      open.push(new OpenDirectory(kept, new DirectoryWriter(sink), openBytes()));
+      KeptDirectory stored = kept == null ? null : kept.directory(found.inode().number());
+ open.push(new OpenDirectory(bounded, new DirectoryMerge(sink, stored), openBytes()));
     } else {
-      add(kept);
+      add(bounded);
     }
     return null;
   }
 
-  private @Nullable DirectoryEntry keep(TreeReader.Kept same) throws IOException {
-    open.element().writer.add(same.entry());
-    return null;
-  }
+  
 
   private TreeReader.Found bounded(TreeReader.Found found) {
     if (found.xattrs().isEmpty() || openBytes() + found.heldBytes() <= MAX_OPEN_BYTES) {
@@ -296,5 +290,5 @@ final class TreeBuilder {
    *
    * @param bytesAround the total for its parent directories
    */
-  private record OpenDirectory(TreeReader.Found found, DirectoryWriter writer, long bytesAround) {}
+  private record OpenDirectory(TreeReader.Found found, DirectoryMerge writer, long bytesAround) {}
 }

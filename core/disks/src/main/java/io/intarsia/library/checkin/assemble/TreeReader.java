@@ -12,7 +12,6 @@ import io.intarsia.library.checkin.plan.InodeMap;
 import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.Problems;
-import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,35 +38,14 @@ final class TreeReader {
   @FunctionalInterface
   interface Visitor {
     /** Receives an entry in depth-first order; null ends the innermost directory. */
-    void step(@Nullable Step step) throws IOException;
-  }
-
-  /** One step of the walk. */
-  sealed interface Step {
-    byte[] name();
-
-    /** The size of the fields that have no limit of their own. */
-    int heldBytes();
-  }
-
-  /** An unchanged entry from a stored version. */
-  record Kept(DirectoryEntry entry) implements Step {
-    @Override
-    public byte[] name() {
-      return entry.name();
-    }
-
-    @Override
-    public int heldBytes() {
-      return entry.name().length + bytesOf(entry.xattrs());
-    }
+    void step(@Nullable Found step) throws IOException;
   }
 
   /** An entry with its inode data. The root's name is empty; only links have a target. */
   record Found(byte[] name, Inode inode, List<Xattr> xattrs, byte @Nullable [] target)
-      implements Step {
-    @Override
-    public int heldBytes() {
+      {
+ /** The size of the fields that have no limit of their own. */
+ int heldBytes() {
       return name.length + bytesOf(xattrs) + (target == null ? 0 : target.length);
     }
 
@@ -79,7 +57,7 @@ final class TreeReader {
   private record Child(byte[] name, long number) {}
 
   /** A directory that is partly visited. */
-  private record OpenDirectory(long number, Iterator<Child> children, long nameBytes) {}
+  private record OpenDirectory( Iterator<Child> children, long nameBytes) {}
 
   private final FileSystem fs;
   private final @Nullable KeptFiles kept;
@@ -88,7 +66,7 @@ final class TreeReader {
   private final ArrayDeque<OpenDirectory> open = new ArrayDeque<>();
   private long nameBytes;
 
-  /** Reuses the {@code kept} entries, if any. */
+  /** Skips the {@code kept} entries, if any. */
   TreeReader(FileSystem fs, @Nullable KeptFiles kept, Problems problems) {
     this.fs = fs;
     this.kept = kept;
@@ -102,7 +80,7 @@ final class TreeReader {
     while (!open.isEmpty()) {
       OpenDirectory top = open.element();
       if (top.children.hasNext()) {
-        child(top.number, top.children.next(), visitor);
+        child( top.children.next(), visitor);
       } else {
         nameBytes -= open.pop().nameBytes;
         visitor.step(null);
@@ -110,12 +88,7 @@ final class TreeReader {
     }
   }
 
-  private void child(long directory, Child child, Visitor visitor) throws IOException {
-    DirectoryEntry known = kept == null ? null : kept.get(directory, child.name);
-    if (known != null) {
-      visitor.step(new Kept(known));
-      return;
-    }
+  private void child( Child child, Visitor visitor) throws IOException {
     Found found;
     try {
       found = found(child.name, fs.inode(child.number));
@@ -137,7 +110,7 @@ final class TreeReader {
     visitor.step(directory);
     long before = nameBytes;
     Iterator<Child> children = children(directory.inode).iterator();
-    open.push(new OpenDirectory(directory.inode.number(), children, nameBytes - before));
+    open.push(new OpenDirectory( children, nameBytes - before));
   }
 
   private void hold(byte[] name) throws MalformedException {
@@ -151,8 +124,7 @@ final class TreeReader {
   private List<Child> children(Inode directory) throws IOException {
     List<Child> children = new ArrayList<>();
     try {
-      fs.list(
-          directory,
+      KeptFiles.list(kept, fs, directory,
           (name, number) -> {
             hold(name);
             children.add(new Child(name, number));

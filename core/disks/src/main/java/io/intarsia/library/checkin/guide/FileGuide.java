@@ -10,6 +10,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ public final class FileGuide {
   private final ObjectSource objects;
   private final FileNames names;
   private final Map<Integer, Fingerprint> roots;
-  private final int chunkSize;
+  private final Map<Fingerprint, List<DirectoryEntry>> predecessors;
+ private final int chunkSize;
   private final Map<Integer, Entries> directories = new HashMap<>();
   private int entryCount;
   private int readCount;
@@ -67,12 +69,15 @@ public final class FileGuide {
     }
   }
 
-  /** Takes the version's root directories, keyed by the root numbers in {@code names}. */
-  public FileGuide(
-      ObjectSource objects, FileNames names, Map<Integer, Fingerprint> roots, int chunkSize) {
+  /**
+   * @param roots the version's root directories, keyed by the root numbers in {@code names}
+   * @param predecessors for some stored directories, the only entries that are worth considering
+   */
+  public FileGuide(ObjectSource objects, FileNames names, Map<Integer, Fingerprint> roots, Map<Fingerprint, List<DirectoryEntry>> predecessors, int chunkSize) {
     this.objects = objects;
     this.names = names;
     this.roots = Map.copyOf(roots);
+this.predecessors = predecessors;
     this.chunkSize = chunkSize;
   }
 
@@ -82,7 +87,7 @@ public final class FileGuide {
           throw new IllegalStateException("unexpected request for " + fingerprint);
         },
         new FileNames(),
-        Map.of(),
+        Map.of(), Map.of(),
         1);
   }
 
@@ -168,7 +173,8 @@ public final class FileGuide {
       entryCount = 0;
     }
     Entries read = new Entries();
-    DirectoryObject.read(objects, stored, read::add);
+    List<DirectoryEntry> selected = predecessors.get(stored);
+ if (selected == null) { DirectoryObject.read(objects, stored, read::add); } else { selected.forEach(read::add); }
     entryCount += read.exact.size();
     readCount += read.count;
     disabled = readCount > MAX_READ;

@@ -6,29 +6,39 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.checkin.plan.DirectoryParts;
+import io.intarsia.library.checkin.plan.KeptDirectory;
 import io.intarsia.library.checkin.plan.KeptFiles;
-import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.checkin.plan.NameChanges;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the changed subtrees of a stored tree and keeps the entries that are still valid: those
- * whose name still refers to the same, unchanged inode.
+ * whose name still refers to the same, unchanged inode. Only the others stay in memory.
  */
 final class KeptTree {
-  /** The limit for entries in changed directories. Beyond it, everything is listed again. */
-  private static final int MAX_ENTRIES = 1 << 20;
 
   private final ObjectSource objects;
   private final FileSystemManifest stored;
@@ -36,19 +46,24 @@ final class KeptTree {
   private final FileSystem before;
   private final FileSystemChanges changes;
   private final KeptFiles kept = KeptFiles.some();
-  private final ArrayDeque<DirectoryPair> common = new ArrayDeque<>();
+  
+  /** In inode order, because the stored metadata of neighbors shares its frames. */
+  private final Queue<DirectoryPair> common =
+      new PriorityQueue<>(Comparator.comparingLong(pair -> pair.now.number()));
 
-  /** The inode numbers of the directories that were entered. */
-  private final Map<Name, Long> entered = new HashMap<>();
+  /** The names by which directories were entered. */
+  private final Set<Name> entered = new HashSet<>();
 
   private long files;
   private long directories;
-  private int entries;
+  
+  /** How many more names fit into memory. Beyond that, everything is listed again. */
+  private int namesLeft = 1 << 21;
 
   /** A directory that exists in both versions and has changes in or below it. */
   private record DirectoryPair(Inode now, Inode before, Fingerprint stored) {}
 
-  private record Name(long directory, String name) {}
+  private record Name(long directory, ByteBuffer name) {}
 
   KeptTree(
       ObjectSource objects,
@@ -65,19 +80,11 @@ final class KeptTree {
     this.directories = stored.directories();
   }
 
-  /** Finds the unchanged entries; null if there are too many or hard links make it uncertain. */
+  /** Finds the unchanged entries; null if hard links make it uncertain. */
   @Nullable KeptFiles find() throws IOException {
     enter(new DirectoryPair(now.root(), before.root(), stored.root().requireDirectory()));
     while (!common.isEmpty()) {
-      DirectoryPair directory = common.pop();
-      Map<String, Long> names = names(now, directory.now);
-      Map<String, Long> oldNames =
-          changes.hasSameNames(directory.now.number()) ? names : names(before, directory.before);
-      DirectoryObject.read(
-          objects, directory.stored, entry -> take(directory, entry, names, oldNames));
-      if (entries > MAX_ENTRIES) {
-        return null;
-      }
+      compare(common.remove());
     }
     List<List<byte[]>> links = hardLinks();
     if (links == null) {
@@ -89,55 +96,59 @@ final class KeptTree {
 
   private void enter(DirectoryPair directory) {
     directories--;
-    common.push(directory);
+    common.add(directory);
   }
 
-  static Map<String, Long> names(FileSystem fs, Inode directory) throws IOException {
-    Map<String, Long> names = new HashMap<>();
-    boolean[] repeats = {false};
-    try {
-      fs.list(
-          directory,
-          (name, number) -> repeats[0] |= names.put(KeptFiles.key(name), number) != null);
-    } catch (MalformedException e) {
-      // The plan lists this directory too, finds the same entries, and reports the damage.
+  private void compare(DirectoryPair directory) throws IOException {
+    if (kept.directory(directory.now.number()) != null) {
+      throw new MalformedException(now.type(), "a directory is hard-linked");
     }
-    if (repeats[0]) {
-      throw new MalformedException(fs.type(), "a directory contains a duplicate name");
+    NameChanges names =
+        new NameComparison(now, changes, namesLeft).compare(directory.now, before, directory.before);
+    namesLeft -= names.added().size() + names.removed().size();
+    DirectoryParts parts = new DirectoryParts(objects, directory.stored);
+    BitSet touched = new BitSet();
+    Map<byte[], Long> added = new TreeMap<>(Arrays::compareUnsigned);
+    for (NameChanges.Child child : names.added()) {
+      added.put(child.name(), child.inode());
+      touched.set(parts.partOf(child.name()));
     }
-    return names;
+    for (byte[] name : names.removed().keySet()) {
+      touched.set(parts.partOf(name));
+    }
+    Predecessors predecessors = new Predecessors(added.keySet());
+    for (int part : touched.stream().toArray()) {
+      parts.read(
+          part,
+          entry -> {
+            predecessors.offer(entry);
+            Long number = names.removed().get(entry.name());
+            if (number != null) {
+              remove(directory, entry, number, number.equals(added.get(entry.name())));
+            }
+          });
+    }
+    kept.keep(directory.now.number(), new KeptDirectory(parts, touched, names));
+    if (parts.count() > 1) {
+      kept.addPredecessors(directory.stored, predecessors.entries());
+    }
   }
 
-  private void take(
-      DirectoryPair directory,
-      DirectoryEntry entry,
-      Map<String, Long> names,
-      Map<String, Long> oldNames)
+  /** Subtracts a stored entry, and enters it if it is a directory that is still there. */
+  private void remove(DirectoryPair directory, DirectoryEntry entry, long number, boolean sameInode)
       throws IOException {
-    entries++;
-    String name = KeptFiles.key(entry.name());
-    Long common = names.get(name);
-    boolean sameInode = common != null && common.equals(oldNames.get(name));
-    long number = sameInode && common != null ? common : 0;
-    if (sameInode && changes.isSame(number) && isKnown(entry)) {
-      kept.keep(directory.now.number(), entry);
-    } else if (entry.type() == FileType.FILE) {
+    if (entry.type() == FileType.FILE) {
       files--;
     } else if (entry.type() == FileType.DIRECTORY) {
       Inode inode = sameInode ? directory(now, number) : null;
       Inode old = sameInode ? directory(before, number) : null;
       if (inode != null && old != null) {
-        entered.put(new Name(directory.now.number(), name), number);
+        entered.add(new Name(directory.now.number(), ByteBuffer.wrap(entry.name())));
         enter(new DirectoryPair(inode, old, entry.requireDirectory()));
       } else {
         subtractSubtree(entry.requireDirectory());
       }
     }
-  }
-
-  /** Whether a stored entry has complete information. */
-  private static boolean isKnown(DirectoryEntry entry) {
-    return entry.type() != FileType.FILE || entry.content().kind() != ContentId.Kind.UNKNOWN;
   }
 
   private static @Nullable Inode directory(FileSystem fs, long number) throws IOException {
@@ -153,13 +164,15 @@ final class KeptTree {
   private void subtractSubtree(Fingerprint directory) throws IOException {
     ArrayDeque<Fingerprint> removed = new ArrayDeque<>();
     removed.push(directory);
-    while (!removed.isEmpty() && entries <= MAX_ENTRIES) {
-      directories--;
+    while (!removed.isEmpty() ) {
+ if (--directories < 0) {
+ throw new InvalidObjectException("a file system has more directories than it counts");
+ }
       DirectoryObject.read(
           objects,
           removed.pop(),
           entry -> {
-            entries++;
+            
             if (entry.type() == FileType.FILE) {
               files--;
             } else if (entry.type() == FileType.DIRECTORY) {
@@ -192,15 +205,13 @@ final class KeptTree {
 
   /** Whether a stored path, or one of its ancestors, is kept. */
   private boolean isKept(long root, byte[] path) {
-    Long directory = root;
+    long inode = root;
     for (byte[] name : EntryNames.split(path)) {
-      if (directory == null) {
-        return false;
+      Long removed = Objects.requireNonNull(kept.directory(inode)).names().removed().get(name);
+      if (removed == null || !entered.contains(new Name(inode, ByteBuffer.wrap(name)))) {
+        return removed == null;
       }
-      if (kept.get(directory, name) != null) {
-        return true;
-      }
-      directory = entered.get(new Name(directory, KeptFiles.key(name)));
+      inode = removed;
     }
     return false;
   }

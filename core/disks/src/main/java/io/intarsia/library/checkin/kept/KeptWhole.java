@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.kept;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
@@ -13,8 +14,8 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +54,19 @@ record KeptWhole(ObjectSource objects) {
 
   private static @Nullable Inode find(FileSystem fs, byte[] path) throws IOException {
     Inode inode = fs.root();
-    String relative = new String(path, StandardCharsets.ISO_8859_1).replaceFirst("^/", "");
-    for (String name : relative.split("/", -1)) {
-      Long number = inode.type() == FileType.DIRECTORY ? KeptTree.names(fs, inode).get(name) : null;
-      if (number == null) {
+    for (byte[] name : EntryNames.split(path)) {
+      List<Long> found = new ArrayList<>();
+      if (inode.type() == FileType.DIRECTORY) {
+        fs.list(inode, (each, number) -> {
+          if (Arrays.equals(each, name)) {
+            found.add(number);
+          }
+        });
+      }
+      if (found.size() != 1) {
         return null;
       }
-      inode = fs.inode(number);
+      inode = fs.inode(found.getFirst());
     }
     return inode;
   }

@@ -92,7 +92,7 @@ final class FileSystemWalk {
 
   private void list(Directory directory) throws IOException {
     try {
-      fs.list(directory.inode(), (name, number) -> add(directory, name, number));
+      KeptFiles.list(kept, fs, directory.inode(), (name, number) -> add(directory, name, number));
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       problems.add(e);
     }
@@ -105,7 +105,7 @@ final class FileSystemWalk {
   private void add(Directory directory, byte[] name, long number) throws IOException {
     listedBytes += PlanLimits.entryBytes(name);
     state.memory().holdDirectory(fs.type(), listedBytes);
-    if (isKept(directory, name) || number < 0 || !seen.putIfAbsent(number, 0)) {
+    if (number < 0 || !seen.putIfAbsent(number, 0)) {
       return;
     }
     state.totals().inode(fs.type());
@@ -116,9 +116,7 @@ final class FileSystemWalk {
     }
   }
 
-  private boolean isKept(Directory directory, byte[] name) {
-    return kept != null && directory != null && kept.get(directory.inode().number(), name) != null;
-  }
+  
 
   private void submit() throws IOException {
     List<PrefetchedInode.Entry> entries = batch;

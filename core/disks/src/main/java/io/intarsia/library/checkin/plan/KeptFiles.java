@@ -1,9 +1,12 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptFiles {
   private final @Nullable Fingerprint whole;
-  private final Map<Long, Map<String, DirectoryEntry>> entries = new HashMap<>();
+  private final Map<Long, KeptDirectory> changed = new HashMap<>();
+  private final Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
   private List<List<byte[]>> hardLinks = List.of();
   private List<Nested> nested = List.of();
   private long files;
@@ -51,20 +55,36 @@ public final class KeptFiles {
     return whole;
   }
 
-  /** Keeps an entry of a directory, with all that is below it. */
-  public void keep(long directory, DirectoryEntry entry) {
-    entries.computeIfAbsent(directory, _ -> new HashMap<>()).put(key(entry.name()), entry);
+  /** Keeps the unchanged entries of a directory, with all that is below them. */
+  public void keep(long inode, KeptDirectory directory) {
+    changed.put(inode, directory);
   }
 
-  /** The entry that a directory still has under a name, or null. */
-  public @Nullable DirectoryEntry get(long directory, byte[] name) {
-    Map<String, DirectoryEntry> kept = entries.get(directory);
-    return kept == null ? null : kept.get(key(name));
+  /** What is kept of a directory; null if nothing is. */
+  public @Nullable KeptDirectory directory(long inode) {
+    return changed.get(inode);
   }
 
-  /** A name as a map key, with one character per byte. Strings hash much faster than buffers. */
-  public static String key(byte[] name) {
-    return new String(name, StandardCharsets.ISO_8859_1);
+  /** Visits the entries of a directory that are not kept. */
+  public static void list(
+      @Nullable KeptFiles kept, FileSystem fs, Inode directory, FileSystem.EntryVisitor visitor)
+      throws IOException {
+    KeptDirectory known = kept == null ? null : kept.directory(directory.number());
+    if (known == null) {
+      fs.list(directory, visitor);
+    } else {
+      known.names().list(visitor);
+    }
+  }
+
+  /** Adds entries of a large stored directory that its new entries may resemble. */
+  public void addPredecessors(Fingerprint directory, Collection<DirectoryEntry> entries) {
+    predecessors.computeIfAbsent(directory, _ -> new ArrayList<>()).addAll(entries);
+  }
+
+  /** The entries of {@link #addPredecessors}, by directory. */
+  public Map<Fingerprint, List<DirectoryEntry>> predecessors() {
+    return predecessors;
   }
 
   /** Sets the counts of kept file names and directories, and the kept hard link groups. */
