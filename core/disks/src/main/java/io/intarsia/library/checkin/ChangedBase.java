@@ -2,6 +2,7 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.JoinedDisks;
+import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Version;
@@ -14,6 +15,7 @@ import io.intarsia.library.checkin.base.UnchangedRanges;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.kept.BaseLayout;
 import io.intarsia.library.checkin.kept.DifferingBlocks;
+import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.kept.KeptImage;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanLimits;
@@ -51,6 +53,9 @@ final class ChangedBase {
 
   /** The base as {@link #reuseFinder} found it in the catalog. */
   private @Nullable Version inCatalog;
+
+  /** The places of the base, if {@link #reuseFinder} has located them. */
+  private @Nullable BaseLayout baseLayout;
 
   private boolean rereads;
 
@@ -200,7 +205,7 @@ final class ChangedBase {
   }
 
   /** Finds the parts of the disks that are unchanged and need not be planned. */
-  ReuseFinder reuseFinder() throws IOException {
+  ReuseFinder reuseFinder(FailedListings failed) throws IOException {
     StoredImage image = image();
     ImageManifest places = ImageManifest.get(workspace.objects(), manifest);
     List<BaseLayout.Disk> placed = placed(image);
@@ -213,6 +218,8 @@ final class ChangedBase {
     inCatalog = id == null ? null : catalog.version(id);
     List<VersionFileSystem> recorded = id == null ? List.of() : catalog.fileSystems(id);
     BaseLayout layout = new BaseLayout(placed, places, image.disks(), recorded);
+ baseLayout = layout;
+ if (image.places().stream().anyMatch(place -> place.problem() != null)) { failed.load(manifest); }
     ChunkReader reader = DiskSession.taskReader(workspace.store());
     long files = recorded.stream().mapToLong(VersionFileSystem::files).sum();
     boolean narrows =
@@ -234,7 +241,7 @@ final class ChangedBase {
         ByteSource stored = JoinedDisks.of(before);
         RangeList differing = narrows ? narrow(changed, stored) : changed;
         layout.locateThinVolumes(before);
-        return new KeptImage(reader::readObject, layout, stored, differing)
+        return new KeptImage(reader::readObject, layout, failed, stored, differing)
             .compare(surveyed, copies);
       } finally {
         for (ByteSource disk : opened) {
@@ -242,6 +249,21 @@ final class ChangedBase {
         }
       }
     };
+  }
+
+  /**
+   * Treats the file systems that gain a listing as changed throughout. Otherwise the space between
+   * their files would keep all of the base's chunks in the store, beside those of the files.
+   */
+  void rechunkNewlyListed(ImagePlan plan) throws IOException {
+    RangeList areas = baseLayout == null ? new RangeList() : baseLayout.newlyListed(plan.places());
+    RangeList changed = areas.count() == 0 ? null : changedRanges(plan.bytes().size());
+    if (changed != null) {
+      RangeCollector all = new RangeCollector();
+      all.add(changed);
+      all.add(areas);
+      changes = ChangedRanges.of(all.list(), plan.bytes().size());
+    }
   }
 
   private static boolean hasBaseOfSameSize(BaseLayout.Disk disk) {

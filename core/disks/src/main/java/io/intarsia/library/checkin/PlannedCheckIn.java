@@ -7,7 +7,9 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.guide.Guides;
+import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.plan.ImagePlan;
+import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.RemappedRanges;
 import io.intarsia.library.file.KeepFile;
@@ -24,6 +26,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +42,7 @@ final class PlannedCheckIn {
   private final CheckInRequest request;
   private final DiskImage image;
   private final Progress progress;
+private final FailedListings failed;
 
   /** Guides the chunking even if the strategy references none of its data. */
   private final @Nullable ChangedBase base;
@@ -51,6 +55,7 @@ final class PlannedCheckIn {
     this.image = context.image();
     this.progress = context.progress();
     this.base = context.base();
+this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now());
   }
 
   CheckInResult run() throws IOException {
@@ -77,7 +82,7 @@ final class PlannedCheckIn {
     ChangedBase known = strategy.referencesBase() ? base : null;
     return known == null
         ? new Planning(image.disks(), options)
-        : new Planning(image.disks(), options, known.reuseFinder(), known::changedBytes);
+        : new Planning(image.disks(), options, known.reuseFinder(failed), known::changedBytes);
   }
 
   /** Reuses a stored version with identical disks, if there is one. */
@@ -112,7 +117,7 @@ final class PlannedCheckIn {
     ImagePlan first = planning.plan();
     if (first.remapped() != null) {
       try {
-        return store(first.withSectorBytes(sectorSizes()), derivedFrom, planning.dataBytes());
+        return store(planning, first.withSectorBytes(sectorSizes()), derivedFrom, planning.dataBytes());
       } catch (StoreException e) {
         // Part of the stored version is missing or damaged, so plan and read everything.
         first = planning.planAll();
@@ -120,7 +125,7 @@ final class PlannedCheckIn {
     }
     ImagePlan plan = first.withSectorBytes(sectorSizes());
     long dataBytes = Math.max(0, planning.dataBytes() - plan.droppedBytes());
-    return workspace.storing(_ -> store(plan, derivedFrom, dataBytes));
+    return workspace.storing(_ -> store(planning, plan, derivedFrom, dataBytes));
   }
 
   /** The sector sizes to record in the disk manifests; 0 for the default of 512 bytes. */
@@ -133,7 +138,7 @@ final class PlannedCheckIn {
     return sizes;
   }
 
-  private CheckInResult store(ImagePlan plan, @Nullable VersionId derivedFrom, long dataBytes)
+  private CheckInResult store(Planning planning, ImagePlan plan, @Nullable VersionId derivedFrom, long dataBytes)
       throws IOException {
     ReadProgress reads = ReadProgress.begin(progress, "checking in " + request.name(), dataBytes);
     int chunkSize = workspace.store().header().chunkSize();
@@ -157,6 +162,7 @@ final class PlannedCheckIn {
       context.unchanged().run();
       inserter.seal();
       reads.end();
+ if (context.planOptions().equals(PlanOptions.exact())) { failed.save(imported.manifest(), planning.survey(), imported.places()); }
       VersionCommit.Stored stored =
           stored(inserter, plan, imported, dataBytes(plan, imported, dataBytes));
       return request.keepFile()
@@ -210,7 +216,8 @@ final class PlannedCheckIn {
       return null;
     }
     if (strategy == CheckInStrategy.INCREMENTAL) {
-      return base.disk(plan, guides, inserter::known);
+      base.rechunkNewlyListed(plan);
+return base.disk(plan, guides, inserter::known);
     }
     inserter.allowLostReferences();
     return base.disk(plan, guides, _ -> true);

@@ -8,6 +8,7 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
+import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -70,13 +71,22 @@ public final class Reindex {
 
   private CheckInResult reindexIfOutdated() throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
-    ImagePlan plan = planStored();
-    if (ReaderCheck.isUpToDate(image, plan.places())) {
-      ImageImport.Result same =
-          new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
-      return result(same, new InsertCounts(0, 0, 0, 0, 0));
+    Planner planner = storedPlanner();
+    List<PlacePlan> surveyed = planner.survey();
+    ImagePlan plan = planner.plan().withSectorBytes(sectorBytes());
+    PlacePlan failed = ReaderCheck.lostListing(image, surveyed, plan.places());
+    if (failed != null) {
+      return unchanged(plan)
+          .withUnderstood(Understood.of(image, workspace.catalog().fileSystems(found.version().id())))
+          .withNote("%s was left unchanged, because %s would lose its file listing (%s)".formatted(found.name(), failed.place().name(), failed.problem()));
     }
+    if (ReaderCheck.isUpToDate(image, plan.places())) { return unchanged(plan); }
     return store(plan, AttachmentBytes.of(workspace, image), /* keepIfComplete= */ false);
+  }
+
+  private CheckInResult unchanged(ImagePlan plan) {
+    ImageImport.Result same = new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
+    return result(same, new InsertCounts(0, 0, 0, 0, 0));
   }
 
   /**
@@ -86,7 +96,7 @@ public final class Reindex {
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
   public void rebuild() throws IOException {
-    store(planStored(), attachments(), /* keepIfComplete= */ true);
+    Planner planner = storedPlanner(); planner.survey(); store(planner.plan().withSectorBytes(sectorBytes()), attachments(), /* keepIfComplete= */ true);
   }
 
   /** Imports possibly identical disks, and keeps the result only if it restores lost objects. */
@@ -115,13 +125,13 @@ public final class Reindex {
     }
   }
 
-  private ImagePlan planStored() throws IOException {
+  private Planner storedPlanner() throws IOException {
     List<ByteSource> disks = new ArrayList<>();
     for (Fingerprint id : ImageManifest.get(workspace.objects(), found.manifest()).disks()) {
       StoredDisk disk = new StoredDisk(disks.size(), id, DiskManifest.get(workspace.objects(), id));
       disks.add(disk.open(found.name() + " " + disk.name(), workspace.store().reader()));
     }
-    return Planner.plan(disks, PlanOptions.exact()).withSectorBytes(sectorBytes());
+    return new Planner(disks, PlanOptions.exact());
   }
 
   private List<Integer> sectorBytes() throws IOException {

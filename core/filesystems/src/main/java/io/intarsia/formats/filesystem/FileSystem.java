@@ -36,6 +36,11 @@ public interface FileSystem {
     return false;
   }
 
+  /** The number of inodes in use according to its own counters, which may be wrong; 0 if unknown. */
+  default long usedInodes() throws IOException {
+    return 0;
+  }
+
   /** The root directory. */
   Inode root() throws IOException;
 

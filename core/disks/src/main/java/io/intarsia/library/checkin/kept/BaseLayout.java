@@ -40,12 +40,12 @@ public final class BaseLayout {
   /**
    * A file system of the base version.
    *
-   * @param isComplete whether it was listed without problems
+   * @param manifest null if it is stored as blocks
+   * @param problem null if it was listed completely
    * @param contents its regular files according to the catalog; null if unknown
    */
   record Indexed(
-      Fingerprint manifest,
-      boolean isComplete,
+      @Nullable Fingerprint manifest, @Nullable String problem,
       @Nullable Long contents,
       List<PlaceEntry.InFile> nested) {}
 
@@ -75,32 +75,36 @@ public final class BaseLayout {
       for (DiskManifest.PartitionEntry entry : disk.manifest().partitions()) {
         Partition at = entry.partition();
         PlaceEntry.Area area = new PlaceEntry.Area(disk.number(), at.offset());
-        if (entry.fileSystem() != null) {
-          indexed.put(
-              List.of(new PlaceEntry.Segment(at.length(), at.length(), List.of(area))),
+        if (entry.fileSystem() != null || entry.problem() != null) {
+          add(List.of(new PlaceEntry.Segment(at.length(), at.length(), List.of(area))),
               new Indexed(
                   entry.fileSystem(),
-                  entry.problem() == null,
+                  entry.problem(),
                   contents.get(disk.number() + " " + at.name()),
                   nested(image, Place.diskPrefix(disk.number()) + at.name())));
         }
       }
     }
     for (PlaceEntry.Volume volume : image.volumes()) {
-      if (volume.fileSystem() != null) {
+      if (volume.fileSystem() != null || volume.problem() != null) {
         Indexed found =
             new Indexed(
                 volume.fileSystem(),
-                volume.problem() == null,
+                volume.problem(),
                 contents.get(volume.disk() + " " + volume.name()),
                 nested(image, volume.name()));
         if (volume.segments().isEmpty()) {
           thin.put(List.of(volume.name(), volume.uuid()), found);
         } else {
-          indexed.put(volume.segments(), found);
+          add(volume.segments(), found);
         }
       }
     }
+  }
+
+  /** Of places that share their ranges, one with a listing takes precedence. */
+  private void add(List<PlaceEntry.Segment> segments, Indexed found) {
+    indexed.merge(segments, found, (first, next) -> next.manifest == null ? first : next);
   }
 
   private static List<PlaceEntry.InFile> nested(ImageManifest image, String place) {
@@ -149,6 +153,21 @@ public final class BaseLayout {
     return found == null ? null : new Located(found, map);
   }
 
+  /** The ranges of the places that are listed now, but that the base has only as blocks. */
+  public RangeList newlyListed(List<PlacePlan> places) {
+    RangeCollector ranges = new RangeCollector();
+    for (PlacePlan each : places) {
+      VolumeMap map = each.place().map();
+      if (map != null && each.files() != null) {
+        Located before = find(each.place(), map);
+        if (before != null && before.indexed.manifest == null) {
+          map.addAreasTo(ranges);
+        }
+      }
+    }
+    return ranges.list();
+  }
+
   private @Nullable Indexed at(VolumeMap map) {
     List<PlaceEntry.Segment> segments = new ArrayList<>();
     for (VolumeMap.Segment segment : map.segments()) {
@@ -165,14 +184,20 @@ public final class BaseLayout {
     return indexed.get(segments);
   }
 
-  /** The ranges of the new image in which the base version may have file systems. */
+  /** The ranges of the new image in which the base version may have listed files. */
   RangeList fileSystemAreas() {
     RangeCollector ranges = new RangeCollector();
-    thinMaps.values().forEach(map -> map.addAreasTo(ranges));
-    if (thinMaps.size() < thin.size()) {
-      ranges.add(0, disks.getLast().end());
-    }
-    for (PlaceEntry.Segment segment : indexed.keySet().stream().flatMap(List::stream).toList()) {
+    thin.forEach((key, found) -> {
+      if (found.manifest != null) {
+        thinMaps.getOrDefault(key, VolumeMap.of(0, disks.getLast().end())).addAreasTo(ranges);
+      }
+    });
+    List<PlaceEntry.Segment> listed =
+        indexed.entrySet().stream()
+            .filter(each -> each.getValue().manifest != null)
+            .flatMap(each -> each.getKey().stream())
+            .toList();
+    for (PlaceEntry.Segment segment : listed) {
       for (PlaceEntry.Area area : segment.areas()) {
         for (Disk disk : disks) {
           if (disk.base != null && disk.base.number() == area.disk()) {

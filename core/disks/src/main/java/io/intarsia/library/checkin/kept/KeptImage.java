@@ -23,10 +23,12 @@ import io.intarsia.library.checkin.plan.RemappedRanges;
 import io.intarsia.library.checkin.plan.ReuseFinder;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeptImage {
   private final ObjectSource objects;
   private final BaseLayout base;
-  private final ByteSource stored;
+  private final FailedListings failed;
+private final ByteSource stored;
   private final RangeList changed;
   private final RangeCollector remapped = new RangeCollector();
 
@@ -45,9 +48,9 @@ public final class KeptImage {
   private final RangeCollector old = new RangeCollector();
 
   /** Both {@code stored} and {@code changed} use the address space of the new image. */
-  public KeptImage(ObjectSource objects, BaseLayout base, ByteSource stored, RangeList changed) {
+  public KeptImage(ObjectSource objects, BaseLayout base, FailedListings failed, ByteSource stored, RangeList changed) {
     this.objects = objects;
-    this.base = base;
+    this.base = base; this.failed = failed;
     this.stored = stored;
     this.changed = changed;
   }
@@ -81,11 +84,12 @@ public final class KeptImage {
   private @Nullable KeptFiles kept(
       PlacePlan.FilePlan files, VolumeMap map, BaseLayout.Located before) throws IOException {
     BaseLayout.Indexed indexed = before.indexed();
-    if (!indexed.isComplete()) {
-      return null;
-    }
+    String problem = indexed.problem();
+    if (problem != null && !failed.wouldFailAgain(files)) { return null; }
+    Fingerprint manifest = indexed.manifest();
+    if (manifest == null) { return KeptFiles.asBlocks(Objects.requireNonNull(problem)); }
     try {
-      FileSystemManifest known = FileSystemManifest.get(objects, indexed.manifest());
+      FileSystemManifest known = FileSystemManifest.get(objects, manifest);
       if (!known.reader().equals(files.readerVersion())) {
         return null;
       }
@@ -93,8 +97,8 @@ public final class KeptImage {
       if (inside.count() == 0) {
         return new KeptWhole(objects).of(files.fileSystem(), indexed, known);
       }
-      // Only a full listing finds nested file systems in their usual order.
-      return indexed.nested().isEmpty()
+      // Only a full listing finds nested file systems and problems in their usual order.
+      return indexed.nested().isEmpty() && problem == null
           ? compare(files.fileSystem(), map, before.map(), known, inside)
           : null;
     } catch (MalformedException | UnsupportedException | OutOfRangeException | StoreException e) {

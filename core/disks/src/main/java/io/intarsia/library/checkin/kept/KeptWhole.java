@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps an unchanged file system, together with the file systems nested in its files. */
@@ -34,7 +35,7 @@ record KeptWhole(ObjectSource objects) {
       nested.add(new KeptFiles.Nested(entry.path(), file, nested(fs, file, entry)));
     }
     long contents = indexed.contents() != null ? indexed.contents() : contents(known);
-    return KeptFiles.all(indexed.manifest(), contents, nested);
+    return KeptFiles.all(Objects.requireNonNull(indexed.manifest()), contents, nested, indexed.problem());
   }
 
   private @Nullable KeptFiles nested(FileSystem fs, Inode file, PlaceEntry.InFile entry)
@@ -48,7 +49,7 @@ record KeptWhole(ObjectSource objects) {
       FileSystemReader found = FileSystems.recognise(source).orElse(null);
       return found == null || !found.version().equals(known.reader())
           ? null
-          : KeptFiles.all(manifest, contents(known), List.of());
+          : KeptFiles.all(manifest, contents(known), List.of(), null);
     }
   }
 

@@ -106,6 +106,16 @@ public final class Ext4FileSystem extends AbstractFileSystem {
     return isTruncated(volume);
   }
 
+  /** The superblock's count is stale while the file system is mounted. */
+  @Override
+  public long usedInodes() throws IOException {
+    long used = volume.superblock().inodesCount();
+    for (long group = 0; group < volume.superblock().groups(); group++) {
+      used -= GroupDescriptor.freeInodes(volume.rawDescriptor(group));
+    }
+    return Math.max(0, used);
+  }
+
   @Override
   public Inode root() throws IOException {
     return volume.requireRoot(inode(ROOT_INO));

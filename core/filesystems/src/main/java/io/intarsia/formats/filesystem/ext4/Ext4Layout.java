@@ -78,6 +78,7 @@ final class Ext4Layout {
   static final int BG_INODE_BITMAP_LO = 0x04;
   static final int BG_INODE_TABLE_LO = 0x08;
   static final int BG_FREE_BLOCKS_COUNT_LO = 0x0C;
+  static final int BG_FREE_INODES_COUNT_LO = 0x0E;
   static final int BG_FLAGS = 0x12;
   static final int BG_BLOCK_BITMAP_CSUM_LO = 0x18;
   static final int BG_ITABLE_UNUSED_LO = 0x1C;
@@ -86,6 +87,7 @@ final class Ext4Layout {
   static final int BG_INODE_BITMAP_HI = 0x24;
   static final int BG_INODE_TABLE_HI = 0x28;
   static final int BG_FREE_BLOCKS_COUNT_HI = 0x2C;
+  static final int BG_FREE_INODES_COUNT_HI = 0x2E;
   static final int BG_ITABLE_UNUSED_HI = 0x32;
   static final int BG_BLOCK_BITMAP_CSUM_HI = 0x38;
 

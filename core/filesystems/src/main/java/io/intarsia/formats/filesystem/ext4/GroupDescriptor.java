@@ -28,6 +28,11 @@ record GroupDescriptor(
         LittleEndian.u16(b, BG_CHECKSUM));
   }
 
+  static long freeInodes(byte[] b) {
+    long high = b.length >= DESC_SIZE_64 ? LittleEndian.u16(b, BG_FREE_INODES_COUNT_HI) : 0;
+    return high << 16 | LittleEndian.u16(b, BG_FREE_INODES_COUNT_LO);
+  }
+
   private static long number(byte[] b, int low, boolean wide, int high) {
     return LittleEndian.u32(b, low) | (wide ? LittleEndian.u32(b, high) << 32 : 0);
   }

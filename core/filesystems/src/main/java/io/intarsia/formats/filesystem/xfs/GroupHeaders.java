@@ -97,6 +97,10 @@ record GroupHeaders(Volume volume, long group, byte[] agf, byte[] agi) {
     return BigEndian.u32(agi, AGI_COUNT);
   }
 
+  long usedInodes() {
+    return inodeCount() - BigEndian.u32(agi, AGI_FREECOUNT);
+  }
+
   /** Visits the AGFL, a circular list of blocks reserved for growing the B+trees. */
   void reserved(ShortTree.BlockVisitor blocks) throws IOException {
     byte[] agfl = volume.groupSector(group, AGFL_SECTOR);

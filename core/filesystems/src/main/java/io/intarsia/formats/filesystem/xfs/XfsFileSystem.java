@@ -18,6 +18,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Xattr;
+import io.intarsia.library.compare.EntryVisitor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,6 +89,16 @@ public final class XfsFileSystem extends AbstractFileSystem {
   @Override
   public boolean isTruncated() {
     return isTruncated(volume);
+  }
+
+  /** The superblock's count is stale while the file system is mounted. */
+  @Override
+  public long usedInodes() throws IOException {
+    long used = 0;
+    for (long group = 0; group < volume.superblock().agCount(); group++) {
+      used += GroupHeaders.read(volume, group).usedInodes();
+    }
+    return Math.max(0, used);
   }
 
   @Override

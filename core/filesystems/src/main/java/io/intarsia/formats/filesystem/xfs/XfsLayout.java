@@ -172,6 +172,7 @@ final class XfsLayout {
   static final int AGI_MAGIC = 0x58414749;
   static final int AGI_ROOT = 20;
   static final int AGI_LEVEL = 24;
+  static final int AGI_FREECOUNT = 28;
   static final int AGI_COUNT = 16;
   static final int AGI_UUID = 296;
   static final int AGI_CRC = 312;
