@@ -26,6 +26,7 @@
 <dt>Off-site copy</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), isLong = true)</dd>
 <dt>Verified off-site</dt><dd>@template.backup-check(check = vm.offsiteVerified(), isLong = true, hasVersion = false)</dd>
 </dl>
+@for(var missing : vm.missingListings())<p class="warning">Warning: ${Shown.name(missing.warning(vm.lastGood().image() + "@" + vm.lastGood().version()))}</p>@endfor
 <p>To back it up now, without the nightly job's settings and hooks, run this on its host:</p>
 <pre class="command">${Shown.name(frame.invocation().complete(io.intarsia.server.alert.AlertRules.backupCommand(vm), vm.host()))}</pre>
 @if(boot != null)

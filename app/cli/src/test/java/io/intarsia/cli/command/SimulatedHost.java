@@ -296,6 +296,7 @@ public final class SimulatedHost implements VmHost {
         version,
         consistency,
         List.of(new BackupResult.Disk("vda", bytes, bytes, "simulated")),
+        List.of(),
         null);
   }
 }

@@ -10,6 +10,7 @@ import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
@@ -141,6 +142,7 @@ public record BackupsReport(
         .put("errorTime", error == null ? null : error.time().toString())
         .put("consistency", vm.consistency())
         .put("warnings", vm.warnings())
+        .array("missingListings", vm.missingListings(), BackupsReport::missingListing)
         .put("retention", NightlyRun.retention(runs, vm))
         .array("checks", vm.checks(), (out, check) -> check(out.object(), check));
     if (vm.offsiteVerified() != null) {
@@ -156,6 +158,14 @@ public record BackupsReport(
         (out, each) -> NightlyRunReport.summary(out.object(), each).endObject());
     json.array("mirrors", mirrors, MirrorsReport::json);
     json.endObject();
+  }
+
+  private static void missingListing(JsonOutput json, MissingListing missing) {
+    json.object()
+        .put("partition", missing.partition())
+        .put("filesystem", missing.filesystem())
+        .put("problem", missing.problem())
+        .endObject();
   }
 
   private static void check(JsonOutput json, BackupCheck check) {

@@ -218,8 +218,10 @@ final class ChangedBase {
     inCatalog = id == null ? null : catalog.version(id);
     List<VersionFileSystem> recorded = id == null ? List.of() : catalog.fileSystems(id);
     BaseLayout layout = new BaseLayout(placed, places, image.disks(), recorded);
- baseLayout = layout;
- if (image.places().stream().anyMatch(place -> place.problem() != null)) { failed.load(manifest); }
+    baseLayout = layout;
+    if (image.places().stream().anyMatch(place -> place.problem() != null)) {
+      failed.load(manifest);
+    }
     ChunkReader reader = DiskSession.taskReader(workspace.store());
     long files = recorded.stream().mapToLong(VersionFileSystem::files).sum();
     boolean narrows =

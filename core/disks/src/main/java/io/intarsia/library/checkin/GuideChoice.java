@@ -94,14 +94,16 @@ final class GuideChoice {
   private static FileGuide files(
       ObjectSource objects, StoredImage image, String prefix, ImagePlan plan, int chunkSize) {
     Map<Integer, Fingerprint> roots = new HashMap<>();
-Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
+    Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
     for (PlacePlan planned : plan.places()) {
       StoredPlace stored = image.place(prefix + planned.place().name());
       if (planned.files() != null && stored != null && stored.fileSystem() != null) {
         roots.put(
             planned.files().contentOf().root(), stored.fileSystem().root().requireDirectory());
-KeptFiles kept = planned.files().kept();
-if (kept != null) { predecessors.putAll(kept.predecessors()); }
+        KeptFiles kept = planned.files().kept();
+        if (kept != null) {
+          predecessors.putAll(kept.predecessors());
+        }
       }
     }
     return new FileGuide(objects, plan.contents().names(), roots, predecessors, chunkSize);

@@ -42,7 +42,7 @@ final class PlannedCheckIn {
   private final CheckInRequest request;
   private final DiskImage image;
   private final Progress progress;
-private final FailedListings failed;
+  private final FailedListings failed;
 
   /** Guides the chunking even if the strategy references none of its data. */
   private final @Nullable ChangedBase base;
@@ -55,7 +55,7 @@ private final FailedListings failed;
     this.image = context.image();
     this.progress = context.progress();
     this.base = context.base();
-this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now());
+    this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now());
   }
 
   CheckInResult run() throws IOException {
@@ -115,9 +115,11 @@ this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now()
   private CheckInResult store(Planning planning, @Nullable VersionId derivedFrom)
       throws IOException {
     ImagePlan first = planning.plan();
+    failed.lowerLimit(PlanLimits.maxFiles());
     if (first.remapped() != null) {
       try {
-        return store(planning, first.withSectorBytes(sectorSizes()), derivedFrom, planning.dataBytes());
+        return store(
+            planning, first.withSectorBytes(sectorSizes()), derivedFrom, planning.dataBytes());
       } catch (StoreException e) {
         // Part of the stored version is missing or damaged, so plan and read everything.
         first = planning.planAll();
@@ -138,7 +140,8 @@ this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now()
     return sizes;
   }
 
-  private CheckInResult store(Planning planning, ImagePlan plan, @Nullable VersionId derivedFrom, long dataBytes)
+  private CheckInResult store(
+      Planning planning, ImagePlan plan, @Nullable VersionId derivedFrom, long dataBytes)
       throws IOException {
     ReadProgress reads = ReadProgress.begin(progress, "checking in " + request.name(), dataBytes);
     int chunkSize = workspace.store().header().chunkSize();
@@ -162,7 +165,9 @@ this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now()
       context.unchanged().run();
       inserter.seal();
       reads.end();
- if (context.planOptions().equals(PlanOptions.exact())) { failed.save(imported.manifest(), planning.survey(), imported.places()); }
+      if (context.planOptions().equals(PlanOptions.exact())) {
+        failed.save(imported.manifest(), planning.survey(), imported.places());
+      }
       VersionCommit.Stored stored =
           stored(inserter, plan, imported, dataBytes(plan, imported, dataBytes));
       return request.keepFile()
@@ -217,7 +222,7 @@ this.failed = new FailedListings(workspace, PlanLimits.maxFiles(), Instant.now()
     }
     if (strategy == CheckInStrategy.INCREMENTAL) {
       base.rechunkNewlyListed(plan);
-return base.disk(plan, guides, inserter::known);
+      return base.disk(plan, guides, inserter::known);
     }
     inserter.allowLostReferences();
     return base.disk(plan, guides, _ -> true);

@@ -17,12 +17,17 @@ final class ReaderCheck {
         && now.stream().allMatch(place -> isSame(stored.place(place.place().name()), place));
   }
 
-  /** A place with a stored listing that opens but cannot be listed now, as with too little memory. */
-  static @Nullable PlacePlan lostListing(StoredImage stored, List<PlacePlan> surveyed, List<PlacePlan> listed) {
+  /**
+   * A place with a stored listing that opens but cannot be listed now, as with too little memory.
+   */
+  static @Nullable PlacePlan lostListing(
+      StoredImage stored, List<PlacePlan> surveyed, List<PlacePlan> listed) {
     for (int i = 0; i < surveyed.size(); i++) {
       if (surveyed.get(i).files() != null && listed.get(i).files() == null) {
         StoredPlace before = stored.place(listed.get(i).place().name());
-        if (before != null && before.fileSystem() != null) { return listed.get(i); }
+        if (before != null && before.fileSystem() != null) {
+          return listed.get(i);
+        }
       }
     }
     return null;

@@ -77,15 +77,21 @@ public final class Reindex {
     PlacePlan failed = ReaderCheck.lostListing(image, surveyed, plan.places());
     if (failed != null) {
       return unchanged(plan)
-          .withUnderstood(Understood.of(image, workspace.catalog().fileSystems(found.version().id())))
-          .withNote("%s was left unchanged, because %s would lose its file listing (%s)".formatted(found.name(), failed.place().name(), failed.problem()));
+          .withUnderstood(
+              Understood.of(image, workspace.catalog().fileSystems(found.version().id())))
+          .withNote(
+              "%s was left unchanged, because %s would lose its file listing (%s)"
+                  .formatted(found.name(), failed.place().name(), failed.problem()));
     }
-    if (ReaderCheck.isUpToDate(image, plan.places())) { return unchanged(plan); }
+    if (ReaderCheck.isUpToDate(image, plan.places())) {
+      return unchanged(plan);
+    }
     return store(plan, AttachmentBytes.of(workspace, image), /* keepIfComplete= */ false);
   }
 
   private CheckInResult unchanged(ImagePlan plan) {
-    ImageImport.Result same = new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
+    ImageImport.Result same =
+        new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
     return result(same, new InsertCounts(0, 0, 0, 0, 0));
   }
 
@@ -96,7 +102,9 @@ public final class Reindex {
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
   public void rebuild() throws IOException {
-    Planner planner = storedPlanner(); planner.survey(); store(planner.plan().withSectorBytes(sectorBytes()), attachments(), /* keepIfComplete= */ true);
+    Planner planner = storedPlanner();
+    planner.survey();
+    store(planner.plan().withSectorBytes(sectorBytes()), attachments(), /* keepIfComplete= */ true);
   }
 
   /** Imports possibly identical disks, and keeps the result only if it restores lost objects. */

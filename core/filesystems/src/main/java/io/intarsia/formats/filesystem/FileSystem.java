@@ -36,7 +36,9 @@ public interface FileSystem {
     return false;
   }
 
-  /** The number of inodes in use according to its own counters, which may be wrong; 0 if unknown. */
+  /**
+   * The number of inodes in use according to its own counters, which may be wrong; 0 if unknown.
+   */
   default long usedInodes() throws IOException {
     return 0;
   }

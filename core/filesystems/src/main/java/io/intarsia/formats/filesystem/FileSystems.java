@@ -14,6 +14,7 @@ import io.intarsia.formats.filesystem.xfs.XfsFileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The registry of file system readers. */
 public final class FileSystems {
@@ -34,7 +35,27 @@ public final class FileSystems {
           BtrfsFileSystem.READER,
           ReiserFileSystem.READER);
 
+  /** The types that the readers support, as {@code blkid} names them. */
+  private static final Set<String> TYPES =
+      Set.of(
+          "ext2",
+          "ext3",
+          "ext4",
+          "xfs",
+          "exfat",
+          "ntfs",
+          "udf",
+          "iso9660",
+          "vfat",
+          "squashfs",
+          "btrfs",
+          "reiserfs");
+
   private FileSystems() {}
+
+  public static boolean hasReader(String type) {
+    return TYPES.contains(type);
+  }
 
   /** The reader whose signature the source has. {@code Signatures} can name other types. */
   public static Optional<FileSystemReader> recognise(ByteSource source) throws IOException {

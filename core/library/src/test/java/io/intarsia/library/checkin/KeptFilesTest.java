@@ -106,6 +106,36 @@ class KeptFilesTest {
             .formatted(after, after));
   }
 
+  /** Deleting a run of names also removes boundaries between the parts of the stored directory. */
+  @Test
+  void changesInASplitDirectoryMatchAFullCheckIn() throws IOException {
+    Shell.run(
+        disks,
+        """
+        mkdir wide-tree; (cd wide-tree; seq 10000 15999 | xargs touch; mkdir 13000d; seq 9 > 13000d/f)
+        mke2fs -q -t ext4 -b 4096 -N 6500 -O ^has_journal -d wide-tree wide 6M
+        """);
+    Path store = disks.resolve("wide-store");
+    Path disk = disks.resolve("wide");
+    String id = create(store, disk);
+    for (String script :
+        List.of(
+            "echo set_inode_field 13000d/f mtime 1; echo set_inode_field 10000 mtime 1",
+            "echo mkdir 0; echo mkdir z",
+            "seq -f 'mknod %gx p' 10000 20 12000",
+            "seq -f 'rm %g' 10400 12900")) {
+      Shell.run(
+          disks,
+          "cp wide wide-before; (%s) | debugfs -w -f - wide > /dev/null 2>&1".formatted(script));
+      id = checkIn(store, id, disks.resolve("wide-before"), disk, -1, new AtomicBoolean());
+
+      Path reference = disks.resolve("wide-" + id);
+      assertThat(disk(new Stored(store, id)).partitions())
+          .as(script)
+          .isEqualTo(disk(new Stored(reference, create(reference, disk))).partitions());
+    }
+  }
+
   @Test
   void doesNotReadUnchangedDirectories() throws IOException {
     Path store = disks.resolve("little");

@@ -7,6 +7,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
@@ -25,6 +26,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -343,7 +345,8 @@ class KeptVolumesTest {
       Planner planner = new Planner(sources, PlanOptions.exact());
       planner.survey();
       return planner.plan(
-          new ChangedBase(workspace, Fingerprint.parse(base), given, null).reuseFinder());
+          new ChangedBase(workspace, Fingerprint.parse(base), given, null)
+              .reuseFinder(new FailedListings(workspace, 1, Instant.EPOCH)));
     }
   }
 

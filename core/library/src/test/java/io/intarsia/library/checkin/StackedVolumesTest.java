@@ -8,6 +8,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
 import io.intarsia.library.fixture.Seeded;
@@ -22,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -241,7 +243,7 @@ class StackedVolumesTest {
       planner.survey();
       var reuse =
           new ChangedBase(workspace, Fingerprint.parse(base.id()), changed(before, after), null)
-              .reuseFinder();
+              .reuseFinder(new FailedListings(workspace, 1, Instant.EPOCH));
       assertThat(planner.plan(reuse).contents().count()).isEqualTo(1);
     }
   }

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param failed whether the latest attempt had an error
  * @param lastGood the newest backup whose version is neither removed nor known to be damaged
  * @param lastError the most recent error, even if later attempts succeeded
- * @param warnings those of the latest attempt, and of any host that has skipped the VM since
+ * @param warnings those of the latest attempt, of any host that has skipped the VM since, and about
+ *     the last good backup
  * @param consistency that of the last good backup, such as {@code frozen}; null if unknown
  * @param listed when the list was read, by the clock that dates the backups; null from old servers
  * @param checks the latest check of each kind, except the one below, which old clients reject
  * @param offsiteVerified the latest verification of the off-site copies, or null
+ * @param missingListings those of the last good backup, each of which also has a warning
  */
 public record BackupStatus(
     String vm,
@@ -35,13 +37,46 @@ public record BackupStatus(
     @Nullable String consistency,
     @Nullable Instant listed,
     List<BackupCheck> checks,
-    @Nullable BackupCheck offsiteVerified) {
+    @Nullable BackupCheck offsiteVerified,
+    List<MissingListing> missingListings) {
 
   /** A nightly backup may be half a day late. */
   public static final Duration USUAL_MAX_AGE = Duration.ofHours(36);
 
   /** The difference tolerated between the clocks of hosts that share a store. */
   public static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
+
+  /** A status without missing listings. */
+  public BackupStatus(
+      String vm,
+      String uuid,
+      String host,
+      String image,
+      Instant tried,
+      boolean failed,
+      @Nullable GoodBackup lastGood,
+      @Nullable BackupError lastError,
+      List<String> warnings,
+      @Nullable String consistency,
+      @Nullable Instant listed,
+      List<BackupCheck> checks,
+      @Nullable BackupCheck offsiteVerified) {
+    this(
+        vm,
+        uuid,
+        host,
+        image,
+        tried,
+        failed,
+        lastGood,
+        lastError,
+        warnings,
+        consistency,
+        listed,
+        checks,
+        offsiteVerified,
+        List.of());
+  }
 
   /** A status whose off-site copies have not been verified. */
   public BackupStatus(

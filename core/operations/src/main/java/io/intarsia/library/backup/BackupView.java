@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Entries as a user sees them now, after images were renamed, removed, damaged or transferred. */
@@ -58,6 +59,7 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
       BackupEntry entry,
       List<BackupDetails> details,
       List<StoredCheck> checks,
+      MissingListings listings,
       DamageMarks marks,
       Catalog catalog,
       Instant now)
@@ -72,6 +74,7 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
         .forEach(each -> latest.put(each.check().kind(), each.check()));
     GoodBackup good = null;
     String consistency = null;
+    List<MissingListing> missing = List.of();
     List<Made> made = entry.made();
     for (int i = 0; i < made.size() && good == null; i++) {
       VersionId id = made.get(i).version();
@@ -79,6 +82,8 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
       if (image != null) {
         Instant time = time(made.subList(i, made.size()), now, warnings);
         good = new GoodBackup(image.name(), (int) id.number(), time);
+        missing = listings.of(Objects.requireNonNull(catalog.version(id)));
+        missing.forEach(each -> warnings.add(each.warning(image.name() + "@" + id.number())));
         for (BackupDetails each : details) {
           consistency = id.equals(each.version()) ? each.consistency() : consistency;
         }
@@ -102,7 +107,8 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
         consistency,
         now,
         List.copyOf(latest.values()),
-        offsiteVerified);
+        offsiteVerified,
+        missing);
   }
 
   /** Adds what an older release left: its last error, and its backups even if they are removed. */

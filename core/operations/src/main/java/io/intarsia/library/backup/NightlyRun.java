@@ -222,7 +222,9 @@ public record NightlyRun(
         vm.warnings(),
         vm.consistency(),
         vm.listed(),
-        vm.checks());
+        vm.checks(),
+        vm.offsiteVerified(),
+        vm.missingListings());
   }
 
   /** This run, as killed if it claims to be running on this host and its process is gone. */

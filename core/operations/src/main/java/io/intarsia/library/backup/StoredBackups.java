@@ -90,6 +90,17 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
 
   @Override
   public List<BackupStatus> list() throws IOException {
+    return list(/* isBrief= */ false);
+  }
+
+  /** Like {@link #list()}, but may omit the missing listings, which cost a read for each VM. */
+  public static List<BackupStatus> listBriefly(BackupRecords backups) throws IOException {
+    return backups instanceof StoredBackups stored
+        ? stored.list(/* isBrief= */ true)
+        : backups.list();
+  }
+
+  private List<BackupStatus> list(boolean isBrief) throws IOException {
     return workspaces.call(workspace -> {
       BackupFiles files = new BackupFiles(workspace);
       List<BackupEntry> entries = files.all();
@@ -102,11 +113,12 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       return workspace.read(catalog -> {
         var view = new BackupView(workspace.permissions(), catalog);
         List<BackupStatus> list = new ArrayList<>();
+        MissingListings listings = isBrief ? MissingListings.NONE : MissingListings.in(workspace);
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
             List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, ownChecks, marks, catalog, now));
+            list.add(view.status(entry, own, ownChecks, listings, marks, catalog, now));
           }
         }
         runs.forEach(run -> list.replaceAll(run::applyTo));

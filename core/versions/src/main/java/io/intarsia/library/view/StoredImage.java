@@ -48,6 +48,11 @@ public record StoredImage(
     return new StoredImage(disks, places, fileSystem(objects, image.attachments()));
   }
 
+  /** The places of a known type that may hold files, but have no listing. */
+  public List<StoredPlace> unlisted() {
+    return UnreadPlaces.unlisted(this);
+  }
+
   public @Nullable StoredPlace place(String name) {
     return places.stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
   }

@@ -44,6 +44,14 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
     return EFI_TYPES.contains(place.type()) || HELPER_TYPES.contains(place.type());
   }
 
+  /** A container without a problem has its volumes listed as places of their own. */
+  static List<StoredPlace> unlisted(StoredImage image) {
+    return image.places().stream()
+        .filter(place -> place.fileSystem() == null && place.signature() != null)
+        .filter(place -> place.problem() != null && !holdsNoFiles(image, place))
+        .toList();
+  }
+
   List<UnreadPlace> find() throws IOException {
     List<UnreadPlace> found = new ArrayList<>();
     for (StoredDisk disk : image.disks()) {
@@ -89,7 +97,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
 
   private @Nullable UnreadPlace withoutFiles(StoredPlace place) throws IOException {
     String reason = problem(place);
-    if (holdsNoFiles(place)) {
+    if (holdsNoFiles(image, place)) {
       return null;
     }
     if (reason.isEmpty()) {
@@ -100,7 +108,9 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
       reason = "it holds unrecognized data, which may be encrypted";
     }
     boolean mayBeRoot =
-        place.kind() != StoredPlace.Kind.FILE && !isBootPartition(place) && !isOnHybridIso(place);
+        place.kind() != StoredPlace.Kind.FILE
+            && !isBootPartition(place)
+            && !isOnHybridIso(image, place);
     return unread(place.name(), mayBeRoot ? Kind.POSSIBLE_ROOT : Kind.OTHER, reason);
   }
 
@@ -113,7 +123,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
     return NOT_DROPPED.matcher(text).replaceFirst("").replace("; stored as blocks", "");
   }
 
-  private boolean holdsNoFiles(StoredPlace place) {
+  private static boolean holdsNoFiles(StoredImage image, StoredPlace place) {
     String signature = place.signature();
     if (signature == null || signature.equals("crypto_LUKS")) { // swap is often encrypted
       return PartitionTypes.holdsNoFiles(place.type())
@@ -122,11 +132,11 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
               && place.name().matches("(?i).*/(lv[_-]?)?swap[_-]?\\d*"));
     }
     return Signatures.holdsNoFiles(signature)
-        || (signature.equals("iso9660") && isOnHybridIso(place));
+        || (signature.equals("iso9660") && isOnHybridIso(image, place));
   }
 
   /** Whether the place is a partition of a disk that was read as one file system. */
-  private boolean isOnHybridIso(StoredPlace place) {
+  private static boolean isOnHybridIso(StoredImage image, StoredPlace place) {
     StoredPlace whole = image.place(place.disk() == 0 ? "p0" : "d" + place.disk() + "/p0");
     return place.kind() == StoredPlace.Kind.PARTITION
         && whole != null

@@ -6,6 +6,7 @@ import io.intarsia.backup.take.ImageName;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Records the outcomes of backups in the store's backup list. */
@@ -21,6 +22,10 @@ public final class BackupRecorder {
     }
     BackupResult result = outcome.result();
     List<BackupResult.Disk> disks = result == null ? List.of() : result.disks();
+    List<String> warnings = new ArrayList<>(outcome.warnings());
+    if (result != null) {
+      warnings.removeAll(result.listingWarnings()); // the list derives them from the version
+    }
     library
         .backups()
         .report(
@@ -31,7 +36,7 @@ public final class BackupRecorder {
                 outcome.image().isEmpty() ? ImageName.of(library, outcome.vm()) : outcome.image(),
                 result == null ? null : result.version().version(),
                 outcome.error(),
-                outcome.warnings(),
+                warnings,
                 result == null ? null : result.consistency().key(),
                 millis,
                 disks.stream().mapToLong(BackupResult.Disk::readBytes).sum()));

@@ -6,6 +6,7 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -34,7 +35,7 @@ record KnownVms(
 
   /** All matching VMs, and possibly others. */
   List<KnownVm> search() throws IOException {
-    List<BackupStatus> list = library.backups().list();
+    List<BackupStatus> list = StoredBackups.listBriefly(library.backups());
     List<String> uuids =
         list.stream()
             .filter(vm ->

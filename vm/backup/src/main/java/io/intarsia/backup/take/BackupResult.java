@@ -8,10 +8,16 @@ import org.jspecify.annotations.Nullable;
  * A stored backup.
  *
  * @param disks in the order of the version
+ * @param listingWarnings about missing file listings. They are not recorded with the attempt,
+ *     because reindexing may add the listings
  * @param error why cleaning up failed afterwards; normally null
  */
 public record BackupResult(
-    CheckInResult version, Consistency consistency, List<Disk> disks, @Nullable String error) {
+    CheckInResult version,
+    Consistency consistency,
+    List<Disk> disks,
+    List<String> listingWarnings,
+    @Nullable String error) {
 
   public enum Consistency {
     OFF("off", "while it was off"),
@@ -48,10 +54,10 @@ public record BackupResult(
   public record Disk(String target, long sizeBytes, long readBytes, @Nullable String whyInFull) {}
 
   BackupResult withDamageFound() {
-    return new BackupResult(version.withDamageFound(), consistency, disks, error);
+    return new BackupResult(version.withDamageFound(), consistency, disks, listingWarnings, error);
   }
 
   BackupResult withError(@Nullable String text) {
-    return new BackupResult(version, consistency, disks, text);
+    return new BackupResult(version, consistency, disks, listingWarnings, text);
   }
 }

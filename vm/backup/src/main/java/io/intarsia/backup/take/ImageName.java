@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,7 +59,9 @@ public final class ImageName {
       return false;
     }
     List<BackupStatus> listed =
-        library.backups().list().stream().filter(each -> each.image().equals(image)).toList();
+        StoredBackups.listBriefly(library.backups()).stream()
+            .filter(each -> each.image().equals(image))
+            .toList();
     return !listed.isEmpty()
         && listed.stream().allMatch(each -> each.uuid().equalsIgnoreCase(vm.uuid()));
   }

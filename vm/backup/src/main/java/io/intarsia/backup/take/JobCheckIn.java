@@ -7,18 +7,25 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.checkin.Understood;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +90,36 @@ record JobCheckIn(
       long readBytes = bytes.readBytes() - probedBytes.get(read.size());
       read.add(new BackupResult.Disk(disk.target(), bytes.size(), readBytes, why));
     }
-    return new BackupResult(version, consistency, read, null);
+    List<String> listingWarnings = listingWarnings(version);
+    listingWarnings.forEach(progress::note);
+    return new BackupResult(version, consistency, read, listingWarnings, null);
+  }
+
+  private List<String> listingWarnings(CheckInResult version) {
+    ImageReference stored = new ImageReference(version.image(), version.version());
+    Map<String, String> warnings = new LinkedHashMap<>();
+    for (Understood place : version.understood()) {
+      if (place.files() == 0 && place.filesystem() != null && place.problem() != null) {
+        var missing = new MissingListing(place.place(), place.filesystem(), place.problem());
+        warnings.put(place.place(), missing.warning(stored.toString()));
+      }
+    }
+    if (warnings.isEmpty()) {
+      return List.of();
+    }
+    try {
+      // Some places, such as encrypted swap, have no files to list.
+      warnings
+          .keySet()
+          .retainAll(
+              Coverage.of(library).ofVersion(stored).stream()
+                  .filter(Unexamined::isUnread)
+                  .map(Unexamined::partition)
+                  .toList());
+    } catch (IOException e) {
+      // The server may be too old to tell. The backup is stored, and must not fail for this.
+    }
+    return List.copyOf(warnings.values());
   }
 
   private void warnOfPlaintext() {

@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class OtherHost {
     List<VersionSummary> unreadable = new ArrayList<>();
     LastBackup last = LastBackup.find(library, image, vm, unreadable::add);
     String stored = last == null ? "" : last.machine().origin().host();
-    for (BackupStatus listed : library.backups().list()) {
+    for (BackupStatus listed : StoredBackups.listBriefly(library.backups())) {
       GoodBackup good = listed.lastGood();
       if (!listed.uuid().equalsIgnoreCase(vm.uuid())) {
         continue;

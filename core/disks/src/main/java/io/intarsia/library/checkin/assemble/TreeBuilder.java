@@ -159,8 +159,7 @@ final class TreeBuilder {
           !steps.isEmpty();
           steps = tree.next()) {
         for (TreeReader.Found step : steps) {
-          finished =
-              step == null ? leave() : enterOrAdd(step);
+          finished = step == null ? leave() : enterOrAdd(step);
         }
       }
       return Objects.requireNonNull(finished);
@@ -172,14 +171,12 @@ final class TreeBuilder {
     if (found.inode().type() == FileType.DIRECTORY) {
       directories++;
       KeptDirectory stored = kept == null ? null : kept.directory(found.inode().number());
- open.push(new OpenDirectory(bounded, new DirectoryMerge(sink, stored), openBytes()));
+      open.push(new OpenDirectory(bounded, new DirectoryMerge(sink, stored), openBytes()));
     } else {
       add(bounded);
     }
     return null;
   }
-
-  
 
   private TreeReader.Found bounded(TreeReader.Found found) {
     if (found.xattrs().isEmpty() || openBytes() + found.heldBytes() <= MAX_OPEN_BYTES) {

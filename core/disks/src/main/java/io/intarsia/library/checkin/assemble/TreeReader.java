@@ -42,10 +42,9 @@ final class TreeReader {
   }
 
   /** An entry with its inode data. The root's name is empty; only links have a target. */
-  record Found(byte[] name, Inode inode, List<Xattr> xattrs, byte @Nullable [] target)
-      {
- /** The size of the fields that have no limit of their own. */
- int heldBytes() {
+  record Found(byte[] name, Inode inode, List<Xattr> xattrs, byte @Nullable [] target) {
+    /** The size of the fields that have no limit of their own. */
+    int heldBytes() {
       return name.length + bytesOf(xattrs) + (target == null ? 0 : target.length);
     }
 
@@ -57,7 +56,7 @@ final class TreeReader {
   private record Child(byte[] name, long number) {}
 
   /** A directory that is partly visited. */
-  private record OpenDirectory( Iterator<Child> children, long nameBytes) {}
+  private record OpenDirectory(Iterator<Child> children, long nameBytes) {}
 
   private final FileSystem fs;
   private final @Nullable KeptFiles kept;
@@ -80,7 +79,7 @@ final class TreeReader {
     while (!open.isEmpty()) {
       OpenDirectory top = open.element();
       if (top.children.hasNext()) {
-        child( top.children.next(), visitor);
+        child(top.children.next(), visitor);
       } else {
         nameBytes -= open.pop().nameBytes;
         visitor.step(null);
@@ -88,7 +87,7 @@ final class TreeReader {
     }
   }
 
-  private void child( Child child, Visitor visitor) throws IOException {
+  private void child(Child child, Visitor visitor) throws IOException {
     Found found;
     try {
       found = found(child.name, fs.inode(child.number));
@@ -110,7 +109,7 @@ final class TreeReader {
     visitor.step(directory);
     long before = nameBytes;
     Iterator<Child> children = children(directory.inode).iterator();
-    open.push(new OpenDirectory( children, nameBytes - before));
+    open.push(new OpenDirectory(children, nameBytes - before));
   }
 
   private void hold(byte[] name) throws MalformedException {
@@ -124,7 +123,10 @@ final class TreeReader {
   private List<Child> children(Inode directory) throws IOException {
     List<Child> children = new ArrayList<>();
     try {
-      KeptFiles.list(kept, fs, directory,
+      KeptFiles.list(
+          kept,
+          fs,
+          directory,
           (name, number) -> {
             hold(name);
             children.add(new Child(name, number));

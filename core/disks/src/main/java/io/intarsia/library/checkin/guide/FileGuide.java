@@ -34,7 +34,7 @@ public final class FileGuide {
   private final FileNames names;
   private final Map<Integer, Fingerprint> roots;
   private final Map<Fingerprint, List<DirectoryEntry>> predecessors;
- private final int chunkSize;
+  private final int chunkSize;
   private final Map<Integer, Entries> directories = new HashMap<>();
   private int entryCount;
   private int readCount;
@@ -73,11 +73,16 @@ public final class FileGuide {
    * @param roots the version's root directories, keyed by the root numbers in {@code names}
    * @param predecessors for some stored directories, the only entries that are worth considering
    */
-  public FileGuide(ObjectSource objects, FileNames names, Map<Integer, Fingerprint> roots, Map<Fingerprint, List<DirectoryEntry>> predecessors, int chunkSize) {
+  public FileGuide(
+      ObjectSource objects,
+      FileNames names,
+      Map<Integer, Fingerprint> roots,
+      Map<Fingerprint, List<DirectoryEntry>> predecessors,
+      int chunkSize) {
     this.objects = objects;
     this.names = names;
     this.roots = Map.copyOf(roots);
-this.predecessors = predecessors;
+    this.predecessors = predecessors;
     this.chunkSize = chunkSize;
   }
 
@@ -87,7 +92,8 @@ this.predecessors = predecessors;
           throw new IllegalStateException("unexpected request for " + fingerprint);
         },
         new FileNames(),
-        Map.of(), Map.of(),
+        Map.of(),
+        Map.of(),
         1);
   }
 
@@ -174,7 +180,11 @@ this.predecessors = predecessors;
     }
     Entries read = new Entries();
     List<DirectoryEntry> selected = predecessors.get(stored);
- if (selected == null) { DirectoryObject.read(objects, stored, read::add); } else { selected.forEach(read::add); }
+    if (selected == null) {
+      DirectoryObject.read(objects, stored, read::add);
+    } else {
+      selected.forEach(read::add);
+    }
     entryCount += read.exact.size();
     readCount += read.count;
     disabled = readCount > MAX_READ;

@@ -45,7 +45,8 @@ public final class BaseLayout {
    * @param contents its regular files according to the catalog; null if unknown
    */
   record Indexed(
-      @Nullable Fingerprint manifest, @Nullable String problem,
+      @Nullable Fingerprint manifest,
+      @Nullable String problem,
       @Nullable Long contents,
       List<PlaceEntry.InFile> nested) {}
 
@@ -76,7 +77,8 @@ public final class BaseLayout {
         Partition at = entry.partition();
         PlaceEntry.Area area = new PlaceEntry.Area(disk.number(), at.offset());
         if (entry.fileSystem() != null || entry.problem() != null) {
-          add(List.of(new PlaceEntry.Segment(at.length(), at.length(), List.of(area))),
+          add(
+              List.of(new PlaceEntry.Segment(at.length(), at.length(), List.of(area))),
               new Indexed(
                   entry.fileSystem(),
                   entry.problem(),

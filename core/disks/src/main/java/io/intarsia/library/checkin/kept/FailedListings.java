@@ -33,8 +33,8 @@ public final class FailedListings {
   private static final Duration RETRY_INTERVAL = Duration.ofDays(30);
 
   private final Workspace workspace;
-  private final long maxFiles;
   private final Instant now;
+  private long maxFiles;
 
   /** The failures of the base version, by {@link #identity}. */
   private final Map<String, Attempt> earlier = new HashMap<>();
@@ -52,6 +52,11 @@ public final class FailedListings {
     this.now = now;
   }
 
+  /** Accounts for memory that other jobs have taken while the files were being listed. */
+  public void lowerLimit(long files) {
+    maxFiles = Math.min(maxFiles, files);
+  }
+
   /** Reads what was saved for the base version. */
   public void load(Fingerprint manifest) throws IOException {
     DerivedFacts facts = workspace.facts();
@@ -66,7 +71,7 @@ public final class FailedListings {
   /** Whether a file system's listing has failed in the base version, under no worse conditions. */
   public boolean wouldFailAgain(PlacePlan.FilePlan files) throws IOException {
     Attempt last = earlier.get(identity(files));
-    return last != null && !isWorthRetrying(last, attempt(files));
+    return last != null && !isWorthRetrying(last, attempt(files, maxFiles));
   }
 
   private static boolean isWorthRetrying(Attempt last, Attempt next) {
@@ -78,16 +83,21 @@ public final class FailedListings {
   public void save(Fingerprint manifest, List<PlacePlan> surveyed, List<PlacePlan> listed)
       throws IOException {
     BodyWriter body = new BodyWriter();
+    long filesBefore = 0;
     for (int i = 0; i < surveyed.size(); i++) {
       PlacePlan.FilePlan files = surveyed.get(i).files();
       if (files != null && listed.get(i).problem() != null) {
         String identity = identity(files);
         Attempt last = earlier.get(identity);
-        Attempt next = attempt(files);
+        // A first attempt has shared the memory with file systems that the next one may keep.
+        Attempt next =
+            attempt(files, last == null ? Math.max(1, maxFiles - filesBefore) : maxFiles);
         Attempt saved = last == null || isWorthRetrying(last, next) ? next : last;
         Texts.write(body, identity);
         body.varint(saved.maxFiles).varint(saved.usedInodes).signed(saved.epochSecond);
       }
+      PlacePlan.FilePlan done = listed.get(i).files();
+      filesBefore += done != null && done.kept() == null ? done.fileCount() : 0;
     }
     if (body.length() > 0) {
       DerivedFacts facts = workspace.facts();
@@ -106,11 +116,11 @@ public final class FailedListings {
     }
   }
 
-  private Attempt attempt(PlacePlan.FilePlan files) throws IOException {
+  private Attempt attempt(PlacePlan.FilePlan files, long limit) throws IOException {
     try {
-      return new Attempt(maxFiles, files.fileSystem().usedInodes(), now.getEpochSecond());
+      return new Attempt(limit, files.fileSystem().usedInodes(), now.getEpochSecond());
     } catch (MalformedException | UnsupportedException | OutOfRangeException | RuntimeException e) {
-      return new Attempt(maxFiles, 0, now.getEpochSecond());
+      return new Attempt(limit, 0, now.getEpochSecond());
     }
   }
 }

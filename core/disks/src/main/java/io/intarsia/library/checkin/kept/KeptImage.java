@@ -40,7 +40,7 @@ public final class KeptImage {
   private final ObjectSource objects;
   private final BaseLayout base;
   private final FailedListings failed;
-private final ByteSource stored;
+  private final ByteSource stored;
   private final RangeList changed;
   private final RangeCollector remapped = new RangeCollector();
 
@@ -48,9 +48,15 @@ private final ByteSource stored;
   private final RangeCollector old = new RangeCollector();
 
   /** Both {@code stored} and {@code changed} use the address space of the new image. */
-  public KeptImage(ObjectSource objects, BaseLayout base, FailedListings failed, ByteSource stored, RangeList changed) {
+  public KeptImage(
+      ObjectSource objects,
+      BaseLayout base,
+      FailedListings failed,
+      ByteSource stored,
+      RangeList changed) {
     this.objects = objects;
-    this.base = base; this.failed = failed;
+    this.base = base;
+    this.failed = failed;
     this.stored = stored;
     this.changed = changed;
   }
@@ -85,9 +91,13 @@ private final ByteSource stored;
       PlacePlan.FilePlan files, VolumeMap map, BaseLayout.Located before) throws IOException {
     BaseLayout.Indexed indexed = before.indexed();
     String problem = indexed.problem();
-    if (problem != null && !failed.wouldFailAgain(files)) { return null; }
+    if (problem != null && !failed.wouldFailAgain(files)) {
+      return null;
+    }
     Fingerprint manifest = indexed.manifest();
-    if (manifest == null) { return KeptFiles.asBlocks(Objects.requireNonNull(problem)); }
+    if (manifest == null) {
+      return KeptFiles.asBlocks(Objects.requireNonNull(problem));
+    }
     try {
       FileSystemManifest known = FileSystemManifest.get(objects, manifest);
       if (!known.reader().equals(files.readerVersion())) {

@@ -10,6 +10,7 @@ import io.intarsia.library.checkin.plan.DirectoryParts;
 import io.intarsia.library.checkin.plan.KeptDirectory;
 import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.NameChanges;
+import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
@@ -46,7 +47,7 @@ final class KeptTree {
   private final FileSystem before;
   private final FileSystemChanges changes;
   private final KeptFiles kept = KeptFiles.some();
-  
+
   /** In inode order, because the stored metadata of neighbors shares its frames. */
   private final Queue<DirectoryPair> common =
       new PriorityQueue<>(Comparator.comparingLong(pair -> pair.now.number()));
@@ -56,9 +57,9 @@ final class KeptTree {
 
   private long files;
   private long directories;
-  
+
   /** How many more names fit into memory. Beyond that, everything is listed again. */
-  private int namesLeft = 1 << 21;
+  private int namesLeft = PlanLimits.maxFiles();
 
   /** A directory that exists in both versions and has changes in or below it. */
   private record DirectoryPair(Inode now, Inode before, Fingerprint stored) {}
@@ -104,7 +105,8 @@ final class KeptTree {
       throw new MalformedException(now.type(), "a directory is hard-linked");
     }
     NameChanges names =
-        new NameComparison(now, changes, namesLeft).compare(directory.now, before, directory.before);
+        new NameComparison(now, changes, namesLeft)
+            .compare(directory.now, before, directory.before);
     namesLeft -= names.added().size() + names.removed().size();
     DirectoryParts parts = new DirectoryParts(objects, directory.stored);
     BitSet touched = new BitSet();
@@ -164,15 +166,14 @@ final class KeptTree {
   private void subtractSubtree(Fingerprint directory) throws IOException {
     ArrayDeque<Fingerprint> removed = new ArrayDeque<>();
     removed.push(directory);
-    while (!removed.isEmpty() ) {
- if (--directories < 0) {
- throw new InvalidObjectException("a file system has more directories than it counts");
- }
+    while (!removed.isEmpty()) {
+      if (--directories < 0) {
+        throw new InvalidObjectException("a file system has more directories than it counts");
+      }
       DirectoryObject.read(
           objects,
           removed.pop(),
           entry -> {
-            
             if (entry.type() == FileType.FILE) {
               files--;
             } else if (entry.type() == FileType.DIRECTORY) {

@@ -35,7 +35,8 @@ record KeptWhole(ObjectSource objects) {
       nested.add(new KeptFiles.Nested(entry.path(), file, nested(fs, file, entry)));
     }
     long contents = indexed.contents() != null ? indexed.contents() : contents(known);
-    return KeptFiles.all(Objects.requireNonNull(indexed.manifest()), contents, nested, indexed.problem());
+    return KeptFiles.all(
+        Objects.requireNonNull(indexed.manifest()), contents, nested, indexed.problem());
   }
 
   private @Nullable KeptFiles nested(FileSystem fs, Inode file, PlaceEntry.InFile entry)
@@ -58,11 +59,13 @@ record KeptWhole(ObjectSource objects) {
     for (byte[] name : EntryNames.split(path)) {
       List<Long> found = new ArrayList<>();
       if (inode.type() == FileType.DIRECTORY) {
-        fs.list(inode, (each, number) -> {
-          if (Arrays.equals(each, name)) {
-            found.add(number);
-          }
-        });
+        fs.list(
+            inode,
+            (each, number) -> {
+              if (Arrays.equals(each, name)) {
+                found.add(number);
+              }
+            });
       }
       if (found.size() != 1) {
         return null;

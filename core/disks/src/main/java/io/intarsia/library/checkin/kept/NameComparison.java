@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Compares the entries of one directory in two states. Only the earlier ones are held in memory. */
+/**
+ * Compares the entries of one directory in two states. Only the earlier ones are held in memory.
+ */
 final class NameComparison {
   private static final long FNV_OFFSET = 0xCBF29CE484222325L;
   private static final long FNV_PRIME = 0x100000001B3L;

@@ -12,18 +12,16 @@ import java.util.Map;
 /** The parts of a stored directory. One that is not split is its only part. Not thread-safe. */
 public final class DirectoryParts {
   private final ObjectSource objects;
-  
+
   private final List<Fingerprint> parts;
   private final Map<Integer, byte[]> firstNames = new HashMap<>();
 
   public DirectoryParts(ObjectSource objects, Fingerprint directory) throws IOException {
     this.objects = objects;
-    
+
     List<Fingerprint> split = DirectoryObject.parts(objects.get(directory));
     this.parts = split == null ? List.of(directory) : split;
   }
-
-  
 
   public int count() {
     return parts.size();

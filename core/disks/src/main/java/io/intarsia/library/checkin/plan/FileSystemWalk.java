@@ -116,8 +116,6 @@ final class FileSystemWalk {
     }
   }
 
-  
-
   private void submit() throws IOException {
     List<PrefetchedInode.Entry> entries = batch;
     if (!entries.isEmpty()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptFiles {
   private final @Nullable Fingerprint whole;
-private final @Nullable String problem;
+  private final @Nullable String problem;
   private final Map<Long, KeptDirectory> changed = new HashMap<>();
   private final Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
   private List<List<byte[]>> hardLinks = List.of();
@@ -29,18 +29,25 @@ private final @Nullable String problem;
   /** A file that holds a file system, whose {@code files} are null if they must be listed. */
   public record Nested(byte[] path, Inode inode, @Nullable KeptFiles files) {}
 
-  private KeptFiles(@Nullable Fingerprint whole, @Nullable String problem) { this.whole = whole; this.problem = problem;
+  private KeptFiles(@Nullable Fingerprint whole, @Nullable String problem) {
+    this.whole = whole;
+    this.problem = problem;
   }
 
   /** Starts with no kept files. */
   public static KeptFiles some() {
-    return new KeptFiles(null, null); }
+    return new KeptFiles(null, null);
+  }
 
   /** A file system that remains unlisted, for the reason that the stored version gives. */
-  public static KeptFiles asBlocks(String problem) { return new KeptFiles(null, problem); }
+  public static KeptFiles asBlocks(String problem) {
+    return new KeptFiles(null, problem);
+  }
 
   /** An unchanged file system, given the fingerprint of its manifest. */
-  public static KeptFiles all(Fingerprint manifest, long contents, List<Nested> nested, @Nullable String problem) { KeptFiles all = new KeptFiles(manifest, problem);
+  public static KeptFiles all(
+      Fingerprint manifest, long contents, List<Nested> nested, @Nullable String problem) {
+    KeptFiles all = new KeptFiles(manifest, problem);
     all.contents = contents;
     all.nested = nested;
     return all;
@@ -57,7 +64,9 @@ private final @Nullable String problem;
   }
 
   /** The problem of a file system that is not listed again, or null. */
-  @Nullable String problem() { return problem; }
+  @Nullable String problem() {
+    return problem;
+  }
 
   /** Keeps the unchanged entries of a directory, with all that is below them. */
   public void keep(long inode, KeptDirectory directory) {

@@ -161,8 +161,11 @@ final class PlaceReader {
       PlacePlan.FilePlan all =
           new PlacePlan.FilePlan(
               files.fileSystem(), files.readerVersion(), files.contentOf(), kept.contents(), kept);
-      return new PlacePlan(opened.place(), opened.signature(), all, kept.problem()); }
- if (kept != null && kept.problem() != null) { return new PlacePlan(opened.place(), opened.signature(), null, kept.problem()); }
+      return new PlacePlan(opened.place(), opened.signature(), all, kept.problem());
+    }
+    if (kept != null && kept.problem() != null) {
+      return new PlacePlan(opened.place(), opened.signature(), null, kept.problem());
+    }
     int claimsBefore = state.claims().size();
     int contentsBefore = state.contents().count();
     Place place = opened.place();
