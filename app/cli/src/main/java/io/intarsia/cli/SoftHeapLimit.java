@@ -4,6 +4,7 @@ import io.intarsia.bytes.Budget;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,11 +16,14 @@ import java.util.concurrent.TimeUnit;
 final class SoftHeapLimit implements Runnable {
   private static final long CHECK_IN_BYTES = 112L << 20;
 
-  /** A backup also keeps the metadata of the VM's file systems. */
-  private static final long BACKUP_BYTES = 224L << 20;
+  /** Room for the caches of a command that reads stored disks, or of a backup. */
+  private static final long DEFAULT_BYTES = 224L << 20;
 
-  /** Servers keep a larger cache, and frequent pauses would stall their VMs. */
-  private static final long DEFAULT_BYTES = 360L << 20;
+  /** Frequent pauses would stall the VMs that a server's disks belong to. */
+  private static final long SERVER_BYTES = 360L << 20;
+
+  private static final List<String> SERVERS =
+      List.of("serve", "nbd", "node", "mount", "run", "test-boot");
 
   /** The young generation, as in jvm.options. */
   private static final long YOUNG_BYTES = 24L << 20;
@@ -27,7 +31,7 @@ final class SoftHeapLimit implements Runnable {
   /** Up to this much live data, a full collection is cheap. */
   private static final long CHEAP_BYTES = 136L << 20;
 
-  private static final long GARBAGE_BYTES_PER_THREAD = 8L << 20;
+  private static final long GARBAGE_BYTES_PER_THREAD = 2L << 20;
   private static final long MIN_WAIT_MILLIS = 20;
   private static final long MAX_WAIT_MILLIS = 1000;
   private static final long MIN_SHRINK_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -47,8 +51,8 @@ final class SoftHeapLimit implements Runnable {
   static void startFor(String[] args) {
     List<String> words = List.of(args);
     boolean isCheckIn = words.contains("checkin") || words.contains("commit");
-    long floor =
-        words.contains("backup") ? BACKUP_BYTES : isCheckIn ? CHECK_IN_BYTES : DEFAULT_BYTES;
+    boolean isServer = !Collections.disjoint(words, SERVERS);
+    long floor = isCheckIn ? CHECK_IN_BYTES : isServer ? SERVER_BYTES : DEFAULT_BYTES;
     Thread.ofPlatform().daemon().name("soft heap limit").start(new SoftHeapLimit(floor));
   }
 
@@ -96,7 +100,7 @@ final class SoftHeapLimit implements Runnable {
     long live = used();
     long garbage =
         YOUNG_BYTES
-            + Math.max(0, live - CHEAP_BYTES) / 2
+            + Math.max(0, live - CHEAP_BYTES) / 4
             + (live < CHEAP_BYTES ? 0 : Budget.threads() * GARBAGE_BYTES_PER_THREAD);
     limitBytes = Math.max(floorBytes, live + garbage);
     collectedNanos = System.nanoTime();
