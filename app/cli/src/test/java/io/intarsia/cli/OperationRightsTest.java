@@ -36,6 +36,7 @@ import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
@@ -322,6 +323,20 @@ class OperationRightsTest {
         READER,
         "Library.compare(PathReference,PathReference)",
         user -> user.library.compare(path("open:/"), path("secret:/")));
+    addRule(
+        READER,
+        "Inspection.quickSoftware(ImageReference)",
+        user -> Inspection.of(user.library).quickSoftware(SECRET));
+    addRule(
+        READER,
+        "Inspection.differences(ImageReference,ImageReference,List,Visitor)",
+        user -> Inspection.of(user.library).differences(OPEN, SECRET, List.of(), _ -> {}));
+    addRule(
+        READER,
+        "Inspection.differencesBelow(PathReference,PathReference,List,Visitor)",
+        user ->
+            Inspection.of(user.library)
+                .differencesBelow(path("open:/"), path("secret:/"), List.of(), _ -> {}));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
     addRule(
@@ -1171,6 +1186,7 @@ class OperationRightsTest {
             Contents.class,
             SpaceService.class,
             Coverage.class,
+            Inspection.class,
             RecoveryService.class,
             PublishService.class,
             BackupRecords.class)) {

@@ -7,8 +7,8 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
-import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -147,12 +147,15 @@ final class CompareCommand extends LibraryCommand {
   private void compareFiles(Library library) throws IOException {
     PathReference left = a.get().path;
     PathReference right = b.get().path;
-    Comparison comparison =
-        left == null || right == null
-            ? library.compare(a.get().image, b.get().image)
-            : library.compare(left, right);
-    printResult(
-        json -> ComparisonReport.json(json, comparison),
-        text -> ComparisonReport.text(text, comparison, all.get()));
+    Inspection inspection = Inspection.of(library);
+    ComparisonReport report =
+        new ComparisonReport((groups, visitor) -> {
+          if (left == null || right == null) {
+            inspection.differences(a.get().image, b.get().image, groups, visitor);
+          } else {
+            inspection.differencesBelow(left, right, groups, visitor);
+          }
+        });
+    printResult(report::json, text -> report.text(text, all.get()));
   }
 }

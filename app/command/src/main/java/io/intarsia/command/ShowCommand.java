@@ -6,6 +6,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
@@ -30,7 +31,8 @@ final class ShowCommand extends LibraryCommand {
     VersionDetails details = library.show(image.get());
     VersionSummary version = details.summary();
     InstalledSoftware software =
-        library.software(new ImageReference(version.image(), version.version()));
+        Inspection.of(library)
+            .quickSoftware(new ImageReference(version.image(), version.version()));
     ImageSummary imageSummary = library.image(version.image());
     warnOfUnlisted(library, details);
     printResult(

@@ -261,7 +261,10 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library does not support sending files");
   }
 
-  /** Lists the files that were added, removed or modified in {@code b} relative to {@code a}. */
+  /**
+   * Lists the files that were added, removed or modified in {@code b} relative to {@code a}. The
+   * result holds all their paths in memory.
+   */
   Comparison compare(ImageReference a, ImageReference b) throws IOException;
 
   /**

@@ -26,7 +26,6 @@ import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.Comparison;
-import io.intarsia.library.compare.FoundDifferences;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.StoredCoverage;
 import io.intarsia.library.damage.KnownDamage;
@@ -57,6 +56,8 @@ import io.intarsia.library.history.UserRename;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.history.VersionNotes;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.inspection.Inspection;
+import io.intarsia.library.inspection.StoredInspection;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.live.StoredLiveRecords;
@@ -161,6 +162,7 @@ final class LocalLibrary
     implements Library,
         SpaceService.Provider,
         Coverage.Provider,
+        Inspection.Provider,
         StableFiles.Provider,
         LocalPublications.LocalProvider,
         RecoveryService.Provider,
@@ -379,6 +381,11 @@ final class LocalLibrary
   }
 
   @Override
+  public Inspection inspection() {
+    return new StoredInspection(workspaces);
+  }
+
+  @Override
   public Coverage coverage() {
     return new StoredCoverage(workspaces);
   }
@@ -465,34 +472,26 @@ final class LocalLibrary
 
   @Override
   public Comparison compare(ImageReference a, ImageReference b) throws IOException {
-    FoundDifferences found = new FoundDifferences();
-    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b, found));
-    return found.result();
+    return workspaces.call(workspace -> CompareVersions.compare(workspace, a, b).result());
   }
 
   @Override
   public Comparison compare(PathReference a, PathReference b) throws IOException {
-    FoundDifferences found = new FoundDifferences();
-    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b, found));
-    return found.result();
+    return workspaces.call(workspace -> CompareVersions.compare(workspace, a, b).result());
   }
 
   @Override
   public void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException {
-    workspaces.run(workspace -> {
-      PatchVersions patch = new PatchVersions();
-      CompareVersions.compare(workspace, a, b, patch);
-      patch.visit(workspace.store().reader(), visitor);
-    });
+    workspaces.run(workspace ->
+        PatchVersions.visit(
+            CompareVersions.compare(workspace, a, b), workspace.store().reader(), visitor));
   }
 
   @Override
   public void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
-    workspaces.run(workspace -> {
-      PatchVersions patch = new PatchVersions();
-      CompareVersions.compare(workspace, a, b, patch);
-      patch.visit(workspace.store().reader(), visitor);
-    });
+    workspaces.run(workspace ->
+        PatchVersions.visit(
+            CompareVersions.compare(workspace, a, b), workspace.store().reader(), visitor));
   }
 
   @Override

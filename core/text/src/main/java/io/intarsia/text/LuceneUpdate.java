@@ -9,9 +9,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
 import org.apache.lucene.document.BinaryDocValuesField;
@@ -136,14 +134,14 @@ final class LuceneUpdate implements TextIndex.Update {
 
   @Override
   public void retain(FingerprintSet contents) throws IOException {
-    List<Term> removed = new ArrayList<>();
+    boolean[] isChanged = {false};
     visit(content -> {
       if (!contents.contains(LuceneText.fingerprint(content))) {
-        removed.add(new Term(LuceneText.CONTENT, BytesRef.deepCopyOf(content)));
+        isChanged[0] = true;
+        writer.deleteDocuments(new Term(LuceneText.CONTENT, BytesRef.deepCopyOf(content)));
       }
     });
-    if (!removed.isEmpty()) {
-      writer.deleteDocuments(removed.toArray(Term[]::new));
+    if (isChanged[0]) {
       writer.forceMergeDeletes();
     }
   }
@@ -156,6 +154,7 @@ final class LuceneUpdate implements TextIndex.Update {
   /** Makes what was added durable, also after a failure. */
   @Override
   public void close() throws IOException {
+    known.clear();
     try (lock) {
       writer.close();
     }

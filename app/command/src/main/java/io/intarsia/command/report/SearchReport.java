@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.search.SearchHit;
@@ -17,12 +18,15 @@ import org.jspecify.annotations.Nullable;
  * grouped, and the newest is shown as a path that other commands accept.
  */
 public final class SearchReport implements AutoCloseable {
-  /** The most files buffered for grouping. Beyond this, a file may appear on two lines. */
-  private static final int MAX_FILES = 100_000;
+  /** The memory for grouping. Beyond this, a file may appear on two lines. */
+  private static final int MAX_BYTES = Budget.scaled(64 << 20);
+
+  private static final int FILE_BYTES = 500;
 
   private final TextOutput text;
   private final Map<Key, Found> files = new LinkedHashMap<>();
   private String image = "";
+  private long bytes;
 
   /** The attributes that identify the same file in different versions. */
   private record Key(
@@ -40,7 +44,7 @@ public final class SearchReport implements AutoCloseable {
   }
 
   public void add(SearchHit hit) throws IOException {
-    if (!hit.image().equals(image) || files.size() >= MAX_FILES) {
+    if (!hit.image().equals(image) || bytes >= MAX_BYTES) {
       print();
       image = hit.image();
     }
@@ -53,6 +57,7 @@ public final class SearchReport implements AutoCloseable {
             file.mtimeSeconds(),
             file.mtimeNanos(),
             file.sha256());
+    bytes += files.containsKey(key) ? 0 : FILE_BYTES + 2L * file.path().length;
     files.computeIfAbsent(key, _ -> new Found(file, new ArrayList<>())).versions.add(hit.version());
   }
 
@@ -66,6 +71,7 @@ public final class SearchReport implements AutoCloseable {
           .line(older.isEmpty() ? "" : "  (also in " + VersionNumbers.text(older) + ")");
     }
     files.clear();
+    bytes = 0;
   }
 
   /** Prints the buffered results. */

@@ -6,9 +6,11 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.remote.protocol.Dispatch;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.RemoteDamageException;
@@ -103,6 +105,13 @@ public final class RemoteLibrary implements InvocationHandler {
         && arguments[1] instanceof Retention policy
         && (policy.hourly() > 0 || policy.yearly() > 0 || !policy.otherZones().isEmpty())) {
       return call(Operation.REMOVE_BUT_V2, arguments);
+    }
+    if (operation != null && operation.service() == Inspection.class) {
+      try {
+        return call(operation, arguments);
+      } catch (UnknownOperationException e) {
+        return Dispatch.call(operation, new OlderInspection(proxy()), arguments);
+      }
     }
     if (operation != null) {
       return arguments.length > 0 && arguments[0] instanceof GivenMachine machine

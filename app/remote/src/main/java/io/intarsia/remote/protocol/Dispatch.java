@@ -6,6 +6,7 @@ import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.publish.PublishService;
@@ -159,6 +160,9 @@ public final class Dispatch {
       case COVERAGE_PATH -> result = coverage().ofPath(arg());
       case COVERAGE_IMAGES -> result = coverage().ofImages(arg(), booleanArg());
       case COVERAGE_PACKAGES -> result = coverage().ofPackages(arg(), booleanArg());
+      case QUICK_SOFTWARE -> result = inspection().quickSoftware(arg());
+      case DIFFERENCES -> inspection().differences(arg(), arg(), arg(), arg());
+      case DIFFERENCES_BELOW -> inspection().differencesBelow(arg(), arg(), arg(), arg());
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());
@@ -232,6 +236,10 @@ public final class Dispatch {
 
   private Coverage coverage() {
     return (Coverage) service;
+  }
+
+  private Inspection inspection() {
+    return (Inspection) service;
   }
 
   private SpaceService space() {

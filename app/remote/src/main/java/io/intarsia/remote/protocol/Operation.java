@@ -7,6 +7,7 @@ import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
@@ -128,6 +129,9 @@ public enum Operation {
   COVERAGE_PATH(Coverage.class),
   COVERAGE_IMAGES(Coverage.class),
   COVERAGE_PACKAGES(Coverage.class),
+  QUICK_SOFTWARE(Inspection.class),
+  DIFFERENCES(Inspection.class),
+  DIFFERENCES_BELOW(Inspection.class),
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),
 

@@ -2,6 +2,7 @@ package io.intarsia.remote.protocol;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
@@ -55,6 +56,7 @@ public final class Operations {
               RecoveryService.Provider.class,
               PublishService.Provider.class,
               SpaceService.Provider.class,
+              Inspection.Provider.class,
               Coverage.Provider.class
             }
             : new Class<?>[] {service};

@@ -4,6 +4,7 @@ import io.intarsia.bytes.Workers;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -15,6 +16,9 @@ import java.util.function.Consumer;
 public final class BackgroundIndexer implements AutoCloseable {
   /** Indexed text becomes searchable in steps of this size. */
   private static final long STEP_BYTES = 64 << 20;
+
+  /** Each step starts with a pass over all files, so a step is longer if many are left. */
+  private static final long STEP_BYTES_PER_FILE = 512;
 
   private static final long POLL_SECONDS = 30;
   private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -38,12 +42,20 @@ public final class BackgroundIndexer implements AutoCloseable {
   private void run() {
     String reported = "";
     long pause = 0;
+    long mostFiles = 0;
     while (!awaitClose(pause, TimeUnit.SECONDS)) {
       pause = POLL_SECONDS;
       try {
-        if (library.indexText(STEP_BYTES, new Throttle()).filesLeft() > 0) {
+        long left =
+            library
+                .indexText(Math.max(STEP_BYTES, mostFiles * STEP_BYTES_PER_FILE), new Throttle())
+                .filesLeft();
+        mostFiles = left == 0 ? 0 : Math.max(mostFiles, left);
+        if (left > 0) {
           pause = 0;
         }
+      } catch (CancellationException e) {
+        return;
       } catch (IOException | RuntimeException e) {
         // Lucene throws unchecked exceptions, too, when the disk is full
         String message = "cannot index the text of new versions: " + e.getMessage();
@@ -64,7 +76,7 @@ public final class BackgroundIndexer implements AutoCloseable {
     }
   }
 
-  /** Waits for the current step to finish. */
+  /** Ends the current step, which keeps what it has indexed. */
   @Override
   public void close() {
     closed.countDown();
@@ -82,7 +94,9 @@ public final class BackgroundIndexer implements AutoCloseable {
     public synchronized void advance(long bytes) {
       long worked = System.nanoTime() - startNanos;
       if (worked > WORK_NANOS) {
-        awaitClose(PAUSE_FACTOR * worked, TimeUnit.NANOSECONDS);
+        if (awaitClose(PAUSE_FACTOR * worked, TimeUnit.NANOSECONDS)) {
+          throw new CancellationException();
+        }
         startNanos = System.nanoTime();
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.compare.FileDifference;
 import io.intarsia.library.reference.NameBytes;
 import java.util.List;
 import java.util.Locale;
@@ -34,16 +35,18 @@ public record ComparedFile(
     }
   }
 
-  /**
-   * Creates an entry without looking the file up.
-   *
-   * @param path as reported by the comparison
-   */
-  static ComparedFile of(byte[] path, Kind kind, List<String> changed) {
-    String text = NameBytes.decode(path);
+  /** Creates an entry without looking the file up. */
+  static ComparedFile of(FileDifference difference) {
+    String text = NameBytes.decode(difference.path());
     int name = text.lastIndexOf('/', text.length() - 2) + 1;
+    Kind kind =
+        switch (difference.kind()) {
+          case ADDED -> Kind.ADDED;
+          case REMOVED -> Kind.REMOVED;
+          case MODIFIED -> Kind.CHANGED;
+        };
     return new ComparedFile(
-        text.substring(0, name), text.substring(name), kind, changed, null, null);
+        text.substring(0, name), text.substring(name), kind, difference.changed(), null, null);
   }
 
   ComparedFile with(@Nullable FoundFile first, @Nullable FoundFile second) {
@@ -59,11 +62,6 @@ public record ComparedFile(
   String pathInPartition() {
     String path = (folder + name).substring(partition().isEmpty() ? 0 : partition().length() + 1);
     return path.isEmpty() ? "/" : path;
-  }
-
-  /** Whether only its timestamp differs, as for most files in a rebuilt image. */
-  boolean isTimeOnly() {
-    return changed.equals(List.of("mtime"));
   }
 
   /** Describes the change. The timestamp is omitted, because it nearly always changes too. */

@@ -1,12 +1,15 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.Library;
-import io.intarsia.library.compare.Comparison;
+import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.server.page.ComparedFile.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +19,7 @@ import java.util.TreeMap;
  * One page of the files that differ between two versions.
  *
  * @param in the current directory, with a trailing slash
- * @param below the number of differing files in each subdirectory, by path
+ * @param below the number of differing files in each of the first subdirectories, by path
  * @param added the total under the current directory
  * @param onlyTimes how many are omitted because only their timestamps differ
  * @param folders this page's files by directory
@@ -32,6 +35,7 @@ public record ComparedFiles(
     Map<String, List<ComparedFile>> folders,
     Paginated<ComparedFile> part) {
   private static final int FILES = 200;
+  private static final int MAX_SUBDIRECTORIES = 1000;
 
   /**
    * Builds a page.
@@ -40,9 +44,14 @@ public record ComparedFiles(
    */
   static ComparedFiles of(Visit visit, VersionPair sides, String in) throws IOException {
     Library library = visit.library();
-    List<ComparedFile> all = all(library.compare(sides.a(), sides.b()), in);
-    List<ComparedFile> shown = all.stream().filter(each -> !each.isTimeOnly()).toList();
-    Paginated<ComparedFile> part = Paginated.of(visit, shown, FILES);
+    Tally tally = new Tally(in, visit.number("from"));
+    Inspection.of(library)
+        .differences(
+            sides.a(), sides.b(), List.of(EnumSet.allOf(FileDifference.Kind.class)), tally);
+    // a directory's files come before its subdirectories
+    tally.page.sort(Comparator.comparing(ComparedFile::folder).thenComparing(ComparedFile::name));
+    int from = Math.min(tally.from, Math.max(0, tally.total - 1));
+    Paginated<ComparedFile> part = Paginated.of(visit, tally.page, from, tally.total, FILES);
     Map<String, List<ComparedFile>> folders = new LinkedHashMap<>();
     try (OpenTrees trees = library.openTrees()) {
       FoundFiles before = new FoundFiles(trees, sides.a());
@@ -55,41 +64,56 @@ public record ComparedFiles(
     }
     return new ComparedFiles(
         in,
-        below(shown, in),
-        count(shown, Kind.ADDED),
-        count(shown, Kind.REMOVED),
-        count(shown, Kind.CHANGED),
-        all.size() - shown.size(),
+        tally.below,
+        tally.count(Kind.ADDED),
+        tally.count(Kind.REMOVED),
+        tally.count(Kind.CHANGED),
+        tally.onlyTimes,
         folders,
         part);
   }
 
-  private static int count(List<ComparedFile> files, Kind kind) {
-    return (int) files.stream().filter(each -> each.kind() == kind).count();
-  }
+  /** Counts the differences in a directory, and keeps one page of them. */
+  private static final class Tally implements FileDifference.Visitor {
+    private final String in;
+    private final int from;
+    private final List<ComparedFile> page = new ArrayList<>();
+    private final Map<String, Integer> below = new TreeMap<>();
+    private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+    private int total;
+    private int onlyTimes;
 
-  private static List<ComparedFile> all(Comparison comparison, String in) {
-    List<ComparedFile> all = new ArrayList<>();
-    comparison.added().forEach(path -> all.add(ComparedFile.of(path, Kind.ADDED, List.of())));
-    comparison.removed().forEach(path -> all.add(ComparedFile.of(path, Kind.REMOVED, List.of())));
-    comparison
-        .modified()
-        .forEach(each -> all.add(ComparedFile.of(each.path(), Kind.CHANGED, each.changed())));
-    all.removeIf(each -> !each.folder().startsWith(in));
-    // a directory's files come before its subdirectories
-    all.sort(Comparator.comparing(ComparedFile::folder).thenComparing(ComparedFile::name));
-    return all;
-  }
+    Tally(String in, int from) {
+      this.in = in;
+      this.from = from;
+    }
 
-  private static Map<String, Integer> below(List<ComparedFile> files, String in) {
-    Map<String, Integer> below = new TreeMap<>();
-    int from = in.isEmpty() ? 1 : in.length();
-    for (ComparedFile each : files) {
-      int end = each.folder().indexOf('/', from);
-      if (end > 0) {
-        below.merge(each.folder().substring(0, end + 1), 1, Integer::sum);
+    int count(Kind kind) {
+      return counts.getOrDefault(kind, 0);
+    }
+
+    @Override
+    public void found(FileDifference difference) {
+      ComparedFile file = ComparedFile.of(difference);
+      if (!file.folder().startsWith(in)) {
+        return;
+      }
+      if (difference.isTimeOnly()) {
+        onlyTimes++;
+        return;
+      }
+      counts.merge(file.kind(), 1, Integer::sum);
+      if (total++ <= from) {
+        page.clear(); // a page past the end shows the last file
+      }
+      if (page.size() < FILES) {
+        page.add(file);
+      }
+      String folder =
+          file.folder().substring(0, file.folder().indexOf('/', Math.max(1, in.length())) + 1);
+      if (!folder.isEmpty() && (below.size() < MAX_SUBDIRECTORIES || below.containsKey(folder))) {
+        below.merge(folder, 1, Integer::sum);
       }
     }
-    return below;
   }
 }

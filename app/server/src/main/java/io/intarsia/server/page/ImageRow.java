@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.publish.LocalPublications;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
@@ -69,7 +70,9 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
   private static boolean detectSystems(Library library, List<ImageSummary> images) {
     for (ImageSummary image : images) {
       try {
-        var found = library.software(new ImageReference(image.name(), image.defaultVersion()));
+        var found =
+            Inspection.of(library)
+                .quickSoftware(new ImageReference(image.name(), image.defaultVersion()));
         SYSTEMS.put(key(library, image), found.system() == null ? "" : found.system().name());
       } catch (IOException e) {
         SYSTEMS.put(key(library, image), ""); // the version's page reports the damage

@@ -19,12 +19,23 @@ public record Paginated<T>(
   public static <T> Paginated<T> of(Visit visit, List<T> all, int pageSize)
       throws MalformedMessageException {
     int from = Math.min(visit.number("from"), Math.max(0, all.size() - 1));
-    int to = Math.min(all.size(), from + pageSize);
-    return new Paginated<>(
-        all.subList(from, to),
+    return of(
+        visit,
+        all.subList(from, Math.min(all.size(), from + pageSize)),
         from,
         all.size(),
+        pageSize);
+  }
+
+  /** A page whose items are already selected. */
+  static <T> Paginated<T> of(Visit visit, List<T> items, int from, int total, int pageSize)
+      throws MalformedMessageException {
+    int to = from + items.size();
+    return new Paginated<>(
+        items,
+        from,
+        total,
         from == 0 ? null : visit.urlWith("from", Math.max(0, from - pageSize)),
-        to == all.size() ? null : visit.urlWith("from", to));
+        to == total ? null : visit.urlWith("from", to));
   }
 }

@@ -4,6 +4,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
@@ -152,6 +153,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       call.run(library.backups(), library);
     } else if (service == Coverage.class) {
       call.run(Coverage.of(library), library);
+    } else if (service == Inspection.class) {
+      call.run(Inspection.of(library), library);
     } else if (service == SpaceService.class) {
       call.run(SpaceService.of(library), library);
     } else if (service == PublishService.class) {

@@ -15,8 +15,12 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * and the rest are matched by partition.
  */
 public final class CompareVersions {
-  private static final String ROOT = "";
 
   private CompareVersions() {}
 
@@ -32,17 +35,19 @@ public final class CompareVersions {
   public static void compare(
       ObjectSource objects, @Nullable Fingerprint a, Fingerprint b, EntryVisitor visitor)
       throws IOException {
-    compare(objects, a == null ? Map.of() : roots(objects, a), roots(objects, b), visitor);
+    List<EntryPair> roots = pairs(a == null ? Map.of() : roots(objects, a), roots(objects, b));
+    new TreeComparison(objects, roots, EnumSet.allOf(FileDifference.Kind.class)).forEach(visitor);
   }
 
-  /** Visits the entries that differ as the guests see them. */
-  public static void compare(
-      Workspace workspace, ImageReference a, ImageReference b, EntryVisitor visitor)
+  /** Finds the entries that differ as the guests see them. */
+  public static FoundDifferences compare(Workspace workspace, ImageReference a, ImageReference b)
       throws IOException {
     VersionTree left = new VersionTree(workspace, VersionFinder.version(workspace, a));
     VersionTree right = after(left, workspace, b);
-    compare(
-        right.reader()::readObject, roots(left.fileSystems()), roots(right.fileSystems()), visitor);
+    return new FoundDifferences(
+        right.reader()::readObject,
+        pairs(roots(left.fileSystems()), roots(right.fileSystems())),
+        FoundDifferences.MAX_KEPT);
   }
 
   /** The tree of the second version, whose reader has the directories of the first too. */
@@ -53,24 +58,18 @@ public final class CompareVersions {
         first.reader(), found, StoredImage.of(workspace.objects(), found.manifest()));
   }
 
-  private static void compare(
-      ObjectSource objects,
-      Map<String, DirectoryEntry> left,
-      Map<String, DirectoryEntry> right,
-      EntryVisitor visitor)
-      throws IOException {
-    TreeComparison comparison = new TreeComparison(objects, visitor);
-    for (Map.Entry<String, DirectoryEntry> entry : left.entrySet()) {
-      compare(comparison, entry.getKey(), entry.getValue(), right.remove(entry.getKey()));
-    }
-    for (Map.Entry<String, DirectoryEntry> entry : right.entrySet()) {
-      compare(comparison, entry.getKey(), null, entry.getValue());
-    }
+  private static List<EntryPair> pairs(
+      Map<String, DirectoryEntry> left, Map<String, DirectoryEntry> right) {
+    return Stream.concat(left.keySet().stream(), right.keySet().stream())
+        .distinct()
+        .map(path ->
+            new EntryPair(path.getBytes(StandardCharsets.UTF_8), left.get(path), right.get(path)))
+        .sorted(Comparator.comparing(EntryPair::path, Arrays::compareUnsigned))
+        .toList();
   }
 
-  /** Visits the differing entries of two subtrees, under the paths of the second. */
-  public static void compare(
-      Workspace workspace, PathReference a, PathReference b, EntryVisitor visitor)
+  /** Finds the differing entries of two subtrees, under the paths of the second. */
+  public static FoundDifferences compare(Workspace workspace, PathReference a, PathReference b)
       throws IOException {
     VersionTree first = new VersionTree(workspace, VersionFinder.version(workspace, a.image()));
     TreePath left = resolve(first, a);
@@ -82,8 +81,10 @@ public final class CompareVersions {
     int length = partition != null && path.length == 1 ? 0 : path.length;
     byte[] named = Arrays.copyOf(prefix, prefix.length + length);
     System.arraycopy(path, 0, named, prefix.length, length);
-    new TreeComparison(second.reader()::readObject, visitor)
-        .compare(named, left.entry(), right.entry());
+    return new FoundDifferences(
+        second.reader()::readObject,
+        List.of(new EntryPair(named, left.entry(), right.entry())),
+        FoundDifferences.MAX_KEPT);
   }
 
   private static TreePath resolve(VersionTree tree, PathReference path) throws IOException {
@@ -94,29 +95,19 @@ public final class CompareVersions {
         : new TreePath(found.shown(), found.entry());
   }
 
-  private static void compare(
-      TreeComparison comparison,
-      String name,
-      @Nullable DirectoryEntry a,
-      @Nullable DirectoryEntry b)
-      throws IOException {
-    String path = name.equals(ROOT) ? "/" : name + ":";
-    comparison.compare(path.getBytes(StandardCharsets.UTF_8), a, b);
-  }
-
   private static Map<String, DirectoryEntry> roots(ObjectSource objects, Fingerprint manifest)
       throws IOException {
     return roots(new StoredFileSystems(objects, StoredImage.of(objects, manifest)));
   }
 
-  /** Root directories by partition name; that of the root file system by the empty name. */
+  /** Root directories by path: {@code /} for the root file system, {@code p3:} for another. */
   private static Map<String, DirectoryEntry> roots(StoredFileSystems fileSystems)
       throws IOException {
     StoredFileSystems.Named root = fileSystems.root();
     Map<String, DirectoryEntry> roots = new TreeMap<>();
     for (StoredFileSystems.Named named : fileSystems.merged()) {
       boolean isRoot = root != null && named.partition().equals(root.partition());
-      roots.put(isRoot ? ROOT : named.partition(), named.fileSystem().root());
+      roots.put(isRoot ? "/" : named.partition() + ":", named.fileSystem().root());
     }
     return roots;
   }

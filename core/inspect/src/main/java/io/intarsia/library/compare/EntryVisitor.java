@@ -1,14 +1,9 @@
 package io.intarsia.library.compare;
 
-import io.intarsia.library.manifest.DirectoryEntry;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 
-/** Receives the entries that two trees have at one path, in unspecified order. */
+/** Receives the entries that two trees have at one path. */
 @FunctionalInterface
 public interface EntryVisitor {
-  /**
-   * Receives two entries, one possibly null. They are equal if only descendants differ. The path is
-   * absolute, prefixed with the partition outside the root file system.
-   */
-  void entries(byte[] path, @Nullable DirectoryEntry a, @Nullable DirectoryEntry b);
+  void entries(EntryPair pair) throws IOException;
 }

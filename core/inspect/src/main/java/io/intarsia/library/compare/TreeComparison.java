@@ -1,80 +1,110 @@
 package io.intarsia.library.compare;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.Paths;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares trees, descending only where their fingerprints differ. */
+/**
+ * Walks two trees in the byte order of their paths, descending only where their fingerprints
+ * differ. It holds one part of each directory on the current path.
+ */
 final class TreeComparison {
   private final ObjectSource objects;
-  private final EntryVisitor visitor;
-  private final ArrayDeque<Pair> todo = new ArrayDeque<>();
+  private final Set<FileDifference.Kind> kinds;
+  private final Iterator<EntryPair> roots;
+  private final ArrayDeque<Level> stack = new ArrayDeque<>();
 
-  private record Pair(byte[] path, @Nullable Fingerprint a, @Nullable Fingerprint b) {}
+  /**
+   * @param deferred subdirectories whose entries are not due yet: {@code a.txt} sorts between
+   *     {@code a} and {@code a/b}
+   */
+  private record Level(
+      byte[] path, DirectoryCursor a, DirectoryCursor b, ArrayDeque<Deferred> deferred) {}
 
-  TreeComparison(ObjectSource objects, EntryVisitor visitor) {
+  private record Deferred(byte[] nameWithSlash, EntryPair pair) {}
+
+  /** Skips the directories that cannot contain differences of the given kinds. */
+  TreeComparison(ObjectSource objects, List<EntryPair> roots, Set<FileDifference.Kind> kinds) {
     this.objects = objects;
-    this.visitor = visitor;
+    this.kinds = kinds;
+    this.roots = roots.iterator();
   }
 
-  /** Compares two trees, one possibly null, at {@code /} with an optional partition prefix. */
-  void compare(byte[] path, @Nullable DirectoryEntry a, @Nullable DirectoryEntry b)
-      throws IOException {
-    entries(path, a, b);
-    while (!todo.isEmpty()) {
-      Pair pair = todo.pop();
-      directories(pair.path(), children(pair.a()), children(pair.b()));
+  void forEach(EntryVisitor visitor) throws IOException {
+    for (EntryPair pair = next(); pair != null; pair = next()) {
+      visitor.entries(pair);
     }
   }
 
-  private void directories(byte[] path, List<DirectoryEntry> a, List<DirectoryEntry> b) {
-    int i = 0;
-    int j = 0;
-    while (i < a.size() || j < b.size()) {
-      int order = order(a, i, b, j);
-      DirectoryEntry left = order <= 0 ? a.get(i++) : null;
-      DirectoryEntry right = order >= 0 ? b.get(j++) : null;
-      byte[] name = left != null ? left.name() : b.get(j - 1).name();
-      entries(Paths.child(path, name), left, right);
+  /** The next pair, whose entries may be equal; null at the end. */
+  @Nullable EntryPair next() throws IOException {
+    while (!stack.isEmpty()) {
+      Level level = stack.element();
+      level.a.skipCommonParts(level.b);
+      DirectoryEntry a = level.a.peek();
+      DirectoryEntry b = level.b.peek();
+      int order = a == null ? 1 : b == null ? -1 : Arrays.compareUnsigned(a.name(), b.name());
+      DirectoryEntry first = order <= 0 ? a : b;
+      Deferred deferred = level.deferred.peek();
+      if (deferred != null
+          && (first == null || Arrays.compareUnsigned(deferred.nameWithSlash, first.name()) < 0)) {
+        enter(level.deferred.pop().pair);
+      } else if (first == null) {
+        stack.pop();
+      } else {
+        return take(level, first.name(), order);
+      }
     }
+    EntryPair root = roots.hasNext() ? roots.next() : null;
+    if (root != null && differsBelow(root)) {
+      enter(root);
+    }
+    return root;
   }
 
-  private static int order(List<DirectoryEntry> a, int i, List<DirectoryEntry> b, int j) {
-    if (i >= a.size() || j >= b.size()) {
-      return i >= a.size() ? 1 : -1;
+  private EntryPair take(Level level, byte[] name, int order) throws IOException {
+    EntryPair pair =
+        new EntryPair(
+            Paths.child(level.path, name),
+            order <= 0 ? level.a.next() : null,
+            order >= 0 ? level.b.next() : null);
+    if (differsBelow(pair)) {
+      byte[] withSlash = Arrays.copyOf(name, name.length + 1);
+      withSlash[name.length] = '/';
+      level.deferred.push(new Deferred(withSlash, pair));
     }
-    return Arrays.compareUnsigned(a.get(i).name(), b.get(j).name());
+    return pair;
   }
 
-  private void entries(byte[] path, @Nullable DirectoryEntry a, @Nullable DirectoryEntry b) {
-    visitor.entries(path, a, b);
-    Fingerprint left = directory(a);
-    Fingerprint right = directory(b);
-    boolean same = Objects.equals(left, right);
-    if (!same) {
-      todo.push(new Pair(path, left, right));
-    }
+  private boolean differsBelow(EntryPair pair) {
+    Fingerprint a = directory(pair.a());
+    Fingerprint b = directory(pair.b());
+    return !Objects.equals(a, b)
+        && (a != null || kinds.contains(FileDifference.Kind.ADDED))
+        && (b != null || kinds.contains(FileDifference.Kind.REMOVED));
+  }
+
+  private void enter(EntryPair pair) throws IOException {
+    stack.push(
+        new Level(
+            pair.path(),
+            new DirectoryCursor(objects, directory(pair.a())),
+            new DirectoryCursor(objects, directory(pair.b())),
+            new ArrayDeque<>()));
   }
 
   private static @Nullable Fingerprint directory(@Nullable DirectoryEntry entry) {
     return entry != null && entry.type() == FileType.DIRECTORY ? entry.directory() : null;
-  }
-
-  private List<DirectoryEntry> children(@Nullable Fingerprint directory) throws IOException {
-    List<DirectoryEntry> children = new ArrayList<>();
-    if (directory != null) {
-      DirectoryObject.read(objects, directory, children::add);
-    }
-    return children;
   }
 }

@@ -1,59 +1,77 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.ScratchBytes;
+import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
+import io.intarsia.store.object.BodyWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks groups of hard links and which path of each group has been written. */
 final class LinkGroups {
-  /** By path, each of its bytes a character. */
-  private final Map<String, Group> groups = new HashMap<>();
+  /** The hashes of the paths. */
+  private final FingerprintSet members = new FingerprintSet();
+
+  /** The group of each member. */
+  private final ScratchLongs groups = new ScratchLongs();
+
+  /** For each group, the handles of the written path and of its attributes; 0 if there is none. */
+  private final ScratchLongs written = new ScratchLongs();
+
+  private final ScratchBytes strings = new ScratchBytes();
+  private long groupCount;
 
   /** Paths that are one file. */
-  static final class Group {
-    private byte @Nullable [] path;
-    private @Nullable DirectoryEntry entry;
+  final class Group {
+    private final long at;
+
+    private Group(long number) {
+      this.at = 2 * number;
+    }
 
     /** Remembers the first name under which the file was written. */
-    void written(byte[] writtenPath, DirectoryEntry writtenEntry) {
-      if (path == null) {
-        path = writtenPath;
-        entry = writtenEntry;
+    void written(byte[] path, DirectoryEntry entry) {
+      if (written.get(at) == 0) {
+        written.set(at, strings.add(path));
+        written.set(at + 1, strings.add(attributes(entry)));
       }
     }
 
     /** The path of the file that was written for an equal entry; null when there is none yet. */
     byte @Nullable [] pathOf(DirectoryEntry other) {
-      return entry != null && isSame(entry, other) ? path : null;
+      return written.get(at) != 0
+              && Arrays.equals(strings.get(written.get(at + 1)), attributes(other))
+          ? strings.get(written.get(at))
+          : null;
     }
+  }
 
-    /** The table lists them as one file, but on a corrupt disk their entries may disagree. */
-    private static boolean isSame(DirectoryEntry a, DirectoryEntry b) {
-      return a.type() == b.type()
-          && a.mode() == b.mode()
-          && a.uid() == b.uid()
-          && a.gid() == b.gid()
-          && a.size() == b.size()
-          && a.mtimeSeconds() == b.mtimeSeconds()
-          && a.mtimeNanos() == b.mtimeNanos()
-          && a.content().equals(b.content())
-          && a.deviceMajor() == b.deviceMajor()
-          && a.deviceMinor() == b.deviceMinor()
-          && Arrays.equals(a.target(), b.target());
-    }
+  /** The table lists paths as one file, but on a corrupt disk their entries may disagree. */
+  private static byte[] attributes(DirectoryEntry entry) {
+    Fingerprint content = entry.content().fingerprint();
+    byte[] target = entry.target();
+    BodyWriter body = new BodyWriter().u8(entry.type().code()).varint(entry.mode());
+    body.varint(entry.uid()).varint(entry.gid()).varint(entry.size());
+    body.signed(entry.mtimeSeconds()).varint(entry.mtimeNanos());
+    body.varint(entry.deviceMajor()).varint(entry.deviceMinor());
+    body.u8(entry.content().kind().code()).bytes(content == null ? new byte[0] : content.toBytes());
+    return body.bytes(target == null ? new byte[0] : target).toByteArray();
   }
 
   /** Loads the groups that have several names below a directory, by the paths that are shown. */
   static LinkGroups below(MountedPath start, ObjectSource objects) throws IOException {
     LinkGroups links = new LinkGroups();
-    links.load(start, objects);
+    if (start.entry().type() == FileType.DIRECTORY) {
+      links.load(start, objects);
+    }
     for (MountedPath mount : start.mountsBelow()) {
       links.load(mount, objects);
     }
@@ -67,7 +85,7 @@ final class LinkGroups {
         objects,
         top.fileSystem().fileSystem().hardLinks(),
         paths -> {
-          Group group = new Group();
+          long group = groupCount++;
           String first = null;
           for (byte[] path : paths) {
             if (!isBelow(directory, path)) {
@@ -77,11 +95,16 @@ final class LinkGroups {
             if (first == null) {
               first = key;
             } else {
-              groups.put(first, group);
-              groups.put(key, group);
+              add(first, group);
+              add(key, group);
             }
           }
         });
+  }
+
+  private void add(String key, long group) {
+    byte[] path = key.getBytes(StandardCharsets.ISO_8859_1);
+    groups.set(members.number(Fingerprint.ofChunk(path, 0, path.length)), group);
   }
 
   private static boolean isBelow(byte[] directory, byte[] path) {
@@ -95,11 +118,12 @@ final class LinkGroups {
   }
 
   boolean isEmpty() {
-    return groups.isEmpty();
+    return members.size() == 0;
   }
 
   /** The group of a path, or null. */
   @Nullable Group of(byte[] path) {
-    return groups.get(key(path));
+    int member = isEmpty() ? -1 : members.indexOf(Fingerprint.ofChunk(path, 0, path.length));
+    return member < 0 ? null : new Group(groups.get(member));
   }
 }

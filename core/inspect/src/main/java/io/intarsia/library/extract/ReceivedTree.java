@@ -32,7 +32,7 @@ public final class ReceivedTree implements TreeOrigin {
   private final DirectoryEntry start;
   private final byte[] path;
   private final boolean isRoot;
-  private final List<byte[]> names = new ArrayList<>();
+  private final int nameCount;
 
   /** Whether data of the file that came last are still to be read. */
   private boolean dataLeft;
@@ -42,10 +42,7 @@ public final class ReceivedTree implements TreeOrigin {
     start = EntryStream.read(in);
     path = EntryStream.requireBytes(in);
     isRoot = in.readBoolean();
-    int count = EntryStream.bounded(in.readInt(), MAX_NAMES);
-    for (int i = 0; i < count; i++) {
-      names.add(EntryStream.requireBytes(in));
-    }
+    nameCount = EntryStream.bounded(in.readInt(), MAX_NAMES);
     if (path.length == 0 || path[0] != '/' || (!isRoot && path.length <= start.name().length)) {
       throw EntryStream.malformed();
     }
@@ -72,10 +69,11 @@ public final class ReceivedTree implements TreeOrigin {
     return isRoot;
   }
 
+  /** Consumes the names, so it must be called once, before {@link #write}. */
   @Override
   public void visitNames(NameVisitor visitor) throws IOException {
-    for (byte[] name : names) {
-      visitor.name(name);
+    for (int i = 0; i < nameCount; i++) {
+      visitor.name(EntryStream.requireBytes(in));
     }
   }
 

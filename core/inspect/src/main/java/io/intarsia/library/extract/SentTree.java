@@ -80,12 +80,10 @@ public final class SentTree implements TreeTarget {
     EntryStream.write(out, start);
     EntryStream.writeBytes(out, origin.path());
     out.writeBoolean(origin.isRoot());
-    List<byte[]> names = new ArrayList<>();
-    origin.visitNames(names::add);
-    out.writeInt(names.size());
-    for (byte[] name : names) {
-      EntryStream.writeBytes(out, name);
-    }
+    int[] count = {0};
+    origin.visitNames(_ -> count[0]++);
+    out.writeInt(count[0]);
+    origin.visitNames(name -> EntryStream.writeBytes(out, name));
     origin.walk(new SentTree(origin, out, progress));
     out.writeByte(END);
     for (MountNote note : origin.mountNotes()) {

@@ -4,8 +4,8 @@ import io.intarsia.bytes.BulkOutputStream;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.MountedPath;
@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes stored files and trees as tar entries, with the names that they would have in a directory.
@@ -25,50 +26,60 @@ import java.util.Arrays;
 record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress progress) {
   private static final byte[] NONE = {};
 
+  private record Level(MountedPath directory, DirectoryCursor entries) {}
+
   /** Writes what a path leads to, and all below it. */
   void write(MountedPath start) throws IOException {
     boolean isRoot = start.shown().length == 1;
     byte[] parent = isRoot ? NONE : HostPath.parent(start.shown(), start.entry().name());
     LinkGroups links = LinkGroups.below(start, reader::readObject);
     MountNote.of(reader::readObject, start).forEach(note -> note.addTo(notes));
-    ArrayDeque<MountedPath> todo = new ArrayDeque<>();
-    todo.push(start);
-    while (!todo.isEmpty()) {
-      MountedPath item = todo.pop();
+    ArrayDeque<Level> stack = new ArrayDeque<>();
+    for (MountedPath item = start; item != null; item = next(stack)) {
       byte[] name = Arrays.copyOfRange(item.shown(), parent.length + 1, item.shown().length);
       if (item.entry().type() == FileType.DIRECTORY) {
-        directory(item, name, todo);
+        directory(item, name, stack);
       } else {
         file(item, name, links);
       }
     }
   }
 
-  private void directory(MountedPath item, byte[] name, ArrayDeque<MountedPath> todo)
+  private void directory(MountedPath item, byte[] name, ArrayDeque<Level> stack)
       throws IOException {
     byte[] named = name.length == 0 ? new byte[] {'.'} : name;
     byte[] withSlash = Arrays.copyOf(named, named.length + 1);
     withSlash[named.length] = '/';
     out.write(TarHeader.of(withSlash, item.entry(), NONE));
-    ArrayDeque<MountedPath> children = new ArrayDeque<>();
     try {
-      DirectoryObject.read(
-          reader::readObject,
-          item.entry().requireDirectory(),
-          child -> {
-            MountedPath below = item.child(child);
-            if (EntryNames.isValid(child.name())) {
-              children.push(below);
-            } else {
-              notes.addMissing(
-                  "files were skipped because their names are invalid in a tar archive",
-                  below::shown);
-            }
-          });
+      stack.push(
+          new Level(
+              item, new DirectoryCursor(reader::readObject, item.entry().requireDirectory())));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       notes.addDamaged(item::shown);
     }
-    children.forEach(todo::push); // the last name first, so that the first is written next
+  }
+
+  /** The next entry of the innermost directory that has one left. */
+  private @Nullable MountedPath next(ArrayDeque<Level> stack) throws IOException {
+    for (; !stack.isEmpty(); stack.pop()) {
+      Level level = stack.element();
+      try {
+        for (DirectoryEntry child = level.entries.next();
+            child != null;
+            child = level.entries.next()) {
+          MountedPath below = level.directory.child(child);
+          if (EntryNames.isValid(child.name())) {
+            return below;
+          }
+          notes.addMissing(
+              "files were skipped because their names are invalid in a tar archive", below::shown);
+        }
+      } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+        notes.addDamaged(level.directory::shown);
+      }
+    }
+    return null;
   }
 
   private void file(MountedPath item, byte[] name, LinkGroups links) throws IOException {

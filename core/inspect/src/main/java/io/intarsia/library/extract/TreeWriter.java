@@ -5,6 +5,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.Subdirectories;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
@@ -26,7 +27,7 @@ final class TreeWriter {
   }
 
   /** A directory whose files are written, and what is still to be done below it. */
-  private record Level(MountedPath directory, ArrayDeque<MountedPath> subdirectories) {}
+  private record Level(MountedPath directory, Subdirectories subdirectories) {}
 
   /** Writes an entry, and all below it, into the current directory. */
   void write(MountedPath start) throws IOException {
@@ -40,15 +41,16 @@ final class TreeWriter {
 
   /** Writes what is in a directory into the current directory. */
   void writeContents(MountedPath directory) throws IOException {
-    for (MountedPath subdirectory : writeFiles(directory)) {
-      write(subdirectory);
+    Subdirectories below = writeFiles(directory);
+    for (MountedPath next = below.next(); next != null; next = below.next()) {
+      write(next);
     }
   }
 
   private void finishLevels() throws IOException {
     while (!stack.isEmpty()) {
       Level level = stack.element();
-      MountedPath next = level.subdirectories.poll();
+      MountedPath next = level.subdirectories.next();
       if (next != null) {
         enter(next);
       } else {
@@ -65,15 +67,15 @@ final class TreeWriter {
   }
 
   /** Writes all but the subdirectories, and returns those. */
-  private ArrayDeque<MountedPath> writeFiles(MountedPath directory) throws IOException {
-    ArrayDeque<MountedPath> subdirectories = new ArrayDeque<>();
+  private Subdirectories writeFiles(MountedPath directory) throws IOException {
+    Subdirectories subdirectories = new Subdirectories(objects, directory);
     try {
       DirectoryObject.read(
           objects,
           directory.entry().requireDirectory(),
           entry -> {
             if (entry.type() == FileType.DIRECTORY) {
-              subdirectories.add(directory.child(entry));
+              subdirectories.add(entry);
             } else {
               writeFile(directory.child(entry).entry());
             }

@@ -3,6 +3,8 @@ package io.intarsia.library.index;
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,17 +18,36 @@ import org.jspecify.annotations.Nullable;
  * The distinct entries and directories of many versions, numbered from 0. A directory has a higher
  * number than its subdirectories. Not thread-safe.
  */
-public final class FileIndex {
+public final class FileIndex implements Closeable {
+  private final IndexPages pages = new IndexPages();
+  private final List<Closeable> resources = new ArrayList<>();
   private final List<IndexPart> parts = new ArrayList<>();
   private int[] firstEntry = {0};
   private int[] firstDirectory = {0};
+  private int lastPart;
   private final Map<Fingerprint, IndexedVersion> versions = new HashMap<>();
 
-  FileIndex(List<IndexPart> parts) {
-    parts.forEach(this::add);
+  FileIndex() {}
+
+  /** Reads bytes through this index's cache. */
+  IndexPages.Bytes cached(int length, IndexPages.Source source) {
+    return pages.new Bytes(length, source);
   }
 
-  void add(IndexPart part) {
+  /** Closes a resource together with this index. */
+  void own(Closeable resource) {
+    resources.add(resource);
+  }
+
+  /** Replaces the parts from a position on by the result of merging them. */
+  void replace(int from, IndexPart merged) throws IOException {
+    parts.subList(from, parts.size()).clear();
+    firstEntry = Arrays.copyOf(firstEntry, from + 1);
+    firstDirectory = Arrays.copyOf(firstDirectory, from + 1);
+    add(merged);
+  }
+
+  void add(IndexPart part) throws IOException {
     parts.add(part);
     firstEntry = with(firstEntry, part.entryCount);
     firstDirectory = with(firstDirectory, part.directoryCount);
@@ -63,7 +84,7 @@ public final class FileIndex {
   }
 
   /** The entries of all file systems of some versions, by their image manifests. */
-  public BitSet entries(Collection<Fingerprint> manifests) {
+  public BitSet entries(Collection<Fingerprint> manifests) throws IOException {
     BitSet directories = new BitSet();
     for (Fingerprint manifest : manifests) {
       IndexedVersion version = version(manifest);
@@ -73,9 +94,10 @@ public final class FileIndex {
     }
     BitSet entries = new BitSet();
     for (int i = directories.length() - 1; i >= 0; i = directories.previousSetBit(i - 1)) {
-      for (int entry : list(i)) {
+      for (Listing listing = list(i); listing.hasNext(); ) {
+        int entry = listing.next();
+        int child = entries.get(entry) ? -1 : child(entry);
         entries.set(entry);
-        int child = child(entry);
         if (child >= 0) {
           directories.set(child);
         }
@@ -88,60 +110,65 @@ public final class FileIndex {
     return BinarySearch.first(1, first.length - 1, i -> first[i] > number) - 1;
   }
 
-  private IndexReader record(int entry) {
-    int part = part(firstEntry, entry);
+  /** Consecutive lookups are mostly in the same part. */
+  private int partOfEntry(int entry) {
+    if (lastPart >= parts.size()
+        || entry < firstEntry[lastPart]
+        || entry >= firstEntry[lastPart + 1]) {
+      lastPart = part(firstEntry, entry);
+    }
+    return lastPart;
+  }
+
+  private IndexReader record(int entry) throws IOException {
+    int part = partOfEntry(entry);
     return parts.get(part).entry(entry - firstEntry[part]);
   }
 
-  private IndexReader directoryRecord(int directory) {
+  private IndexReader directoryRecord(int directory) throws IOException {
     int part = part(firstDirectory, directory);
     return parts.get(part).directory(directory - firstDirectory[part]);
   }
 
-  public byte[] name(int entry) {
+  public byte[] name(int entry) throws IOException {
     return IndexedEntry.name(record(entry));
   }
 
   /** The number of the directory that an entry is; -1 for all else. */
-  public int child(int entry) {
+  public int child(int entry) throws IOException {
     return IndexedEntry.child(record(entry));
   }
 
   /** Whether an entry has exactly this encoding. */
-  boolean isRecord(int entry, byte[] record) {
-    int part = part(firstEntry, entry);
+  boolean isRecord(int entry, byte[] record) throws IOException {
+    int part = partOfEntry(entry);
     return parts.get(part).isEntry(entry - firstEntry[part], record);
   }
 
   /** A whole entry, without extended attributes. */
-  public DirectoryEntry entry(int number) {
-    return IndexedEntry.read(record(number), this::directory);
+  public DirectoryEntry entry(int number) throws IOException {
+    return IndexedEntry.read(record(number), this);
   }
 
   /** The object of a directory. */
-  public Fingerprint directory(int number) {
+  public Fingerprint directory(int number) throws IOException {
     return directoryRecord(number).fingerprint();
   }
 
   /** The entries of a directory, in ascending order of their names' bytes. */
-  public int[] list(int directory) {
-    IndexReader reader = directoryRecord(directory);
-    reader.fingerprint();
-    int[] entries = new int[reader.number()];
-    int expected = 0;
-    for (int i = 0; i < entries.length; i++) {
-      entries[i] = (int) (expected + reader.signed());
-      expected = entries[i] + 1;
-    }
-    return entries;
+  public Listing list(int directory) throws IOException {
+    return new Listing(directoryRecord(directory));
   }
 
   /** The entry of a name in a directory, or -1. */
-  public int find(int directory, byte[] name) {
-    int[] entries = list(directory);
-    int at =
-        BinarySearch.first(
-            0, entries.length, i -> Arrays.compareUnsigned(name(entries[i]), name) >= 0);
-    return at < entries.length && Arrays.equals(name(entries[at]), name) ? entries[at] : -1;
+  public int find(int directory, byte[] name) throws IOException {
+    return new NameLookup(this, directory).find(name);
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Closeable resource : resources) {
+      resource.close();
+    }
   }
 }

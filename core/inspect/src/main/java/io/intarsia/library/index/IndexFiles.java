@@ -7,32 +7,22 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.StoreException;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The file index in the store's {@code search/} directory. It is extended to the versions that a
  * search covers, and rebuilt where it is missing or damaged. Only one process writes it at a time;
- * the others use their in-memory copy.
+ * the others extend a temporary copy.
  */
 public final class IndexFiles {
-  private static final String FOLDER = "search/files-1/";
-  private static final String SUFFIX = ".files";
-
-  /** Parts are merged until they reach this size. */
-  private static final int LONG_PART = 32 << 20;
 
   /** Removed versions may outnumber existing ones by this many before the index is rebuilt. */
   private static final int REMOVED_VERSIONS = 100;
@@ -78,27 +68,28 @@ public final class IndexFiles {
    * @param versionCount the number of versions in the store
    */
   public FileIndex with(Collection<Fingerprint> manifests, int versionCount) throws IOException {
-    FileIndex index = read();
-    if (manifests.stream().allMatch(each -> index.version(each) != null)) {
+    FileIndex index = PartFiles.read(blobs);
+    if (manifests.stream().map(index::version).allMatch(Objects::nonNull)) {
       return index;
     }
-    Coordination.Held lock =
-        coordination == null ? null : coordination.tryLock(Coordination.Lock.SEARCH);
-    if (lock == null) {
-      return extend(index, manifests);
-    }
-    try (lock) {
-      FileIndex present = read();
-      if (present.versions() > 2 * versionCount + REMOVED_VERSIONS) {
-        present = new FileIndex(List.of());
+    try (Coordination.Held lock =
+        coordination == null ? null : coordination.tryLock(Coordination.Lock.SEARCH)) {
+      if (lock != null) {
+        boolean isStale = index.versions() > 2 * versionCount + REMOVED_VERSIONS;
+        index.close();
+        index = isStale ? new FileIndex() : PartFiles.read(blobs);
       }
-      int saved = present.parts().size();
-      return save(extend(present, manifests), saved);
+      extend(index, new PartFiles(blobs, index, lock != null), manifests);
+      return index;
+    } catch (IOException | RuntimeException e) {
+      index.close();
+      throw e;
     }
   }
 
-  private FileIndex extend(FileIndex index, Collection<Fingerprint> manifests) throws IOException {
-    IndexUpdate growth = new IndexUpdate(objects, index);
+  private void extend(FileIndex index, PartFiles files, Collection<Fingerprint> manifests)
+      throws IOException {
+    IndexUpdate growth = new IndexUpdate(objects, index, files);
     IndexedVersion similar = null;
     for (Fingerprint manifest : manifests) {
       if (index.version(manifest) == null) {
@@ -106,75 +97,6 @@ public final class IndexFiles {
       }
       similar = index.version(manifest);
     }
-    return index;
-  }
-
-  private FileIndex read() throws IOException {
-    List<IndexPart> parts = new ArrayList<>();
-    long before = 0;
-    try {
-      for (String key : blobs.list(FOLDER)) {
-        IndexPart part = read(key);
-        if (part.before() != before) {
-          break; // of another index, or one before it was lost
-        }
-        parts.add(part);
-        before = part.checksum();
-      }
-    } catch (NoSuchFileException | StoreException e) {
-      return new FileIndex(parts); // the following parts are rebuilt
-    }
-    return new FileIndex(parts);
-  }
-
-  private IndexPart read(String key) throws IOException {
-    try (Blob blob = blobs.open(key)) {
-      return IndexPart.open(key, blob.map(0, Math.toIntExact(blob.size())));
-    }
-  }
-
-  /** Writes the new parts, merged with preceding parts of similar size. */
-  private FileIndex save(FileIndex index, int saved) throws IOException {
-    List<IndexPart> parts = index.parts();
-    int kept = saved;
-    long length = parts.stream().skip(saved).mapToLong(IndexPart::length).sum();
-    while (kept > 0 && parts.get(kept - 1).length() < Math.min(LONG_PART, 2 * length)) {
-      length += parts.get(--kept).length();
-    }
-    List<IndexPart> written = new ArrayList<>(parts.subList(0, kept));
-    long before = kept == 0 ? 0 : parts.get(kept - 1).checksum();
-    for (int from = kept; from < parts.size(); ) {
-      IndexPart.Builder builder = new IndexPart.Builder();
-      while (from < parts.size() && builder.length() < LONG_PART) {
-        builder.append(parts.get(from++));
-      }
-      IndexPart part = builder.build(before);
-      written.add(part);
-      before = part.checksum();
-    }
-    FileIndex whole = new FileIndex(written);
-    try {
-      for (int i = kept; i < written.size(); i++) {
-        write(key(i), written.get(i));
-      }
-      for (String key : blobs.list(FOLDER)) {
-        if (key.compareTo(key(written.size() - 1)) > 0) {
-          blobs.delete(key);
-        }
-      }
-    } catch (FileSystemException | StoreException e) {
-      return whole; // on a full disk the next search tries again
-    }
-    return whole;
-  }
-
-  private void write(String key, IndexPart part) throws IOException {
-    byte[] bytes = new byte[part.length()];
-    part.bytes().get(bytes);
-    Blobs.writeLosable(blobs, key, bytes);
-  }
-
-  private static String key(int number) {
-    return FOLDER + String.format(Locale.ROOT, "%06d", number) + SUFFIX;
+    files.finish();
   }
 }

@@ -1,16 +1,18 @@
 package io.intarsia.library.index;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.object.BodyWriter;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,75 +31,78 @@ final class IndexPart {
   private static final int BODY_CHECKSUM = 48;
   private static final int CHECKSUM = 56;
 
-  private final ByteBuffer bytes;
+  private final IndexPages.Bytes bytes;
+  private final ByteBuffer header;
   final int entryCount;
   final int directoryCount;
   private final int data;
 
   /** The bytes must already be verified. */
-  private IndexPart(ByteBuffer bytes) {
-    this.bytes = bytes.order(ByteOrder.LITTLE_ENDIAN);
-    this.entryCount = bytes.getInt(ENTRIES);
-    this.directoryCount = bytes.getInt(DIRECTORIES);
+  IndexPart(IndexPages.Bytes bytes) throws IOException {
+    this.bytes = bytes;
+    this.header = ByteBuffer.wrap(bytes.read(0, HEADER_LENGTH)).order(ByteOrder.LITTLE_ENDIAN);
+    this.entryCount = header.getInt(ENTRIES);
+    this.directoryCount = header.getInt(DIRECTORIES);
     this.data = HEADER_LENGTH + 4 * (entryCount + directoryCount);
   }
 
-  /** Opens a part; {@code file} names it in errors. */
-  static IndexPart open(String file, ByteBuffer bytes) throws StoreException {
-    if (bytes.capacity() < HEADER_LENGTH) {
-      throw new DamagedException(file, "unexpected end of file");
+  /** Checks a part's header and checksum; {@code file} names it in errors. */
+  static void verify(String file, Blob blob) throws IOException {
+    long size = blob.size();
+    if (size < HEADER_LENGTH || size > Integer.MAX_VALUE) {
+      throw new DamagedException(file, "invalid length");
     }
     byte[] header = new byte[HEADER_LENGTH];
-    bytes.get(0, header);
+    blob.read(0, header, 0, HEADER_LENGTH);
     Magic.check(file, header, MAGIC, FORMAT_VERSION, CHECKSUM);
     TwinCrc checksum = new TwinCrc();
-    checksum.update(bytes.slice(HEADER_LENGTH, bytes.capacity() - HEADER_LENGTH));
+    byte[] buffer = new byte[128 << 10];
+    for (long at = HEADER_LENGTH; at < size; at += buffer.length) {
+      int length = (int) Math.min(buffer.length, size - at);
+      blob.read(at, buffer, 0, length);
+      checksum.update(buffer, 0, length);
+    }
     if (checksum.value() != LittleEndian.i64(header, BODY_CHECKSUM)) {
       throw new DamagedException(file, "checksum mismatch");
     }
-    return new IndexPart(bytes);
   }
 
   /** The checksum of the header, which identifies the whole part. */
   long checksum() {
-    return bytes.getLong(CHECKSUM);
+    return header.getLong(CHECKSUM);
   }
 
   /** The checksum of the part before; 0 for the first. */
   long before() {
-    return bytes.getLong(BEFORE);
+    return header.getLong(BEFORE);
   }
 
   int length() {
-    return bytes.capacity();
-  }
-
-  ByteBuffer bytes() {
-    return bytes.asReadOnlyBuffer().position(0);
+    return bytes.length();
   }
 
   /** The number is relative to this part. */
-  IndexReader entry(int number) {
-    return new IndexReader(bytes, data + bytes.getInt(HEADER_LENGTH + 4 * number));
+  IndexReader entry(int number) throws IOException {
+    return new IndexReader(bytes, data + bytes.i32(HEADER_LENGTH + 4 * number));
   }
 
   /** Whether an entry has exactly this encoding. */
-  boolean isEntry(int number, byte[] record) {
-    int start = data + bytes.getInt(HEADER_LENGTH + 4 * number);
-    return start + record.length <= bytes.capacity()
-        && bytes.slice(start, record.length).equals(ByteBuffer.wrap(record));
+  boolean isEntry(int number, byte[] record) throws IOException {
+    int start = data + bytes.i32(HEADER_LENGTH + 4 * number);
+    return start + record.length <= bytes.length()
+        && Arrays.equals(bytes.read(start, record.length), record);
   }
 
   /** Its fingerprint, the number of entries, and these. */
-  IndexReader directory(int number) {
+  IndexReader directory(int number) throws IOException {
     int place = HEADER_LENGTH + 4 * (entryCount + number);
-    return new IndexReader(bytes, data + bytes.getInt(place));
+    return new IndexReader(bytes, data + bytes.i32(place));
   }
 
-  List<IndexedVersion> versions() {
-    IndexReader reader = new IndexReader(bytes, data + bytes.getInt(VERSIONS_AT));
+  List<IndexedVersion> versions() throws IOException {
+    IndexReader reader = new IndexReader(bytes, data + header.getInt(VERSIONS_AT));
     List<IndexedVersion> versions = new ArrayList<>();
-    for (int i = 0; i < bytes.getInt(VERSIONS); i++) {
+    for (int i = 0; i < header.getInt(VERSIONS); i++) {
       versions.add(IndexedVersion.read(reader));
     }
     return versions;
@@ -121,10 +126,9 @@ final class IndexPart {
       return entries.length() / 4 - 1;
     }
 
-    int directory(byte[] record) {
+    void directory(byte[] record) {
       directories.i32(records.size());
       records.writeBytes(record);
-      return directories.length() / 4 - 1;
     }
 
     void version(IndexedVersion version) {
@@ -132,22 +136,21 @@ final class IndexPart {
     }
 
     /** Appends the part that follows this one. */
-    void append(IndexPart part) {
+    void append(IndexPart part) throws IOException {
       int shift = records.size();
       for (int i = 0; i < part.entryCount; i++) {
-        entries.i32(shift + part.bytes.getInt(HEADER_LENGTH + 4 * i));
+        entries.i32(shift + part.bytes.i32(HEADER_LENGTH + 4 * i));
       }
       for (int i = 0; i < part.directoryCount; i++) {
-        directories.i32(shift + part.bytes.getInt(HEADER_LENGTH + 4 * (part.entryCount + i)));
+        directories.i32(shift + part.bytes.i32(HEADER_LENGTH + 4 * (part.entryCount + i)));
       }
-      byte[] data = new byte[part.bytes.getInt(VERSIONS_AT)];
-      part.bytes.get(part.data, data);
+      byte[] data = part.bytes.read(part.data, part.header.getInt(VERSIONS_AT));
       records.writeBytes(data);
       versions.addAll(part.versions());
     }
 
     /** Takes the checksum of the previous part, or 0. */
-    IndexPart build(long before) {
+    byte[] build(long before) {
       BodyWriter last = new BodyWriter();
       versions.forEach(version -> version.write(last));
       byte[] offsets = entries.toByteArray();
@@ -170,7 +173,7 @@ final class IndexPart {
       LittleEndian.put64(
           all, BODY_CHECKSUM, TwinCrc.of(all, HEADER_LENGTH, all.length - HEADER_LENGTH));
       LittleEndian.put64(all, CHECKSUM, TwinCrc.of(all, 0, CHECKSUM));
-      return new IndexPart(ByteBuffer.wrap(all));
+      return all;
     }
   }
 

@@ -2,23 +2,23 @@ package io.intarsia.library.index;
 
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.Varint;
-import java.nio.ByteBuffer;
+import java.io.IOException;
 
 /** Reads numbers and bytes sequentially from an index part. */
 final class IndexReader {
-  private final ByteBuffer bytes;
+  private final IndexPages.Bytes bytes;
   private int at;
 
-  IndexReader(ByteBuffer bytes, int at) {
+  IndexReader(IndexPages.Bytes bytes, int at) {
     this.bytes = bytes;
     this.at = at;
   }
 
-  int u8() {
-    return bytes.get(at++) & 0xff;
+  int u8() throws IOException {
+    return bytes.u8(at++);
   }
 
-  long varint() {
+  long varint() throws IOException {
     long value = 0;
     int shift = 0;
     while (true) {
@@ -31,26 +31,25 @@ final class IndexReader {
     }
   }
 
-  int number() {
+  int number() throws IOException {
     return Math.toIntExact(varint());
   }
 
-  long signed() {
+  long signed() throws IOException {
     return Varint.unzigzag(varint());
   }
 
   /** A length, then that many bytes. */
-  byte[] bytes() {
+  byte[] bytes() throws IOException {
     return raw(number());
   }
 
-  Fingerprint fingerprint() {
+  Fingerprint fingerprint() throws IOException {
     return Fingerprint.read(raw(Fingerprint.LENGTH), 0);
   }
 
-  private byte[] raw(int length) {
-    byte[] read = new byte[length];
-    bytes.get(at, read);
+  private byte[] raw(int length) throws IOException {
+    byte[] read = bytes.read(at, length);
     at += length;
     return read;
   }

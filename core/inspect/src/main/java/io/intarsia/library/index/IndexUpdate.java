@@ -1,6 +1,5 @@
 package io.intarsia.library.index;
 
-import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -9,136 +8,154 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds versions to an index. Directories that are already indexed are not read. For the others,
  * entries shared with the same directory of a similar version are not written again.
+ *
+ * <p>Each part of a split directory is indexed as a directory too, so that a change to a large
+ * directory requires reading only the changed parts.
  */
 final class IndexUpdate {
   private final ObjectSource objects;
   private final FileIndex index;
-  private final Map<Fingerprint, Integer> known = new HashMap<>();
+  private final PartFiles files;
 
-  IndexUpdate(ObjectSource objects, FileIndex index) {
+  /** The indexed directories. Each occurs once, so it has the same number here as in the index. */
+  private final FingerprintSet known = new FingerprintSet();
+
+  /** The entries of the directories that are in {@link #part}, and so not yet in the index. */
+  private final List<int[]> pending = new ArrayList<>();
+
+  private IndexPart.Builder part = new IndexPart.Builder();
+
+  IndexUpdate(ObjectSource objects, FileIndex index, PartFiles files) throws IOException {
     this.objects = objects;
     this.index = index;
+    this.files = files;
     for (int i = 0; i < index.directories(); i++) {
-      known.put(index.directory(i), i);
+      known.add(index.directory(i));
     }
   }
 
   /** Adds a version, given a similar one that is already indexed, if any. */
   void add(Fingerprint manifest, @Nullable IndexedVersion similar) throws IOException {
-    new Addition().add(manifest, similar);
+    List<IndexedVersion.Root> roots = new ArrayList<>();
+    StoredImage image = StoredImage.of(objects, manifest);
+    for (StoredFileSystems.Named each : new StoredFileSystems(objects, image).all()) {
+      Fingerprint root = each.fileSystem().root().requireDirectory();
+      walk(root, root(similar, each.partition()));
+      roots.add(new IndexedVersion.Root(each.partition(), known.indexOf(root)));
+    }
+    part.version(new IndexedVersion(manifest, roots));
+    flush();
   }
 
-  /** A directory that waits for those below it. */
-  private record Level(Fingerprint id, int counterpart, List<DirectoryEntry> below) {}
+  private void flush() throws IOException {
+    files.add(part);
+    part = new IndexPart.Builder();
+    pending.clear();
+  }
 
-  private final class Addition {
-    private final IndexPart.Builder part = new IndexPart.Builder();
-    private final int firstEntry = index.entries();
-    private final int firstDirectory = index.directories();
+  private static int root(@Nullable IndexedVersion version, String partition) {
+    return version == null
+        ? -1
+        : version.roots().stream()
+            .filter(root -> root.partition().equals(partition))
+            .mapToInt(IndexedVersion.Root::directory)
+            .findFirst()
+            .orElse(-1);
+  }
 
-    void add(Fingerprint manifest, @Nullable IndexedVersion similar) throws IOException {
-      List<IndexedVersion.Root> roots = new ArrayList<>();
-      StoredImage image = StoredImage.of(objects, manifest);
-      for (StoredFileSystems.Named each : new StoredFileSystems(objects, image).all()) {
-        Fingerprint root = each.fileSystem().root().requireDirectory();
-        walk(root, root(similar, each.partition()));
-        roots.add(new IndexedVersion.Root(each.partition(), number(root)));
-      }
-      part.version(new IndexedVersion(manifest, roots));
-      index.add(part.build(0));
+  /** A directory with the parts or entries that remain, and the numbers of its entries so far. */
+  private record Level(
+      Fingerprint id,
+      NameLookup counterparts,
+      ArrayDeque<Fingerprint> parts,
+      ArrayDeque<DirectoryEntry> entries,
+      IntStream.Builder numbers) {}
+
+  private void walk(Fingerprint root, int counterpart) throws IOException {
+    ArrayDeque<Level> stack = new ArrayDeque<>();
+    if (!known.contains(root)) {
+      stack.push(open(root, new NameLookup(index, counterpart), false));
     }
-
-    private static int root(@Nullable IndexedVersion version, String partition) {
-      return version == null
-          ? -1
-          : version.roots().stream()
-              .filter(root -> root.partition().equals(partition))
-              .mapToInt(IndexedVersion.Root::directory)
-              .findFirst()
-              .orElse(-1);
-    }
-
-    private int number(Fingerprint directory) {
-      Integer number = known.get(directory);
-      if (number == null) {
-        throw new IllegalStateException("a directory precedes one of its subdirectories");
-      }
-      return number;
-    }
-
-    private void walk(Fingerprint root, int counterpart) throws IOException {
-      ArrayDeque<Level> stack = new ArrayDeque<>();
-      enter(stack, root, counterpart);
-      while (!stack.isEmpty()) {
-        Level level = stack.element();
-        if (level.below.isEmpty()) {
-          write(stack.pop());
-        } else {
-          DirectoryEntry child = level.below.removeLast();
-          enter(stack, child.requireDirectory(), child(level.counterpart, child.name()));
-        }
+    while (!stack.isEmpty()) {
+      Level level = stack.element();
+      Level below = level.parts.isEmpty() ? addEntries(level) : addParts(level);
+      if (below == null) {
+        write(stack.pop());
+      } else {
+        stack.push(below);
       }
     }
+  }
 
-    private void enter(ArrayDeque<Level> stack, Fingerprint directory, int counterpart)
-        throws IOException {
-      if (!known.containsKey(directory)) {
-        Level level = new Level(directory, counterpart, new ArrayList<>());
-        DirectoryObject.read(
-            objects,
+  private Level open(Fingerprint id, NameLookup counterparts, boolean isPart) throws IOException {
+    Level level =
+        new Level(id, counterparts, new ArrayDeque<>(), new ArrayDeque<>(), IntStream.builder());
+    StoredObject object = objects.get(id);
+    List<Fingerprint> parts = isPart ? null : DirectoryObject.parts(object);
+    if (parts == null) {
+      DirectoryObject.readPart(object, level.entries::add);
+    } else {
+      level.parts.addAll(parts);
+    }
+    return level;
+  }
+
+  /** Stops at a part that must be indexed first, and returns it. */
+  private @Nullable Level addParts(Level level) throws IOException {
+    for (; !level.parts.isEmpty(); level.parts.remove()) {
+      int number = known.indexOf(level.parts.element());
+      if (number < 0) {
+        return open(level.parts.element(), level.counterparts, true);
+      }
+      int[] entries =
+          number < index.directories()
+              ? index.list(number).toArray()
+              : pending.get(number - index.directories());
+      Arrays.stream(entries).forEach(level.numbers);
+    }
+    return null;
+  }
+
+  /** Stops at a subdirectory that must be indexed first, and returns it. */
+  private @Nullable Level addEntries(Level level) throws IOException {
+    for (; !level.entries.isEmpty(); level.entries.remove()) {
+      DirectoryEntry entry = level.entries.element();
+      int counterpart = level.counterparts.find(entry.name());
+      Fingerprint directory = entry.directory();
+      int child = directory == null ? -1 : known.indexOf(directory);
+      if (directory != null && child < 0) {
+        return open(
             directory,
-            entry -> {
-              if (entry.type() == FileType.DIRECTORY) {
-                level.below.add(entry);
-              }
-            });
-        stack.push(level);
+            new NameLookup(index, counterpart < 0 ? -1 : index.child(counterpart)),
+            false);
       }
+      byte[] record = IndexedEntry.write(hashed(entry, counterpart), child);
+      boolean isSame = counterpart >= 0 && index.isRecord(counterpart, record);
+      level.numbers.add(isSame ? counterpart : index.entries() + part.entry(record));
     }
+    return null;
+  }
 
-    /** The directory of a name in another one that is in the index, or -1. */
-    private int child(int directory, byte[] name) {
-      if (directory < 0) {
-        return -1;
-      }
-      int entry = index.find(directory, name);
-      return entry < 0 ? -1 : index.child(entry);
-    }
-
-    private void write(Level level) throws IOException {
-      if (known.containsKey(level.id)) {
-        return; // an identical directory was indexed in the meantime
-      }
-      Counterparts counterparts =
-          new Counterparts(level.counterpart < 0 ? new int[0] : index.list(level.counterpart));
-      IntStream.Builder numbers = IntStream.builder();
-      DirectoryObject.read(
-          objects,
-          level.id,
-          entry -> {
-            Fingerprint directory = entry.directory();
-            int counterpart = counterparts.find(entry.name());
-            byte[] record =
-                IndexedEntry.write(
-                    hashed(entry, counterpart), directory == null ? -1 : number(directory));
-            boolean isSame = counterpart >= 0 && index.isRecord(counterpart, record);
-            numbers.add(isSame ? counterpart : firstEntry + part.entry(record));
-          });
-      byte[] record = IndexPart.directoryRecord(level.id, numbers.build().toArray());
-      known.put(level.id, firstDirectory + part.directory(record));
+  private void write(Level level) throws IOException {
+    int[] entries = level.numbers.build().toArray();
+    known.add(level.id);
+    pending.add(entries);
+    part.directory(IndexPart.directoryRecord(level.id, entries));
+    if (part.length() >= PartFiles.LONG_PART / 8) {
+      flush();
     }
   }
 
@@ -161,27 +178,5 @@ final class IndexUpdate {
         : entry.withContent(
             new ContentId(
                 content.kind(), content.fingerprint(), Fingerprint.ofSha256(sha256), null));
-  }
-
-  /** The entries of a similar directory, asked for in ascending order of names. */
-  private final class Counterparts {
-    private final int[] entries;
-    private int next;
-
-    Counterparts(int[] entries) {
-      this.entries = entries;
-    }
-
-    /** The entry of a name, or -1. */
-    int find(byte[] name) {
-      while (next < entries.length) {
-        int order = Arrays.compareUnsigned(index.name(entries[next]), name);
-        if (order >= 0) {
-          return order == 0 ? entries[next] : -1;
-        }
-        next++;
-      }
-      return -1;
-    }
   }
 }

@@ -8,8 +8,8 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.BodyWriter;
+import java.io.IOException;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The encoding of an entry in the index, which omits extended attributes. */
@@ -63,9 +63,9 @@ final class IndexedEntry {
   }
 
   /** Reads a whole entry. */
-  static DirectoryEntry read(IndexReader reader, IntFunction<Fingerprint> directories) {
+  static DirectoryEntry read(IndexReader reader, FileIndex index) throws IOException {
     FileType type = requireNonNull(FileType.ofCode(reader.u8()));
-    Fingerprint directory = type == FileType.DIRECTORY ? directories.apply(reader.number()) : null;
+    Fingerprint directory = type == FileType.DIRECTORY ? index.directory(reader.number()) : null;
     byte[] name = reader.bytes();
     int mode = reader.number();
     long uid = reader.varint();
@@ -83,7 +83,7 @@ final class IndexedEntry {
         major, minor);
   }
 
-  private static ContentId content(IndexReader reader) {
+  private static ContentId content(IndexReader reader) throws IOException {
     int kind = reader.u8();
     if (kind == IS_ABSENT) {
       return ContentId.absent(requireNonNull(Absence.ofCode(reader.u8())));
@@ -96,11 +96,11 @@ final class IndexedEntry {
   }
 
   /** The number of the directory that an entry is; -1 for all else. */
-  static int child(IndexReader reader) {
+  static int child(IndexReader reader) throws IOException {
     return reader.u8() == FileType.DIRECTORY.code() ? reader.number() : -1;
   }
 
-  static byte[] name(IndexReader reader) {
+  static byte[] name(IndexReader reader) throws IOException {
     child(reader);
     return reader.bytes();
   }

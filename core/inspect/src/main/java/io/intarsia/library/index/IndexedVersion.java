@@ -2,6 +2,7 @@ package io.intarsia.library.index;
 
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.BodyWriter;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public record IndexedVersion(Fingerprint manifest, List<Root> roots) {
     }
   }
 
-  static IndexedVersion read(IndexReader reader) {
+  static IndexedVersion read(IndexReader reader) throws IOException {
     Fingerprint manifest = reader.fingerprint();
     int count = reader.number();
     List<Root> roots = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.coverage.StoredCoverage;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.index.FileIndex;
+import io.intarsia.library.index.FrameOrder;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.index.IndexedVersion;
 import io.intarsia.library.manifest.ContentId;
@@ -74,7 +75,14 @@ public final class ScanContents {
     for (ImageReference version : versions) {
       found.add(VersionFinder.version(workspace, version));
     }
-    FileIndex index = IndexFiles.of(workspace, found);
+    try (FileIndex index = IndexFiles.of(workspace, found)) {
+      return run(index, found, temporary, visitor);
+    }
+  }
+
+  private ScanResult run(
+      FileIndex index, List<VersionFinder.Found> found, Path temporary, ScanVisitor visitor)
+      throws IOException {
     for (VersionFinder.Found each : found) {
       IndexedVersion version = index.version(each.manifest());
       if (version == null || version.roots().isEmpty()) {
@@ -84,7 +92,8 @@ public final class ScanContents {
     }
     BitSet files = index.entries(found.stream().map(VersionFinder.Found::manifest).toList());
     FingerprintSet contents = new FingerprintSet();
-    List<DirectoryEntry> unknown = new ArrayList<>();
+    BitSet unknown = new BitSet();
+    long bytes = 0;
     int unreadable = 0;
     for (int i = files.nextSetBit(0); i >= 0; i = files.nextSetBit(i + 1)) {
       DirectoryEntry file = index.entry(i);
@@ -92,7 +101,8 @@ public final class ScanContents {
       if (file.type() == FileType.FILE && content != null && contents.add(content)) {
         byte[] known = facts.find(content, kind);
         if (known == null) {
-          unknown.add(file);
+          unknown.set(i);
+          bytes += file.size();
         } else {
           addFinding(content, new String(known, StandardCharsets.UTF_8));
         }
@@ -103,18 +113,20 @@ public final class ScanContents {
     if (unreadable > 0) {
       notes.add("unreadable files that were not scanned: " + unreadable);
     }
-    long bytes = unknown.stream().mapToLong(DirectoryEntry::size).sum();
-    scan(unknown, bytes, temporary);
+    int distinct = contents.size();
+    contents.clear();
+    scan(index, unknown, bytes, temporary);
     Set<Fingerprint> reported = new HashSet<>(findings.keySet());
     reported.addAll(failures.keySet());
     if (!reported.isEmpty()) {
       FileSearch.ofContents(
           workspace,
+          index,
           found,
           reported,
           (file, content) -> report(file, content.requireFingerprint(), visitor));
     }
-    return new ScanResult(contents.size(), unknown.size(), bytes, notes);
+    return new ScanResult(distinct, unknown.cardinality(), bytes, notes);
   }
 
   private void report(SearchHit file, Fingerprint content, ScanVisitor visitor) throws IOException {
@@ -140,7 +152,7 @@ public final class ScanContents {
     }
   }
 
-  private void scan(List<DirectoryEntry> files, long bytes, Path temporary) throws IOException {
+  private void scan(FileIndex index, BitSet files, long bytes, Path temporary) throws IOException {
     if (files.isEmpty()) {
       return;
     }
@@ -150,7 +162,8 @@ public final class ScanContents {
     try (ScanDirectory directory = new ScanDirectory(temporary)) {
       Map<Path, DirectoryEntry> batch = new LinkedHashMap<>();
       long size = 0;
-      for (DirectoryEntry file : files) {
+      for (FrameOrder order = new FrameOrder(index, files, reader); order.hasNext(); ) {
+        DirectoryEntry file = order.next();
         if (batch.size() == BATCH_FILES || size + file.size() > BATCH_BYTES) {
           scan(batch, directory);
           size = 0;

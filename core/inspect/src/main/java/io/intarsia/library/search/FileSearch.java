@@ -5,6 +5,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.index.IndexedVersion;
+import io.intarsia.library.index.Listing;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -19,12 +20,10 @@ import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PrimitiveIterator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +60,7 @@ public final class FileSearch {
   /** Visits the files of some versions that have one of some contents, version by version. */
   public static void ofContents(
       Workspace workspace,
+      FileIndex index,
       List<VersionFinder.Found> versions,
       Collection<Fingerprint> contents,
       ContentVisitor visitor)
@@ -68,7 +68,7 @@ public final class FileSearch {
     FingerprintSet wanted = new FingerprintSet();
     contents.forEach(wanted::add);
     new FileSearch(workspace, new SearchQuery(null, null, null, true), visitor)
-        .run(IndexFiles.of(workspace, versions), versions, wanted);
+        .run(index, versions, wanted);
   }
 
   /** The contents without an indexed SHA-256 that have the query's SHA-256, if it has one. */
@@ -93,7 +93,9 @@ public final class FileSearch {
     List<VersionFinder.Found> versions =
         SearchedVersions.of(workspace, query.image(), query.allVersions());
     FingerprintSet contents = query.text() == null ? null : contents(query.text());
-    run(IndexFiles.of(workspace, versions), versions, contents);
+    try (FileIndex index = IndexFiles.of(workspace, versions)) {
+      run(index, versions, contents);
+    }
   }
 
   private void run(
@@ -151,7 +153,7 @@ public final class FileSearch {
   }
 
   /** A directory on the way down. */
-  private record Level(byte[] path, PrimitiveIterator.OfInt entries) {}
+  private record Level(byte[] path, Listing entries) {}
 
   /** Walks through the directories of a tree that lead to hits. */
   private final class Walk {
@@ -185,7 +187,7 @@ public final class FileSearch {
         if (!level.entries.hasNext()) {
           stack.pop();
         } else {
-          int entry = level.entries.nextInt();
+          int entry = level.entries.next();
           if (matches.leadsToMatch(entry)) {
             enter(Paths.child(level.path, index.name(entry)), index.child(entry));
           }
@@ -198,13 +200,13 @@ public final class FileSearch {
           || (paths != null && !paths.mayBeBelow(partition, path))) {
         return;
       }
-      int[] entries = index.list(directory);
-      for (int entry : entries) {
+      for (Listing entries = index.list(directory); entries.hasNext(); ) {
+        int entry = entries.next();
         if (matches.has(entry)) {
           hit(Paths.child(path, index.name(entry)), entry);
         }
       }
-      stack.push(new Level(path, Arrays.stream(entries).iterator()));
+      stack.push(new Level(path, index.list(directory)));
     }
 
     private void hit(byte[] path, int entry) throws IOException {

@@ -2,6 +2,7 @@ package io.intarsia.library.search;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.index.FileIndex;
+import io.intarsia.library.index.FrameOrder;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -16,10 +17,8 @@ import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,7 +33,9 @@ public final class IndexText {
   /** All contents of the versions. */
   private final FingerprintSet present = new FingerprintSet();
 
-  private final List<DirectoryEntry> missing = new ArrayList<>();
+  /** One index entry for each content that is to be read. */
+  private final BitSet missing = new BitSet();
+
   private final AtomicBoolean isDamaged = new AtomicBoolean();
 
   public IndexText(Workspace workspace, Progress progress) {
@@ -49,21 +50,26 @@ public final class IndexText {
     if (words.versions(workspace.store()).equals(new ReadVersions(versions, versions))) {
       return new TextIndexed(0, 0, 0);
     }
-    FileIndex files = IndexFiles.of(workspace);
-    try (TextIndex.Update update = words.update(workspace.store())) {
+    try (FileIndex files = IndexFiles.of(workspace);
+        TextIndex.Update update = words.update(workspace.store())) {
       find(files, versions, update);
-      int count = 0;
+      int end = 0;
       long bytes = 0;
-      while (count < missing.size() && bytes < maxBytes) {
-        bytes += readable(missing.get(count++));
+      while (end < missing.length() && bytes < maxBytes) {
+        int entry = missing.nextSetBit(end);
+        bytes += readable(files.entry(entry));
+        end = entry + 1;
       }
+      BitSet batch = missing.get(0, end);
+      int count = batch.cardinality();
       update.cover(new ReadVersions(whole(words, versions), versions));
-      read(missing.subList(0, count), bytes, update);
       update.retain(present);
-      if (count == missing.size() && !isDamaged.get()) {
+      present.clear();
+      read(files, batch, bytes, update);
+      if (count == missing.cardinality() && !isDamaged.get()) {
         update.cover(new ReadVersions(versions, versions));
       }
-      return new TextIndexed(count, bytes, missing.size() - count);
+      return new TextIndexed(count, bytes, missing.cardinality() - count);
     }
   }
 
@@ -77,8 +83,8 @@ public final class IndexText {
     if (versions.containsAll(words.versions(workspace.store()).begun())) {
       return;
     }
-    FileIndex files = IndexFiles.of(workspace);
-    try (TextIndex.Update update = words.tryUpdate(workspace.store())) {
+    try (FileIndex files = IndexFiles.of(workspace);
+        TextIndex.Update update = words.tryUpdate(workspace.store())) {
       if (update != null) {
         find(files, versions, update);
         update.retain(present);
@@ -99,7 +105,8 @@ public final class IndexText {
   }
 
   /** Finds the contents of versions that are to be read. */
-  private void find(FileIndex files, Set<Fingerprint> versions, TextIndex.Update update) {
+  private void find(FileIndex files, Set<Fingerprint> versions, TextIndex.Update update)
+      throws IOException {
     BitSet entries = files.entries(versions);
     for (int i = entries.nextSetBit(0); i >= 0; i = entries.nextSetBit(i + 1)) {
       DirectoryEntry file = files.entry(i);
@@ -108,12 +115,12 @@ public final class IndexText {
           && content != null
           && present.add(content)
           && !update.has(content)) {
-        missing.add(file);
+        missing.set(i);
       }
     }
   }
 
-  private void read(List<DirectoryEntry> contents, long bytes, TextIndex.Update update)
+  private void read(FileIndex files, BitSet contents, long bytes, TextIndex.Update update)
       throws IOException {
     if (contents.isEmpty()) {
       return;
@@ -124,7 +131,8 @@ public final class IndexText {
     try (ExecutorService executor = Threads.start("text");
         OrderedWork<Long> work =
             new OrderedWork<>(executor, threads -> 4 * threads, progress::advance)) {
-      for (DirectoryEntry file : contents) {
+      for (FrameOrder order = new FrameOrder(files, contents, reader); order.hasNext(); ) {
+        DirectoryEntry file = order.next();
         work.submit(() -> {
           add(reader, file, update);
           return readable(file);

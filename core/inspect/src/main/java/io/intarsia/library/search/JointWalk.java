@@ -1,12 +1,17 @@
 package io.intarsia.library.search;
 
 import io.intarsia.library.index.FileIndex;
+import io.intarsia.library.index.Listing;
 import io.intarsia.library.view.Paths;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +22,7 @@ final class JointWalk {
   private final FileIndex index;
   private final Matches matches;
   private final @Nullable Glob glob;
-  private final Level top = new Level(new byte[] {'/'}, new HashMap<>());
-  private final ArrayDeque<Level> todo = new ArrayDeque<>();
+  private final Map<Integer, Holders> roots = new HashMap<>();
 
   /** Receives each matching path once. */
   @FunctionalInterface
@@ -55,12 +59,20 @@ final class JointWalk {
     }
   }
 
-  /** A path, and the different directories that versions have there, by their numbers. */
-  private record Level(byte[] path, Map<Integer, Holders> directories) {
-    byte[] child(String name) {
-      return Paths.child(path, name.getBytes(StandardCharsets.ISO_8859_1));
+  /** The position in one of the different directories that versions have at a path. */
+  private static final class Cursor {
+    private final Listing listing;
+    private final Holders holders;
+    private int entry;
+
+    Cursor(Listing listing, Holders holders) {
+      this.listing = listing;
+      this.holders = holders;
     }
   }
+
+  /** A path, and the cursors of its directories by the name at which they are. */
+  private record Level(byte[] path, TreeMap<byte[], List<Cursor>> cursors) {}
 
   JointWalk(FileIndex index, Matches matches, @Nullable Glob glob) {
     this.index = index;
@@ -69,54 +81,78 @@ final class JointWalk {
   }
 
   /** Adds a file system of a version. The caller numbers versions and roots, from 0. */
-  void addRoot(int version, int root, int directory) {
+  void addRoot(int version, int root, int directory) throws IOException {
     if (matches.containsMatch(directory)) {
-      Holders holders = top.directories.computeIfAbsent(directory, _ -> new Holders());
+      Holders holders = roots.computeIfAbsent(directory, _ -> new Holders());
       holders.versions.set(version);
       holders.firstRoot = Math.min(holders.firstRoot, root);
     }
   }
 
-  void run(Visitor visitor) {
-    todo.push(top);
-    while (!todo.isEmpty()) {
-      Level level = todo.pop();
-      if (glob == null || glob.mayBeBelow(level.path)) {
-        visit(level, visitor);
+  void run(Visitor visitor) throws IOException {
+    ArrayDeque<Level> stack = new ArrayDeque<>();
+    enter(stack, new byte[] {'/'}, roots);
+    while (!stack.isEmpty()) {
+      Level level = stack.element();
+      Map.Entry<byte[], List<Cursor>> next = level.cursors.pollFirstEntry();
+      if (next == null) {
+        stack.pop();
+      } else {
+        byte[] path = Paths.child(level.path, next.getKey());
+        enter(stack, path, visit(path, next.getValue(), visitor));
+        advance(level, next.getValue());
       }
     }
   }
 
-  private void visit(Level level, Visitor visitor) {
-    Map<String, Holders> hits = new HashMap<>();
-    Map<String, Map<Integer, Holders>> below = new HashMap<>();
-    Map<Integer, Holders> hitsOfEntries = new HashMap<>(); // saves reading a name again
-    level.directories.forEach((directory, holders) -> {
-      for (int entry : index.list(directory)) {
-        if (matches.has(entry)) {
-          hitsOfEntries
-              .computeIfAbsent(entry, _ -> hits.computeIfAbsent(name(entry), _ -> new Holders()))
-              .add(holders, entry);
-        }
-        if (matches.leadsToMatch(entry)) {
-          below
-              .computeIfAbsent(name(entry), _ -> new HashMap<>())
-              .computeIfAbsent(index.child(entry), _ -> new Holders())
-              .add(holders, entry);
-        }
+  private void enter(ArrayDeque<Level> stack, byte[] path, Map<Integer, Holders> directories)
+      throws IOException {
+    if (!directories.isEmpty() && (glob == null || glob.mayBeBelow(path))) {
+      List<Cursor> cursors = new ArrayList<>();
+      for (Map.Entry<Integer, Holders> each : directories.entrySet()) {
+        cursors.add(new Cursor(index.list(each.getKey()), each.getValue()));
       }
-    });
-    hits.forEach((name, holders) -> {
-      byte[] path = level.child(name);
-      if (glob == null || !glob.matchesWholePath() || glob.matches(path)) {
-        visitor.found(path, holders);
-      }
-    });
-    below.forEach((name, directories) -> todo.push(new Level(level.child(name), directories)));
+      stack.push(new Level(path, new TreeMap<>(Arrays::compareUnsigned)));
+      advance(stack.element(), cursors);
+    }
   }
 
-  /** With one character for each byte. */
-  private String name(int entry) {
-    return new String(index.name(entry), StandardCharsets.ISO_8859_1);
+  /** Moves cursors to their next entries that match or lead to a match. */
+  private void advance(Level level, List<Cursor> cursors) throws IOException {
+    List<Cursor> group = null;
+    for (Cursor cursor : cursors) {
+      while (cursor.listing.hasNext()) {
+        cursor.entry = cursor.listing.next();
+        if (matches.has(cursor.entry) || matches.leadsToMatch(cursor.entry)) {
+          // most versions share the entry, which saves reading its name again
+          if (group == null || group.getLast().entry != cursor.entry) {
+            group = level.cursors.computeIfAbsent(index.name(cursor.entry), _ -> new ArrayList<>());
+          }
+          group.add(cursor);
+          break;
+        }
+      }
+    }
+  }
+
+  /** Reports a path if it matches, and returns the directories there that contain matches. */
+  private Map<Integer, Holders> visit(byte[] path, List<Cursor> cursors, Visitor visitor)
+      throws IOException {
+    Holders hit = new Holders();
+    Map<Integer, Holders> below = new HashMap<>();
+    for (Cursor cursor : cursors) {
+      if (matches.has(cursor.entry)) {
+        hit.add(cursor.holders, cursor.entry);
+      }
+      if (matches.leadsToMatch(cursor.entry)) {
+        below
+            .computeIfAbsent(index.child(cursor.entry), _ -> new Holders())
+            .add(cursor.holders, cursor.entry);
+      }
+    }
+    if (hit.count() > 0 && (glob == null || !glob.matchesWholePath() || glob.matches(path))) {
+      visitor.found(path, hit);
+    }
+    return below;
   }
 }

@@ -2,25 +2,33 @@ package io.intarsia.library.search;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.index.FileIndex;
+import io.intarsia.library.index.Listing;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
+import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The index entries that match a query, and the directories above them. For a query on whole paths,
- * these entries are only candidates.
+ * these entries are only candidates. A directory is examined when it is first asked for.
  */
 final class Matches {
   private final FileIndex index;
   private final BitSet entries = new BitSet();
   private final BitSet directories = new BitSet();
 
-  /** For each entry the number of its directory, or -1. Thousands of directories list the same. */
-  private final int[] children;
+  /** The entries that are directories with a match below. */
+  private final BitSet leading = new BitSet();
+
+  private final BitSet examinedEntries = new BitSet();
+  private final BitSet examinedDirectories = new BitSet();
+  private final Condition condition;
+  private final boolean needsEntry;
 
   /**
    * Null contents and an owner of -1 match everything.
@@ -33,7 +41,7 @@ final class Matches {
       @Nullable FingerprintSet contents,
       long owner,
       Predicate<Fingerprint> unhashed) {
-    private boolean isNamed(FileIndex index, int entry) {
+    private boolean isNamed(FileIndex index, int entry) throws IOException {
       if (glob == null) {
         return true;
       }
@@ -74,43 +82,74 @@ final class Matches {
 
   Matches(FileIndex index, Condition condition) {
     this.index = index;
-    boolean needsEntry = condition.needsEntry();
-    children = new int[index.entries()];
-    for (int i = 0; i < children.length; i++) {
-      children[i] = index.child(i);
-      if (condition.isNamed(index, i) && (!needsEntry || condition.matches(index.entry(i)))) {
-        entries.set(i);
+    this.condition = condition;
+    this.needsEntry = condition.needsEntry();
+  }
+
+  /** A directory that is being examined, and the entry that led to it. */
+  private record Level(int entry, int directory, Listing listing) {}
+
+  private void examine(int root) throws IOException {
+    ArrayDeque<Level> stack = new ArrayDeque<>();
+    stack.push(new Level(-1, root, index.list(root)));
+    while (!stack.isEmpty()) {
+      Level below = advance(stack.element());
+      if (below != null) {
+        stack.push(below);
+        continue;
       }
-    }
-    if (!entries.isEmpty()) {
-      markDirectories();
+      Level done = stack.pop();
+      examinedDirectories.set(done.directory);
+      if (!stack.isEmpty() && directories.get(done.directory)) {
+        leading.set(done.entry);
+        directories.set(stack.element().directory);
+      }
     }
   }
 
-  /** Subdirectories are numbered before their parents. */
-  private void markDirectories() {
-    for (int directory = 0; directory < index.directories(); directory++) {
-      for (int entry : index.list(directory)) {
-        if (entries.get(entry) || leadsToMatch(entry)) {
-          directories.set(directory);
-          break;
-        }
+  /** Examines entries up to a subdirectory that is new, and returns that. */
+  private @Nullable Level advance(Level level) throws IOException {
+    while (level.listing.hasNext()) {
+      int entry = level.listing.next();
+      int child = examinedEntries.get(entry) ? -1 : examineEntry(entry);
+      if (entries.get(entry) || leading.get(entry)) {
+        directories.set(level.directory);
+      }
+      if (child >= 0 && !examinedDirectories.get(child)) {
+        return new Level(entry, child, index.list(child));
       }
     }
+    return null;
   }
 
+  /** Returns the entry's directory, or -1. */
+  private int examineEntry(int entry) throws IOException {
+    examinedEntries.set(entry);
+    if (condition.isNamed(index, entry) && (!needsEntry || condition.matches(index.entry(entry)))) {
+      entries.set(entry);
+    }
+    int child = index.child(entry);
+    if (child >= 0 && directories.get(child)) {
+      leading.set(entry);
+    }
+    return child;
+  }
+
+  /** Whether an entry matches. Call {@link #containsMatch} for its directory first. */
   boolean has(int entry) {
     return entries.get(entry);
   }
 
   /** Whether there is something in or below a directory. */
-  boolean containsMatch(int directory) {
+  boolean containsMatch(int directory) throws IOException {
+    if (!examinedDirectories.get(directory)) {
+      examine(directory);
+    }
     return directories.get(directory);
   }
 
   /** Whether an entry is a directory with something below. */
   boolean leadsToMatch(int entry) {
-    int child = children[entry];
-    return child >= 0 && directories.get(child);
+    return leading.get(entry);
   }
 }

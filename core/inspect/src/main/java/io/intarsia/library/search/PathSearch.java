@@ -61,9 +61,10 @@ public final class PathSearch {
       }
       unread = FileSearch.withUnreadText(workspace, searched).size();
     }
-    FileIndex index = IndexFiles.of(workspace, searched);
-    walk(index, searched, contents);
-    return new RankedPaths(described(index), total, searched.size(), unread);
+    try (FileIndex index = IndexFiles.of(workspace, searched)) {
+      walk(index, searched, contents);
+      return new RankedPaths(described(index), total, searched.size(), unread);
+    }
   }
 
   private void walk(

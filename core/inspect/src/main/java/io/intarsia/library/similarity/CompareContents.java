@@ -1,6 +1,7 @@
 package io.intarsia.library.similarity;
 
 import io.intarsia.catalog.Catalog;
+import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.software.VersionSoftware;
@@ -29,8 +30,17 @@ public record CompareContents(Workspace workspace) {
    */
   public List<SharedBytes> run(List<ImageReference> named, boolean bySystem) throws IOException {
     List<VersionFinder.Found> versions = workspace.read(catalog -> versions(catalog, named));
+    try (FileIndex index = IndexFiles.of(workspace, versions)) {
+      VersionContents contents = new VersionContents(index);
+      List<Group> groups = group(versions, bySystem, contents);
+      return shared(contents, groups, named.size() == 1 && !bySystem ? 1 : groups.size());
+    }
+  }
+
+  private List<Group> group(
+      List<VersionFinder.Found> versions, boolean bySystem, VersionContents contents)
+      throws IOException {
     List<Group> groups = new ArrayList<>();
-    VersionContents contents = new VersionContents(IndexFiles.of(workspace, versions));
     Map<String, Group> byName = new TreeMap<>();
     for (VersionFinder.Found version : versions) {
       String name = bySystem ? system(version) : version.name();
@@ -43,8 +53,7 @@ public record CompareContents(Workspace workspace) {
       group.versions.add(version.reference());
       contents.add(version.manifest(), group.contents);
     }
-    boolean isOne = named.size() == 1 && !bySystem;
-    return shared(contents, groups, isOne ? 1 : groups.size());
+    return groups;
   }
 
   private List<VersionFinder.Found> versions(Catalog catalog, List<ImageReference> named)
@@ -68,7 +77,7 @@ public record CompareContents(Workspace workspace) {
   }
 
   private String system(VersionFinder.Found version) throws IOException {
-    OperatingSystem system = new VersionSoftware(workspace).of(version).system();
+    OperatingSystem system = new VersionSoftware(workspace).quickly(version).system();
     if (system == null) {
       return "";
     }

@@ -1,16 +1,17 @@
 package io.intarsia.library.similarity;
 
+import io.intarsia.bytes.ScratchLongs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexedVersion;
+import io.intarsia.library.index.Listing;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
+import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
 
 /** Collects the distinct contents of versions, reading each index entry once. */
 final class VersionContents {
@@ -20,22 +21,21 @@ final class VersionContents {
   private final FileIndex index;
 
   /** For each entry: 1 + its content's number for a file, or -1 - its number for a directory. */
-  private final int[] codes;
+  private final ScratchLongs codes = new ScratchLongs();
 
-  private final Map<Fingerprint, Integer> numbers = new HashMap<>();
-  private long[] sizes = new long[1024];
+  private final FingerprintSet numbers = new FingerprintSet();
+  private final ScratchLongs sizes = new ScratchLongs();
 
   VersionContents(FileIndex index) {
     this.index = index;
-    this.codes = new int[index.entries()];
   }
 
   long bytes(BitSet contents) {
-    return contents.stream().mapToLong(content -> sizes[content]).sum();
+    return contents.stream().mapToLong(sizes::get).sum();
   }
 
   /** Adds the contents of a version. */
-  void add(Fingerprint manifest, BitSet contents) {
+  void add(Fingerprint manifest, BitSet contents) throws IOException {
     IndexedVersion version = index.version(manifest);
     BitSet seen = new BitSet();
     ArrayDeque<Integer> directories = new ArrayDeque<>();
@@ -48,8 +48,8 @@ final class VersionContents {
         continue;
       }
       seen.set(directory);
-      for (int entry : index.list(directory)) {
-        int code = code(entry);
+      for (Listing entries = index.list(directory); entries.hasNext(); ) {
+        int code = code(entries.next());
         if (code > 0) {
           contents.set(code - 1);
         } else if (code != NOTHING) {
@@ -59,12 +59,12 @@ final class VersionContents {
     }
   }
 
-  private int code(int entry) {
-    if (codes[entry] == UNREAD) {
+  private int code(int entry) throws IOException {
+    if (codes.get(entry) == UNREAD) {
       int child = index.child(entry);
-      codes[entry] = child < 0 ? content(index.entry(entry)) : -child - 1;
+      codes.set(entry, child < 0 ? content(index.entry(entry)) : -child - 1);
     }
-    return codes[entry];
+    return (int) codes.get(entry);
   }
 
   private int content(DirectoryEntry entry) {
@@ -73,11 +73,8 @@ final class VersionContents {
     if (entry.type() != FileType.FILE || id == null) {
       return NOTHING;
     }
-    int number = numbers.computeIfAbsent(id, _ -> numbers.size());
-    if (number == sizes.length) {
-      sizes = Arrays.copyOf(sizes, 2 * sizes.length);
-    }
-    sizes[number] = entry.size();
+    int number = numbers.number(id);
+    sizes.set(number, entry.size());
     return number + 1;
   }
 }

@@ -9,6 +9,7 @@ import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adapts an entry of a stored tree for the package readers, except the paths {@code skipped} below
  * it.
+ *
+ * @param part restricts a directory to one of its parts
  */
-record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped)
+record StoredFile(
+    ChunkReader reader, DirectoryEntry entry, List<String> skipped, @Nullable Fingerprint part)
     implements SystemFile {
   private static final int ANY_EXECUTE = 0111;
 
   StoredFile(ChunkReader reader, DirectoryEntry entry) {
-    this(reader, entry, List.of());
+    this(reader, entry, List.of(), null);
   }
 
   @Override
@@ -36,7 +40,7 @@ record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped
   public Kind kind() {
     return switch (entry.type()) {
       case FILE -> Kind.FILE;
-      case DIRECTORY -> Kind.DIRECTORY;
+      case DIRECTORY -> part == null ? Kind.DIRECTORY : Kind.PART;
       default -> Kind.OTHER;
     };
   }
@@ -53,8 +57,11 @@ record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped
 
   @Override
   public @Nullable String id() {
+    if (!skipped.isEmpty()) {
+      return null; // the object has more entries
+    }
     Fingerprint id =
-        entry.type() == FileType.DIRECTORY ? entry.directory() : entry.content().fingerprint();
+        entry.type() == FileType.DIRECTORY ? directory() : entry.content().fingerprint();
     return id == null ? null : id.toHex();
   }
 
@@ -80,10 +87,29 @@ record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped
   public List<SystemFile> list() throws IOException {
     List<SystemFile> files = new ArrayList<>();
     ContentSource.reportingLoss(() -> {
-      DirectoryObject.read(reader::readObject, entry.requireDirectory(), each -> add(files, each));
+      DirectoryObject.read(reader::readObject, directory(), each -> add(files, each));
       return files;
     });
     return files;
+  }
+
+  @Override
+  public List<SystemFile> listOrSplit() throws IOException {
+    return ContentSource.reportingLoss(() -> {
+      List<SystemFile> files = new ArrayList<>();
+      StoredObject object = reader.readObject(directory());
+      List<Fingerprint> parts = part == null ? DirectoryObject.parts(object) : null;
+      if (parts == null) {
+        DirectoryObject.readPart(object, each -> add(files, each));
+      } else {
+        parts.forEach(each -> files.add(new StoredFile(reader, entry, skipped, each)));
+      }
+      return files;
+    });
+  }
+
+  private Fingerprint directory() {
+    return part == null ? entry.requireDirectory() : part;
   }
 
   private void add(List<SystemFile> files, DirectoryEntry child) {
@@ -98,7 +124,7 @@ record StoredFile(ChunkReader reader, DirectoryEntry entry, List<String> skipped
               .filter(each -> each.startsWith(path + "/"))
               .map(each -> each.substring(path.length()))
               .toList();
-      files.add(new StoredFile(reader, child, below));
+      files.add(new StoredFile(reader, child, below, null));
     }
   }
 }

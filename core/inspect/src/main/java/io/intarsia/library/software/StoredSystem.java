@@ -66,6 +66,13 @@ final class StoredSystem {
     return found == null ? null : new StoredFile(reader, found.entry());
   }
 
+  /** The number of files and directories. */
+  long entries() {
+    return fileSystems.all().stream()
+        .mapToLong(each -> each.fileSystem().files() + each.fileSystem().directories())
+        .sum();
+  }
+
   /** The roots of all file systems on the disks. */
   List<SystemFile> roots() throws IOException {
     List<SystemFile> roots = new ArrayList<>();
@@ -75,7 +82,7 @@ final class StoredSystem {
       if (!each.partition().equals(StoredFileSystems.ATTACHMENTS)) {
         boolean isSystem = root != null && each.equals(root.named());
         List<String> skipped = isSystem && system != null ? system.inactive() : List.of();
-        roots.add(new StoredFile(reader, each.fileSystem().root(), skipped));
+        roots.add(new StoredFile(reader, each.fileSystem().root(), skipped, null));
       }
     }
     return roots;

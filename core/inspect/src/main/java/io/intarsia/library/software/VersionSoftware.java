@@ -11,6 +11,7 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -22,6 +23,9 @@ public final class VersionSoftware {
   /** The notes alone, which a search needs of every version. */
   private static final String NOTES = KIND + "-notes";
 
+  /** Searching this many files for language packages takes a few tenths of a second. */
+  private static final int QUICK_ENTRIES = 200_000;
+
   private final Workspace workspace;
   private final DerivedFacts facts;
 
@@ -31,9 +35,29 @@ public final class VersionSoftware {
   }
 
   public InstalledSoftware of(VersionFinder.Found found) throws IOException {
-    InstalledSoftware all = read(found);
+    InstalledSoftware all = read(found.manifest());
     facts.save();
     return all;
+  }
+
+  /** Like {@link #of}, but does not search a large version for language packages. */
+  public InstalledSoftware quickly(VersionFinder.Found found) throws IOException {
+    if (facts.find(found.manifest(), KIND) != null) {
+      return of(found);
+    }
+    StoredSystem system = new StoredSystem(workspace.store().reader(), found.manifest());
+    if (system.entries() <= QUICK_ENTRIES) {
+      return of(found);
+    }
+    InstalledSoftware some =
+        new SoftwareReader(system.trees(), new CachedFacts(facts)).read(List.of(), system.boot());
+    facts.save();
+    List<String> notes = new ArrayList<>(some.notes());
+    notes.add(
+        "language packages have not been counted yet; run 'intarsia packages "
+            + found.name()
+            + "' to find them");
+    return new InstalledSoftware(some.system(), some.packages(), notes);
   }
 
   /** Processes many versions, saving the results in batches. */
@@ -42,7 +66,7 @@ public final class VersionSoftware {
       BiConsumer<VersionFinder.Found, InstalledSoftware> consumer)
       throws IOException {
     for (VersionFinder.Found version : versions) {
-      consumer.accept(version, read(version));
+      consumer.accept(version, read(version.manifest()));
       facts.saveIfMany();
     }
     facts.save();
@@ -66,7 +90,7 @@ public final class VersionSoftware {
     }
     List<String> notes;
     try {
-      notes = read(found).notes();
+      notes = read(found.manifest()).notes();
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       return List.of(); // reading the packages reports the damage
     }
@@ -77,8 +101,7 @@ public final class VersionSoftware {
     return notes;
   }
 
-  private InstalledSoftware read(VersionFinder.Found found) throws IOException {
-    Fingerprint manifest = found.manifest();
+  private InstalledSoftware read(Fingerprint manifest) throws IOException {
     byte[] known = facts.find(manifest, KIND);
     if (known != null) {
       return SoftwareCodec.decode(known);
@@ -97,7 +120,11 @@ public final class VersionSoftware {
     try {
       DerivedFacts facts = workspace.facts();
       StoredSystem system = new StoredSystem(workspace.store().reader(), imageManifest);
-      new SoftwareReader(system.trees(), new CachedFacts(facts)).prepare(system.roots());
+      if (system.entries() > QUICK_ENTRIES) {
+        new VersionSoftware(workspace).read(imageManifest);
+      } else {
+        new SoftwareReader(system.trees(), new CachedFacts(facts)).prepare(system.roots());
+      }
       facts.save();
     } catch (IOException | RuntimeException e) {
       return; // the version is stored all the same

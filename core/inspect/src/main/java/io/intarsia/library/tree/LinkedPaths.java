@@ -1,21 +1,24 @@
 package io.intarsia.library.tree;
 
+import io.intarsia.bytes.ScratchLongs;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.List;
 
-/** The hard link groups of a file system, at 20 bytes per path. */
+/** The hard link groups of a file system, in a hash table of path numbers. */
 final class LinkedPaths {
   static final LinkedPaths NONE = new LinkedPaths();
 
-  private static final int BYTES_PER_SLOT = 20;
+  private static final int PATH = 0;
+  private static final int FILE = 1;
+  private static final int LINKS = 2;
+  private static final int SLOT_LONGS = 3;
 
-  private long[] paths = new long[2];
-  private long[] files = new long[2];
-  private int[] links = new int[2];
-  private int size;
+  private ScratchLongs slots = new ScratchLongs();
+  private long capacity = 4;
+  private long size;
 
   private LinkedPaths() {}
 
@@ -32,53 +35,53 @@ final class LinkedPaths {
   }
 
   private void add(long path, long file, int count) {
-    if (2 * ++size > paths.length) {
+    if (++size > capacity / 4 * 3) {
       grow();
     }
     put(path, file, count);
   }
 
   private void grow() {
-    long[] oldPaths = paths;
-    long[] oldFiles = files;
-    int[] oldLinks = links;
-    paths = new long[2 * oldPaths.length];
-    files = new long[paths.length];
-    links = new int[paths.length];
-    for (int i = 0; i < oldPaths.length; i++) {
-      if (oldLinks[i] != 0) {
-        put(oldPaths[i], oldFiles[i], oldLinks[i]);
+    ScratchLongs old = slots;
+    long end = capacity * SLOT_LONGS;
+    slots = new ScratchLongs();
+    capacity *= 2;
+    for (long at = 0; at < end; at += SLOT_LONGS) {
+      if (old.get(at + LINKS) != 0) {
+        put(old.get(at + PATH), old.get(at + FILE), old.get(at + LINKS));
       }
     }
+    old.clear();
   }
 
-  private void put(long path, long file, int count) {
-    int slot = slot(path);
-    paths[slot] = path;
-    files[slot] = file;
-    links[slot] = count;
+  private void put(long path, long file, long count) {
+    long at = find(path);
+    slots.set(at + PATH, path);
+    slots.set(at + FILE, file);
+    slots.set(at + LINKS, count);
   }
 
-  private int slot(long path) {
-    int slot = (int) path & (paths.length - 1);
-    while (links[slot] != 0 && paths[slot] != path) {
-      slot = (slot + 1) & (paths.length - 1);
+  /** The start of the path's slot, or of the empty slot where it would go. */
+  private long find(long path) {
+    long at = (path & (capacity - 1)) * SLOT_LONGS;
+    while (slots.get(at + LINKS) != 0 && slots.get(at + PATH) != path) {
+      at = (at + SLOT_LONGS) % (capacity * SLOT_LONGS);
     }
-    return slot;
+    return at;
   }
 
   /** The number that a file has under all its paths. */
   long file(long path) {
-    int slot = slot(path);
-    return links[slot] == 0 ? path : files[slot];
+    long at = find(path);
+    return slots.get(at + LINKS) == 0 ? path : slots.get(at + FILE);
   }
 
   /** How many paths lead to the file that this one leads to. */
   int links(long path) {
-    return Math.max(1, links[slot(path)]);
+    return Math.max(1, (int) slots.get(find(path) + LINKS));
   }
 
   long bytes() {
-    return (long) BYTES_PER_SLOT * paths.length;
+    return slots.heapBytes();
   }
 }

@@ -9,7 +9,6 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +63,7 @@ final class TreeCache {
           if (parts != null) {
             return new Split(parts, new byte[parts.size()][]);
           }
-          List<DirectoryEntry> entries = new ArrayList<>();
-          DirectoryObject.readPart(object, entries::add);
-          return new Entries(entries, (long) GROWTH * object.body().length);
+          return new Entries(DirectoryObject.entries(object), (long) GROWTH * object.body().length);
         });
   }
 

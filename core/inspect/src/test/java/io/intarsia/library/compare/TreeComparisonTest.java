@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +25,16 @@ class TreeComparisonTest {
       Random random, String path, String name, int depth, Map<String, DirectoryEntry> paths)
       throws IOException {
     List<DirectoryEntry> entries = new ArrayList<>();
-    for (char c = 'a'; c < 'g'; c++) {
+    // Some of these sort between a directory and its entries.
+    for (String c : List.of("a", "a-", "a-.", "a.b", "a0", "b")) {
       if (random.nextInt(3) == 0) {
         continue;
       }
       String child = (path.equals("/") ? "" : path) + "/" + c;
       if (depth < 3 && random.nextInt(3) > 0) {
-        entries.add(tree(random, child, "" + c, depth + 1, paths));
+        entries.add(tree(random, child, c, depth + 1, paths));
       } else {
-        entries.add(leaf(random, "" + c));
+        entries.add(leaf(random, c));
       }
       paths.put(child, entries.getLast());
     }
@@ -59,9 +61,16 @@ class TreeComparisonTest {
       DirectoryEntry a = tree(new Random(seed), "/", "", 0, left);
       DirectoryEntry b =
           tree(new Random(round % 5 == 0 ? seed : random.nextLong()), "/", "", 0, right);
-      FoundDifferences found = new FoundDifferences();
-      new TreeComparison(objects, found).compare(new byte[] {'/'}, a, b);
+      List<EntryPair> roots = List.of(new EntryPair(new byte[] {'/'}, a, b));
+      FoundDifferences found = new FoundDifferences(objects, roots, round % 2 == 0 ? 3 : 10_000);
       assertDifferences(found.result(), left, right);
+      List<byte[]> grouped = new ArrayList<>();
+      found.visit(
+          List.of(Set.of(FileDifference.Kind.REMOVED), Set.of(FileDifference.Kind.ADDED)),
+          each -> grouped.add(each.path()));
+      List<byte[]> expected = found.result().removed();
+      expected.addAll(found.result().added());
+      assertThat(text(grouped)).isEqualTo(text(expected));
     }
   }
 

@@ -95,8 +95,11 @@ final class VersionLoss {
           id,
           entry -> {
             switch (entry.type()) {
-              case DIRECTORY ->
+              case DIRECTORY -> {
+                if (walk.isAffected(entry.requireDirectory())) {
                   todo.push(new TreePath(Paths.child(directory.path(), entry.name()), entry));
+                }
+              }
               case FILE -> file(partition, directory.path(), entry);
               default -> {}
             }

@@ -18,11 +18,11 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,11 +54,11 @@ record Finishing(
       if (!inserter.reference(manifest)) {
         throw incomplete();
       }
-      List<NameSet> verified = new ArrayList<>();
+      FingerprintSet verified = new FingerprintSet();
       for (Fingerprint version : common) {
         Fingerprint local = names.localObject(version);
         if (local != null) {
-          verified.add(VersionParts.of(new PlainNames(store.reader()), local));
+          Needed.addObjects(new PlainNames(store.reader()), local, verified);
         }
       }
       long bytes =

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.Kinds;
@@ -12,12 +13,13 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +30,19 @@ import org.jspecify.annotations.Nullable;
 final class KeyedNames implements SharedNames {
   private static final String FACTS = "shared-names-1";
 
+  /**
+   * The objects of recently opened versions, by local manifest. Without this, each of a transfer's
+   * many calls would walk the whole version.
+   */
+  private static final RecentlyUsed<Fingerprint, SoftReference<LocalNames>> OPENED =
+      new RecentlyUsed<>(2 * Transfer.MAX_COMMON);
+
   private final ChunkReader reader;
   private final DerivedFacts facts;
   private final SentNames sent;
 
-  /** Maps objects' shared names to their local names. */
-  private final Map<Fingerprint, Fingerprint> objects = new ConcurrentHashMap<>();
+  private final LocalNames objects = new LocalNames();
+  private final List<LocalNames> versions = new CopyOnWriteArrayList<>();
 
   KeyedNames(ChunkReader reader, DerivedFacts facts, SentNames sent) {
     this.reader = reader;
@@ -73,6 +82,9 @@ final class KeyedNames implements SharedNames {
   @Override
   public @Nullable Fingerprint localObject(Fingerprint name) {
     Fingerprint local = objects.get(name);
+    for (int i = 0; local == null && i < versions.size(); i++) {
+      local = versions.get(i).get(name);
+    }
     return local == null ? sent.localObject(name) : local;
   }
 
@@ -110,6 +122,25 @@ final class KeyedNames implements SharedNames {
 
   @Override
   public Fingerprint open(Fingerprint manifest) throws IOException {
+    SoftReference<LocalNames> cached = OPENED.known(manifest);
+    LocalNames names = cached == null ? null : cached.get();
+    if (names == null || shared(manifest) == null) {
+      names = walk(manifest);
+      OPENED.put(manifest, new SoftReference<>(names));
+    }
+    versions.add(names);
+    return requireShared(manifest);
+  }
+
+  /**
+   * Makes the next {@link #open} derive any facts that were lost. Each transfer starts with this.
+   */
+  static void forget(Fingerprint manifest) {
+    OPENED.forget(manifest);
+  }
+
+  private LocalNames walk(Fingerprint manifest) throws IOException {
+    LocalNames names = new LocalNames();
     NameSet opened = new NameSet();
     ArrayDeque<Fingerprint> path = new ArrayDeque<>(List.of(manifest));
     while (!path.isEmpty()) {
@@ -126,20 +157,20 @@ final class KeyedNames implements SharedNames {
         path.pop();
         if (!opened.contains(local)) {
           opened.add(local);
-          name(local, object);
+          names.put(name(local, object), local);
+          facts.saveIfMany();
         }
       }
     }
     save();
-    return requireShared(manifest);
+    return names;
   }
 
   /** Computes the shared name of an object whose references already have one. */
-  private void name(Fingerprint local, StoredObject object) throws IOException {
+  private Fingerprint name(Fingerprint local, StoredObject object) throws IOException {
     Fingerprint known = shared(local);
     if (known != null) {
-      objects.put(known, local);
-      return;
+      return known;
     }
     Map<Fingerprint, Fingerprint> chunks = new HashMap<>();
     for (Fingerprint chunk : object.chunkRefs()) {
@@ -147,7 +178,9 @@ final class KeyedNames implements SharedNames {
       chunks.put(chunk, Fingerprint.ofChunk(bytes, 0, bytes.length));
     }
     StoredObject shared = toShared(object, chunks);
-    learn(shared.fingerprint(), shared, local);
+    Fingerprint name = shared.fingerprint();
+    learn(name, shared, local);
+    return name;
   }
 
   private Map<Fingerprint, Fingerprint> chunkNames(Fingerprint local, StoredObject object)

@@ -55,6 +55,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
         throw new LibraryException(
             "sending versions from an encrypted store requires write access to that store");
       }
+      KeyedNames.forget(found.manifest());
       Fingerprint id = names.open(found.manifest());
       return Offering.of(workspace, names, found, id);
     });
@@ -65,6 +66,11 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
     workspaces.run(workspace -> {
       SharedNames names = names(workspace);
       SharedVersions versions = SharedVersions.read(workspace, names);
+      for (String id : common) {
+        versions
+            .of(SharedVersions.parse(id))
+            .forEach(each -> KeyedNames.forget(Fingerprint.read(each.manifest(), 0)));
+      }
       Needed.list(
           names,
           versions.require(List.of(version), names).getFirst(),
@@ -125,6 +131,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
         List<Version> same = here.of(SharedVersions.parse(id));
         if (!same.isEmpty() && same.stream().allMatch(each -> marks.lost(each.id()) == 0)) {
           known.add(id);
+          KeyedNames.forget(Fingerprint.read(same.getFirst().manifest(), 0));
         }
       }
       return known;

@@ -1,36 +1,30 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.ScratchLongs;
 import io.intarsia.store.chunk.Fingerprint;
 
 /**
- * A set of names that keeps only the first 64 bits of each, using up to 24 bytes per name. It is
- * infeasible to craft a chunk whose name shares these bits with a given one. Thread-safe.
+ * A set of names that keeps only the first 64 bits of each, using up to 22 bytes of {@link
+ * ScratchLongs} per name. It is infeasible to craft a chunk whose name shares these bits with a
+ * given one. Thread-safe.
  */
 public final class NameSet {
-  private static final int MAX_SLOTS = 1 << 30;
-
-  private long[] slots = new long[1 << 8];
-  private int size;
+  private ScratchLongs slots = new ScratchLongs();
+  private long capacity = 1 << 8;
+  private long size;
 
   public synchronized void add(Fingerprint name) {
-    if (2L * size >= slots.length) {
-      grow();
-    }
-    if (put(slots, word(name))) {
-      size++;
+    long slot = slot(word(name));
+    if (slots.get(slot) == 0) {
+      slots.set(slot, word(name));
+      if (++size > capacity / 4 * 3) {
+        grow();
+      }
     }
   }
 
   public synchronized boolean contains(Fingerprint name) {
-    long word = word(name);
-    int slot = first(slots, word);
-    while (slots[slot] != 0) {
-      if (slots[slot] == word) {
-        return true;
-      }
-      slot = (slot + 1) & (slots.length - 1);
-    }
-    return false;
+    return slots.get(slot(word(name))) != 0;
   }
 
   /** An empty slot is zero. */
@@ -38,32 +32,28 @@ public final class NameSet {
     return name.word(0) == 0 ? 1 : name.word(0);
   }
 
-  private static int first(long[] slots, long word) {
-    return (int) (word ^ (word >>> 32)) & (slots.length - 1);
-  }
-
-  private static boolean put(long[] slots, long word) {
-    int slot = first(slots, word);
-    while (slots[slot] != 0) {
-      if (slots[slot] == word) {
-        return false;
+  /** The slot of a word, or the empty slot where it would go. */
+  private long slot(long word) {
+    for (long slot = (word ^ (word >>> 32)) & (capacity - 1);
+        ;
+        slot = (slot + 1) & (capacity - 1)) {
+      long found = slots.get(slot);
+      if (found == 0 || found == word) {
+        return slot;
       }
-      slot = (slot + 1) & (slots.length - 1);
     }
-    slots[slot] = word;
-    return true;
   }
 
   private void grow() {
-    if (slots.length == MAX_SLOTS) {
-      throw new IllegalStateException("more than " + size + " names");
-    }
-    long[] larger = new long[slots.length * 2];
-    for (long word : slots) {
+    ScratchLongs old = slots;
+    slots = new ScratchLongs();
+    capacity *= 2;
+    for (long i = 0; i < capacity / 2; i++) {
+      long word = old.get(i);
       if (word != 0) {
-        put(larger, word);
+        slots.set(slot(word), word);
       }
     }
-    slots = larger;
+    old.clear();
   }
 }

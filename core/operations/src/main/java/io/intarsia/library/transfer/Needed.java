@@ -52,7 +52,8 @@ final class Needed {
     groups.end();
   }
 
-  private static void addObjects(SharedNames names, Fingerprint root, FingerprintSet done)
+  /** Adds the objects at and below a root. */
+  static void addObjects(SharedNames names, Fingerprint root, FingerprintSet done)
       throws IOException {
     ArrayDeque<Fingerprint> todo = new ArrayDeque<>(List.of(root));
     while (!todo.isEmpty()) {

@@ -1,12 +1,12 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.chunk.FingerprintSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class OlderParts {
   /** Bounds memory use; further parts get no predecessor. */
-  private static final int MAX_PARTS = 1 << 20;
+  private static final int MAX_PARTS = Budget.scaled(1 << 18);
 
   private final boolean hasOlder;
   private final Map<Fingerprint, Part> older = new HashMap<>();
-  private final FingerprintSet wholeFiles = new FingerprintSet();
+  private final NameSet wholeFiles = new NameSet();
   private final Map<String, Part> deleted = new HashMap<>();
   private final List<Added> unmatched = new ArrayList<>();
 
@@ -43,7 +43,8 @@ final class OlderParts {
   static OlderParts of(ObjectSource objects, @Nullable Fingerprint before, Fingerprint now)
       throws IOException {
     OlderParts parts = new OlderParts(before != null);
-    CompareVersions.compare(objects, before, now, parts::entries);
+    CompareVersions.compare(
+        objects, before, now, pair -> parts.entries(pair.path(), pair.a(), pair.b()));
     for (Added file : parts.unmatched) {
       Part similar = parts.deleted.get(file.path);
       if (similar != null) {
@@ -64,14 +65,14 @@ final class OlderParts {
     if (part != null && !part.isObject) {
       wholeFiles.add(part.name);
     }
-    if (!hasOlder || deleted.size() + unmatched.size() >= MAX_PARTS) {
+    if (!hasOlder) {
       return;
     }
     if (part != null && old != null) {
       put(part.name, old);
-    } else if (part != null) {
+    } else if (part != null && unmatched.size() < MAX_PARTS / 2) {
       unmatched.add(new Added(withoutDigits(path), part.name));
-    } else if (old != null) {
+    } else if (old != null && deleted.size() < MAX_PARTS / 2) {
       deleted.put(withoutDigits(path), old);
     }
   }

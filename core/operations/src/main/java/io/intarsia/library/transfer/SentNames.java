@@ -36,7 +36,7 @@ final class SentNames {
   private final NameSet names = new NameSet();
 
   /** The local names of objects in an encrypted store. */
-  private final Map<Fingerprint, Fingerprint> localObjects = new ConcurrentHashMap<>();
+  private final LocalNames localObjects = new LocalNames();
 
   /** A stored chunk or object, by its shared and local names. */
   record Entry(Fingerprint name, Fingerprint local) {}

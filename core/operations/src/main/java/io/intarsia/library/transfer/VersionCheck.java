@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.ScratchLongs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
@@ -17,15 +18,13 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.gc.ReferenceWalk;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,20 +39,20 @@ final class VersionCheck {
   private final IndexView index;
   private final ObjectSource objects;
 
-  /** The data of the versions that already existed. */
-  private final List<NameSet> verified;
+  /** The objects that were checked, and those of the versions that already existed. */
+  private final FingerprintSet checked;
 
-  private final NameSet checked = new NameSet();
+  private final FingerprintSet counted = new FingerprintSet();
 
-  /** The number of entries in and below each directory. */
-  private final Map<Fingerprint, Long> counts = new HashMap<>();
+  /** The number of entries in and below each directory of {@link #counted}. */
+  private final ScratchLongs counts = new ScratchLongs();
 
-  /** The local names in {@code verified} need no check. */
-  VersionCheck(ChunkReader reader, IndexView index, List<NameSet> verified) {
+  /** The local names in {@code verified} need no check. The others are added to it. */
+  VersionCheck(ChunkReader reader, IndexView index, FingerprintSet verified) {
     this.reader = reader;
     this.index = index;
     this.objects = reader::readObject;
-    this.verified = verified;
+    this.checked = verified;
   }
 
   /** Validates a version and returns the size of its disks; throws {@link LibraryException}. */
@@ -117,11 +116,7 @@ final class VersionCheck {
 
   /** Whether an object is still to be checked. */
   private boolean isNew(Fingerprint object) {
-    if (checked.contains(object) || verified.stream().anyMatch(names -> names.contains(object))) {
-      return false;
-    }
-    checked.add(object);
-    return true;
+    return checked.add(object);
   }
 
   private long checkDisk(DiskManifest disk) throws IOException {
@@ -196,18 +191,18 @@ final class VersionCheck {
     while (!levels.isEmpty()) {
       Level level = levels.getFirst();
       Fingerprint next = level.below.peek();
-      Long count = next == null ? null : counts.get(next);
+      int number = next == null ? -1 : counted.indexOf(next);
       if (next == null) {
         levels.pop();
-        counts.put(level.directory, level.names);
-      } else if (count == null) {
+        counts.set(counted.number(level.directory), level.names);
+      } else if (number < 0) {
         if (levels.size() >= StoredObject.MAX_DEPTH) {
           throw new InvalidObjectException("directories are nested too deeply");
         }
         levels.push(open(next));
       } else {
         level.below.pop();
-        level.names += count;
+        level.names += counts.get(number);
         if (level.names > MAX_NAMES) {
           throw new InvalidObjectException("a directory has more than " + MAX_NAMES + " entries");
         }

@@ -11,6 +11,8 @@ public interface SystemFile {
   enum Kind {
     FILE,
     DIRECTORY,
+    /** Consecutive entries of a large directory; see {@link #listOrSplit}. */
+    PART,
     /** A symbolic link, a device and the like. */
     OTHER
   }
@@ -35,4 +37,9 @@ public interface SystemFile {
 
   /** The entries of a directory, sorted by the bytes of their names. */
   List<SystemFile> list() throws IOException;
+
+  /** Like {@link #list}, but a large directory may return its parts instead. */
+  default List<SystemFile> listOrSplit() throws IOException {
+    return list();
+  }
 }

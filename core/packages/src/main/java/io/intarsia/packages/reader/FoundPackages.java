@@ -97,6 +97,14 @@ final class FoundPackages {
     return id != null && facts.find(id) != null;
   }
 
+  /** Caches that a directory, or a part of one, holds no packages wherever it occurs. */
+  void keepEmpty(SystemFile directory) throws IOException {
+    String id = directory.id();
+    if (id != null) {
+      facts.keep(id, new byte[0]);
+    }
+  }
+
   int count() {
     return packages.size();
   }

@@ -9,6 +9,7 @@ import io.intarsia.packages.language.PythonMetadata;
 import io.intarsia.packages.language.RubyGem;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds language packages anywhere in a file system. */
@@ -18,6 +19,9 @@ record Languages(FoundPackages found) {
 
   /** No program with Go's runtime is smaller. */
   private static final int MIN_GO_BYTES = 500_000;
+
+  /** A smaller directory is not worth a cache entry. */
+  private static final int MIN_CACHED_ENTRIES = 100;
 
   /** A directory, its path without a trailing slash, and its last three names, innermost first. */
   private record Location(SystemFile directory, String path, int depth, String... names) {
@@ -41,21 +45,48 @@ record Languages(FoundPackages found) {
     while (!todo.isEmpty()) {
       Location location = todo.pop();
       try {
-        for (SystemFile each : location.directory.list()) {
-          if (each.kind() == SystemFile.Kind.DIRECTORY && location.depth < MAX_DEPTH) {
-            todo.push(location.child(each));
-          } else if (each.kind() == SystemFile.Kind.FILE && each.size() > 0) {
-            PackageFormat format = format(location, each);
-            if (format != null) {
-              files.add(each, location.path + "/" + each.name(), format);
-            }
-          }
+        if (!found.isCached(location.directory)) {
+          visit(location, todo, files);
         }
       } catch (LostFileException e) {
         files.flush(); // keeps the notes in order
         found.lost(location.path, e);
       }
     }
+  }
+
+  private void visit(Location location, ArrayDeque<Location> todo, PrefetchQueue files)
+      throws IOException {
+    List<SystemFile> entries = location.directory.listOrSplit();
+    boolean hasCandidates = false;
+    for (SystemFile each : entries) {
+      if (each.kind() == SystemFile.Kind.PART) {
+        todo.push(new Location(each, location.path, location.depth, location.names));
+        hasCandidates = true;
+      } else if (each.kind() == SystemFile.Kind.DIRECTORY) {
+        if (location.depth < MAX_DEPTH) {
+          todo.push(location.child(each));
+        }
+        hasCandidates = true;
+      } else if (each.kind() == SystemFile.Kind.FILE && each.size() > 0) {
+        PackageFormat format = format(location, each);
+        if (format != null) {
+          files.add(each, location.path + "/" + each.name(), format);
+        }
+        hasCandidates |= format != null || dependsOnLocation(each.name());
+      }
+    }
+    if (!hasCandidates && entries.size() >= MIN_CACHED_ENTRIES) {
+      found.keepEmpty(location.directory);
+    }
+  }
+
+  /** Whether {@link #format} accepts a name in some directories only. */
+  private static boolean dependsOnLocation(String name) {
+    return name.equals("METADATA")
+        || name.equals("PKG-INFO")
+        || name.equals("package.json")
+        || name.endsWith(".gemspec");
   }
 
   private static @Nullable PackageFormat format(Location location, SystemFile file) {

@@ -1,87 +1,88 @@
 package io.intarsia.store.chunk;
 
+import io.intarsia.bytes.ScratchLongs;
+
 /**
- * A set of fingerprints in one array, 32 bytes a slot, at least a third of the slots free. Not
- * thread-safe.
+ * A set of fingerprints, numbered from 0 in the order of their addition. Each takes 44 to 56 bytes
+ * of {@link ScratchLongs}. Not thread-safe.
  */
 public final class FingerprintSet {
-  private static final int WORDS = 4;
-  private static final int MAX_CAPACITY = 1 << 28;
+  private final FingerprintList members = new FingerprintList();
 
-  private long[] words = new long[WORDS << 8];
-  private int capacity = 1 << 8;
-  private int size;
-  // the words of an empty slot
-  private boolean containsZero;
+  /** A member's hash in the upper half and its number plus 1 in the lower half; 0 if empty. */
+  private ScratchLongs slots = new ScratchLongs();
+
+  private long capacity = 1 << 8;
 
   /** Returns false if the fingerprint was already present. */
   public boolean add(Fingerprint fingerprint) {
-    if (isZero(fingerprint)) {
-      boolean added = !containsZero;
-      containsZero = true;
-      return added;
+    int before = size();
+    return number(fingerprint) == before;
+  }
+
+  /** The number of a fingerprint, which is added if it is absent. */
+  public int number(Fingerprint fingerprint) {
+    long slot = slot(fingerprint);
+    long known = slots.get(slot);
+    if (known != 0) {
+      return (int) known - 1;
     }
-    int slot = slot(fingerprint);
-    if (!isEmpty(slot)) {
-      return false;
-    }
-    put(slot, fingerprint);
-    if (++size > capacity / 3 * 2) {
+    members.add(fingerprint);
+    slots.set(slot, hash(fingerprint) << Integer.SIZE | size());
+    if (size() > capacity / 3 * 2) {
       grow();
     }
-    return true;
+    return size() - 1;
+  }
+
+  /** The number of a fingerprint, or -1. */
+  public int indexOf(Fingerprint fingerprint) {
+    return (int) slots.get(slot(fingerprint)) - 1;
   }
 
   public boolean contains(Fingerprint fingerprint) {
-    return isZero(fingerprint) ? containsZero : !isEmpty(slot(fingerprint));
+    return indexOf(fingerprint) >= 0;
   }
 
   public int size() {
-    return size + (containsZero ? 1 : 0);
+    return members.size();
   }
 
-  private void put(int slot, Fingerprint fingerprint) {
-    for (int word = 0; word < WORDS; word++) {
-      words[slot * WORDS + word] = fingerprint.word(word);
+  /** Empties the set, and frees its temporary files at once. */
+  public void clear() {
+    members.clear();
+    slots.clear();
+  }
+
+  private static long hash(Fingerprint fingerprint) {
+    return Integer.toUnsignedLong(fingerprint.hashCode());
+  }
+
+  private long slot(Fingerprint fingerprint) {
+    long hash = hash(fingerprint);
+    for (long slot = hash & (capacity - 1); ; slot = (slot + 1) & (capacity - 1)) {
+      long value = slots.get(slot);
+      if (value == 0
+          || (value >>> Integer.SIZE == hash && members.get((int) value - 1).equals(fingerprint))) {
+        return slot;
+      }
     }
-  }
-
-  private int slot(Fingerprint fingerprint) {
-    int slot = (int) fingerprint.word(1) & (capacity - 1);
-    while (!isEmpty(slot) && !fingerprint(words, slot).equals(fingerprint)) {
-      slot = (slot + 1) & (capacity - 1);
-    }
-    return slot;
-  }
-
-  private boolean isEmpty(int slot) {
-    int at = slot * WORDS;
-    return (words[at] | words[at + 1] | words[at + 2] | words[at + 3]) == 0;
-  }
-
-  private static Fingerprint fingerprint(long[] words, int slot) {
-    int at = slot * WORDS;
-    return Fingerprint.ofWords(words[at], words[at + 1], words[at + 2], words[at + 3]);
-  }
-
-  private static boolean isZero(Fingerprint fingerprint) {
-    return (fingerprint.word(0) | fingerprint.word(1) | fingerprint.word(2) | fingerprint.word(3))
-        == 0;
   }
 
   private void grow() {
-    if (capacity == MAX_CAPACITY) {
-      throw new IllegalStateException("more than " + size + " fingerprints");
-    }
-    long[] old = words;
-    int oldCapacity = capacity;
+    ScratchLongs old = slots;
+    slots = new ScratchLongs();
     capacity *= 2;
-    words = new long[capacity * WORDS];
-    for (int slot = 0; slot < oldCapacity; slot++) {
-      Fingerprint fingerprint = fingerprint(old, slot);
-      if (!isZero(fingerprint)) {
-        put(slot(fingerprint), fingerprint);
+    for (long i = 0; i < capacity / 2; i++) {
+      long value = old.get(i);
+      if (value != 0) {
+        long slot = (value >>> Integer.SIZE) & (capacity - 1);
+        while (slots.get(slot) != 0) {
+          slot = (slot + 1) & (capacity - 1);
+        }
+        slots.set(slot, value);
       }
     }
+    old.clear();
   }
 }

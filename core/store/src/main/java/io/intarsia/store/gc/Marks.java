@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Two bits per index entry: needed by a version, and needed only as a delta base. Objects stored
- * after the index was read take 48 to 96 bytes each. Not thread-safe.
+ * after the index was read take 44 to 56 bytes each. Not thread-safe.
  */
 final class Marks {
   record Entry(int segment, long number) {}

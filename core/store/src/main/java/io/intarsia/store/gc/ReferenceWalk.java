@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Visits each reachable object once, to a bounded depth. Memory holds the references along the
- * current path, and 48 to 96 bytes per visited object unless the caller tracks them. A chunk is
+ * current path, and 44 to 56 bytes per visited object unless the caller tracks them. A chunk is
  * reported once for each object that references it. Not thread-safe.
  */
 public final class ReferenceWalk {

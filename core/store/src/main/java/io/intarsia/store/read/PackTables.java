@@ -22,11 +22,15 @@ final class PackTables {
   private static final int FREE_TABLES = 16;
   private static final int LOOKUPS_PER_TABLE = 64;
 
+  /** A pack of small files has so many chunks that few tables fit, and rereading them is costly. */
+  private static final int CHUNKS_PER_LOOKUP = 2;
+
   private final BlobStore blobs;
   private final PendingIndex places = new PendingIndex();
   private final Set<PackId> known = new HashSet<>();
   private long lookups;
   private long tables;
+  private long chunks;
 
   PackTables(BlobStore blobs) {
     this.blobs = blobs;
@@ -40,7 +44,9 @@ final class PackTables {
 
   /** Reads the table of a pack, unless it was read already or the budget is spent. */
   synchronized void read(PackId id) throws IOException {
-    if (known.contains(id) || tables >= FREE_TABLES + lookups / LOOKUPS_PER_TABLE) {
+    if (known.contains(id)
+        || tables >= FREE_TABLES + lookups / LOOKUPS_PER_TABLE
+        || chunks > MAX_CHUNKS + lookups * CHUNKS_PER_LOOKUP) {
       return;
     }
     tables++;
@@ -52,6 +58,7 @@ final class PackTables {
     PackFile pack = PackFile.readIfIntact(blobs, id);
     if (pack != null) { // otherwise the index has its chunks
       PackIndexer.add(places, pack);
+      chunks += pack.chunkCount();
     }
   }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds everything that roots need and that is damaged or in no pack. Each object is read once,
- * however many roots need it, and takes 48 to 96 bytes of memory. Data that only a condemned pack
- * has counts as lost, since that pack may be deleted at any time. Not thread-safe.
+ * however many roots need it, and is kept in a {@link FingerprintSet}. Data that only a condemned
+ * pack has counts as lost, since that pack may be deleted at any time. Not thread-safe.
  */
 public final class LossWalk {
   private final Objects objects;

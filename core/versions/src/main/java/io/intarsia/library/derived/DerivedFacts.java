@@ -12,8 +12,12 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,10 @@ public final class DerivedFacts {
   private int fileNumber;
   private long unsavedBytes;
   private final Map<String, List<FactFile>> files = new HashMap<>();
+
+  /** The kinds whose files must be listed again. The tables of known files are reused. */
+  private final Set<String> stale = new HashSet<>();
+
   private final Map<String, SortedMap<Fingerprint, byte[]>> unsaved = new HashMap<>();
 
   /**
@@ -70,7 +78,7 @@ public final class DerivedFacts {
       try {
         return findSaved(id, kind);
       } catch (NoSuchFileException e) {
-        files.remove(kind); // another process has merged the files
+        stale.add(kind); // another process has merged the files
       }
     }
     return null;
@@ -92,11 +100,16 @@ public final class DerivedFacts {
 
   private List<FactFile> files(String kind) throws IOException {
     List<FactFile> known = files.get(kind);
-    if (known == null) {
+    if (stale.remove(kind) || known == null) {
+      Map<String, FactFile> before = new HashMap<>();
+      if (known != null) {
+        known.forEach(file -> before.put(file.key(), file));
+      }
       known = new ArrayList<>();
       for (String key : blobs.list(folder(kind))) {
         try {
-          known.add(FactFile.open(blobs, key));
+          FactFile open = before.get(key);
+          known.add(open == null ? FactFile.open(blobs, key) : open);
         } catch (StoreException e) {
           discard(key);
         } catch (NoSuchFileException e) {
@@ -117,7 +130,7 @@ public final class DerivedFacts {
 
   /** Makes later lookups see what other processes have saved. */
   public synchronized void refresh() {
-    files.clear();
+    stale.addAll(files.keySet());
   }
 
   /**
@@ -174,17 +187,20 @@ public final class DerivedFacts {
   }
 
   private void save(String kind, SortedMap<Fingerprint, byte[]> facts) throws IOException {
-    SortedMap<Fingerprint, FactFile.Source> sources = new TreeMap<>();
-    facts.forEach((id, fact) -> sources.put(id, () -> fact));
-    List<FactFile> all = new ArrayList<>(files(kind));
-    all.add(write(kind, sources));
-    files.put(kind, all);
+    write(
+        kind,
+        sink -> {
+          for (Map.Entry<Fingerprint, byte[]> fact : facts.entrySet()) {
+            sink.add(fact.getKey(), fact.getValue());
+          }
+        });
+    List<FactFile> all = files(kind);
     if (all.size() > MAX_FILES && !selectForMerge(all).isEmpty()) {
-      files.remove(kind); // another process may have merged them
+      stale.add(kind); // another process may have merged them
       List<FactFile> merged = selectForMerge(files(kind));
       if (!merged.isEmpty()) {
         merge(kind, merged);
-        files.remove(kind);
+        stale.add(kind);
       }
     }
   }
@@ -207,26 +223,37 @@ public final class DerivedFacts {
 
   /** Merges files, dropping facts about data that gc has freed. */
   private void merge(String kind, List<FactFile> merged) throws IOException {
-    SortedMap<Fingerprint, FactFile.Source> sources = new TreeMap<>();
+    write(
+        kind,
+        sink -> {
+          PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::id));
+          merged.forEach(file -> Head.enqueue(file, 0, heads));
+          Fingerprint last = null;
+          for (Head head = heads.poll(); head != null; head = heads.poll()) {
+            if (!Objects.equals(head.id, last) && contents.locate(head.id) != null) {
+              sink.add(head.id, head.file.read(head.entry));
+            }
+            last = head.id;
+            Head.enqueue(head.file, head.entry + 1, heads);
+          }
+        });
     for (FactFile file : merged) {
-      sources.putAll(file.all());
-    }
-    for (Fingerprint id : List.copyOf(sources.keySet())) {
-      if (contents.locate(id) == null) {
-        sources.remove(id);
-      }
-    }
-    write(kind, sources);
-    for (FactFile file : merged) {
-      blobs.delete(file.key());
+      file.delete();
     }
   }
 
-  private FactFile write(String kind, SortedMap<Fingerprint, FactFile.Source> sources)
-      throws IOException {
+  /** The next entry of a file that is being merged. */
+  private record Head(Fingerprint id, FactFile file, int entry) {
+    static void enqueue(FactFile file, int entry, PriorityQueue<Head> heads) {
+      if (entry < file.count()) {
+        heads.add(new Head(file.id(entry), file, entry));
+      }
+    }
+  }
+
+  private void write(String kind, FactFile.Source facts) throws IOException {
     String key = folder(kind) + session + "-" + fileNumber++ + SUFFIX;
-    FactFile.write(blobs, key, sources);
-    return FactFile.open(blobs, key);
+    files(kind).add(FactFile.write(blobs, key, facts));
   }
 
   private static String folder(String kind) {

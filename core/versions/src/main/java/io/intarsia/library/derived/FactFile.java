@@ -1,27 +1,24 @@
 package io.intarsia.library.derived;
 
-import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.ScratchLongs;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintList;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
+import io.intarsia.store.object.BodyWriter;
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
- * An immutable file of facts. Its table is kept in memory, and the facts are read on demand.
- * Specified in docs/internals/formats/search.md.
- *
- * @param size in bytes
+ * An immutable file of facts. Its table is loaded, and the facts are read on demand. Specified in
+ * docs/internals/formats/search.md.
  */
-record FactFile(BlobStore blobs, String key, byte[] table, long size) {
+final class FactFile {
   /** Larger facts are not stored. */
   static final int MAX_FACT_BYTES = 64 << 20;
 
@@ -33,11 +30,31 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
   private static final int BYTES = POSITION + 8;
   private static final int CHECKSUM = BYTES + 4;
   private static final int ENTRY_LENGTH = CHECKSUM + 8;
-  private static final int MAX_TABLE_BYTES = 1 << 30;
+  private static final int BATCH_ENTRIES = 1024;
+
+  private final BlobStore blobs;
+  private final String key;
+  private final FingerprintList ids = new FingerprintList();
+
+  /** The position, length and checksum of each fact. Empty facts leave theirs at 0. */
+  private final ScratchLongs places = new ScratchLongs();
+
+  private long size;
+
+  private FactFile(BlobStore blobs, String key) {
+    this.blobs = blobs;
+    this.key = key;
+  }
+
+  /** Takes facts in ascending order of their fingerprints. */
+  @FunctionalInterface
+  interface Sink {
+    void add(Fingerprint id, byte[] fact) throws IOException;
+  }
 
   @FunctionalInterface
   interface Source {
-    byte[] read() throws IOException;
+    void writeTo(Sink sink) throws IOException;
   }
 
   /** Opens a file; throws if it is missing, damaged or of another format version. */
@@ -49,73 +66,134 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
       byte[] trailer = new byte[TRAILER_LENGTH];
       long end = blob.size() - TRAILER_LENGTH;
       blob.read(end, trailer, 0, TRAILER_LENGTH);
-      long length = LittleEndian.i64(trailer, 0) * ENTRY_LENGTH;
-      if (length < 0 || length > Math.min(MAX_TABLE_BYTES, end - HEADER_LENGTH)) {
+      long count = LittleEndian.i64(trailer, 0);
+      if (count < 0 || count > (end - HEADER_LENGTH) / ENTRY_LENGTH) {
         throw new DamagedException(key, "unexpected end of file");
       }
-      byte[] table = new byte[(int) length];
-      blob.read(end - length, table, 0, table.length);
-      if (TwinCrc.of(table, 0, table.length) != LittleEndian.i64(trailer, 8)) {
+      FactFile file = new FactFile(blobs, key);
+      file.size = blob.size();
+      if (file.readTable(blob, end - count * ENTRY_LENGTH, end) != LittleEndian.i64(trailer, 8)) {
         throw new DamagedException(key, "table checksum mismatch");
       }
-      return new FactFile(blobs, key, table, blob.size());
+      return file;
     } catch (EOFException | IndexOutOfBoundsException e) {
       throw new DamagedException(key, "unexpected end of file");
     }
   }
 
+  /** Returns the table's checksum. */
+  private long readTable(Blob blob, long start, long end) throws IOException {
+    TwinCrc checksum = new TwinCrc();
+    byte[] batch = new byte[BATCH_ENTRIES * ENTRY_LENGTH];
+    for (long from = start; from < end; from += batch.length) {
+      int length = (int) Math.min(batch.length, end - from);
+      blob.read(from, batch, 0, length);
+      checksum.update(batch, 0, length);
+      for (int at = 0; at < length; at += ENTRY_LENGTH) {
+        add(
+            Fingerprint.read(batch, at),
+            LittleEndian.i64(batch, at + POSITION),
+            LittleEndian.i32(batch, at + BYTES),
+            LittleEndian.i64(batch, at + CHECKSUM));
+      }
+    }
+    return checksum.value();
+  }
+
+  private void add(Fingerprint id, long position, int length, long checksum) {
+    if (length != 0) {
+      long at = 3L * count();
+      places.set(at, position);
+      places.set(at + 1, length);
+      places.set(at + 2, checksum);
+    }
+    ids.add(id);
+  }
+
   /** Writes a file; after a power failure it may be gone or damaged. */
-  static void write(BlobStore blobs, String key, SortedMap<Fingerprint, Source> facts)
-      throws IOException {
+  static FactFile write(BlobStore blobs, String key, Source facts) throws IOException {
     try (BlobWriter writer = blobs.createLosable(key)) {
       byte[] header = new byte[HEADER_LENGTH];
       Magic.put(header, MAGIC, VERSION);
       LittleEndian.put64(header, HEADER_LENGTH - 8, TwinCrc.of(header, 0, HEADER_LENGTH - 8));
       writer.write(header, 0, HEADER_LENGTH);
-      byte[] table = new byte[facts.size() * ENTRY_LENGTH];
-      int at = 0;
-      for (Map.Entry<Fingerprint, Source> fact : facts.entrySet()) {
-        byte[] bytes = fact.getValue().read();
-        fact.getKey().write(table, at);
-        LittleEndian.put64(table, at + POSITION, writer.length());
-        LittleEndian.put32(table, at + BYTES, bytes.length);
-        LittleEndian.put64(table, at + CHECKSUM, TwinCrc.of(bytes, 0, bytes.length));
-        writer.write(bytes, 0, bytes.length);
-        at += ENTRY_LENGTH;
-      }
-      writer.write(table, 0, table.length);
+      FactFile file = new FactFile(blobs, key);
+      facts.writeTo((id, fact) -> {
+        file.add(id, writer.length(), fact.length, TwinCrc.of(fact, 0, fact.length));
+        writer.write(fact, 0, fact.length);
+      });
       byte[] trailer = new byte[TRAILER_LENGTH];
-      LittleEndian.put64(trailer, 0, facts.size());
-      LittleEndian.put64(trailer, 8, TwinCrc.of(table, 0, table.length));
+      LittleEndian.put64(trailer, 0, file.count());
+      LittleEndian.put64(trailer, 8, file.writeTable(writer));
       writer.write(trailer, 0, TRAILER_LENGTH);
+      file.size = writer.length();
       writer.commit();
+      return file;
     }
   }
 
-  /** All facts, to be written to another file. */
-  SortedMap<Fingerprint, Source> all() {
-    SortedMap<Fingerprint, Source> all = new TreeMap<>();
-    for (int at = 0; at < table.length; at += ENTRY_LENGTH) {
-      int entry = at;
-      all.put(Fingerprint.read(table, at), () -> read(entry));
+  /** Returns the table's checksum. */
+  private long writeTable(BlobWriter writer) throws IOException {
+    TwinCrc checksum = new TwinCrc();
+    long position = HEADER_LENGTH;
+    for (int first = 0; first < count(); first += BATCH_ENTRIES) {
+      BodyWriter batch = new BodyWriter();
+      for (int entry = first; entry < Math.min(count(), first + BATCH_ENTRIES); entry++) {
+        batch
+            .raw(id(entry).toBytes(), 0, Fingerprint.LENGTH)
+            .i64(position)
+            .i32(length(entry))
+            .i64(checksum(entry));
+        position += length(entry);
+      }
+      byte[] bytes = batch.toByteArray();
+      checksum.update(bytes, 0, bytes.length);
+      writer.write(bytes, 0, bytes.length);
     }
-    return all;
+    return checksum.value();
   }
 
-  /** The offset of a fact's table entry; -1 if there is none. */
+  String key() {
+    return key;
+  }
+
+  /** In bytes. */
+  long size() {
+    return size;
+  }
+
+  int count() {
+    return ids.size();
+  }
+
+  Fingerprint id(int entry) {
+    return ids.get(entry);
+  }
+
+  private int length(int entry) {
+    return (int) places.get(3L * entry + 1);
+  }
+
+  private long checksum(int entry) {
+    return places.get(3L * entry + 2);
+  }
+
+  /** Deletes the file and frees its table. */
+  void delete() throws IOException {
+    blobs.delete(key);
+    ids.clear();
+    places.clear();
+  }
+
+  /** The index of a fact's table entry; -1 if there is none. */
   int find(Fingerprint id) {
-    int count = table.length / ENTRY_LENGTH;
-    int at =
-        ENTRY_LENGTH
-            * BinarySearch.first(
-                0, count, i -> Fingerprint.read(table, i * ENTRY_LENGTH).compareTo(id) >= 0);
-    return at < table.length && Fingerprint.read(table, at).equals(id) ? at : -1;
+    return ids.binarySearch(id);
   }
 
   /** The fact at an index of the table. */
   byte[] read(int entry) throws IOException {
-    long position = LittleEndian.i64(table, entry + POSITION);
-    int length = LittleEndian.i32(table, entry + BYTES);
+    long position = places.get(3L * entry);
+    int length = length(entry);
     if (length < 0 || length > MAX_FACT_BYTES) {
       throw new DamagedException(key, "invalid entry length");
     }
@@ -128,7 +206,7 @@ record FactFile(BlobStore blobs, String key, byte[] table, long size) {
     } catch (EOFException e) {
       throw new DamagedException(key, "unexpected end of file");
     }
-    if (TwinCrc.of(bytes, 0, length) != LittleEndian.i64(table, entry + CHECKSUM)) {
+    if (TwinCrc.of(bytes, 0, length) != checksum(entry)) {
       throw new DamagedException(key, "entry checksum mismatch");
     }
     return bytes;

@@ -5,6 +5,7 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,5 +56,37 @@ public final class DirectoryObject {
     while (body.remaining() > 0) {
       visitor.entry(DirectoryEntry.read(body, object));
     }
+  }
+
+  /** The entries of a directory that is not split, or of a part. */
+  public static List<DirectoryEntry> entries(StoredObject object) throws IOException {
+    List<DirectoryEntry> entries = new ArrayList<>();
+    readPart(object, entries::add);
+    return entries;
+  }
+
+  /** The entry with exactly this name, or null. The parts of a split directory are bisected. */
+  public static @Nullable DirectoryEntry find(
+      ObjectSource objects, Fingerprint directory, byte[] name) throws IOException {
+    StoredObject object = objects.get(directory);
+    List<Fingerprint> parts = parts(object);
+    int low = 0;
+    int high = parts == null ? 1 : parts.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      List<DirectoryEntry> entries =
+          entries(parts == null ? object : objects.get(parts.get(middle)));
+      for (DirectoryEntry entry : entries.reversed()) {
+        if (Arrays.equals(entry.name(), name)) {
+          return entry;
+        }
+      }
+      if (entries.isEmpty() || Arrays.compareUnsigned(name, entries.getFirst().name()) < 0) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return null;
   }
 }

@@ -33,25 +33,34 @@ public final class FileLister {
    */
   public void list(MountedPath start, boolean recursive, FileVisitor visitor) throws IOException {
     visitor.file(describe(start.shown(), start.entry(), start.problem()));
-    ArrayDeque<MountedPath> todo = new ArrayDeque<>();
+    ArrayDeque<Subdirectories> stack = new ArrayDeque<>();
     if (start.entry().type() == FileType.DIRECTORY) {
-      todo.push(start);
+      stack.push(listEntries(start, visitor));
     }
-    while (!todo.isEmpty()) {
-      MountedPath directory = todo.pop();
-      ArrayDeque<MountedPath> below = new ArrayDeque<>();
-      DirectoryObject.read(
-          objects,
-          directory.entry().requireDirectory(),
-          entry -> {
-            MountedPath child = directory.child(entry);
-            visitor.file(describe(child.shown(), child.entry(), child.ownProblem()));
-            if (recursive && entry.type() == FileType.DIRECTORY) {
-              below.push(child);
-            }
-          });
-      below.forEach(todo::push);
+    while (recursive && !stack.isEmpty()) {
+      MountedPath next = stack.element().next();
+      if (next == null) {
+        stack.pop();
+      } else {
+        stack.push(listEntries(next, visitor));
+      }
     }
+  }
+
+  private Subdirectories listEntries(MountedPath directory, FileVisitor visitor)
+      throws IOException {
+    Subdirectories below = new Subdirectories(objects, directory);
+    DirectoryObject.read(
+        objects,
+        directory.entry().requireDirectory(),
+        entry -> {
+          MountedPath child = directory.child(entry);
+          visitor.file(describe(child.shown(), child.entry(), child.ownProblem()));
+          if (entry.type() == FileType.DIRECTORY) {
+            below.add(entry);
+          }
+        });
+    return below;
   }
 
   /** The line of a listing for one entry. */

@@ -3,14 +3,15 @@ package io.intarsia.library.view;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -89,22 +90,18 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
 
   /** The entry with this name, or else a case-insensitive match where the file system allows it. */
   private @Nullable DirectoryEntry child(MountedPath directory, byte[] name) throws IOException {
+    Fingerprint object = directory.entry().requireDirectory();
+    DirectoryEntry found = DirectoryObject.find(objects, object, name);
+    if (found != null || !directory.ignoresCase()) {
+      return found;
+    }
     // Comparing by code unit matches the Windows tables for nearly all letters.
-    String otherCase = directory.ignoresCase() ? text(name) : null;
-    DirectoryEntry[] found = new DirectoryEntry[1];
-    DirectoryObject.read(
-        objects,
-        directory.entry().requireDirectory(),
-        entry -> {
-          boolean isExact = Arrays.equals(entry.name(), name);
-          if (isExact
-              || (found[0] == null
-                  && otherCase != null
-                  && otherCase.equalsIgnoreCase(text(entry.name())))) {
-            found[0] = entry;
-          }
-        });
-    return found[0];
+    String otherCase = text(name);
+    DirectoryCursor entries = new DirectoryCursor(objects, object);
+    do {
+      found = entries.next();
+    } while (found != null && !otherCase.equalsIgnoreCase(text(found.name())));
+    return found;
   }
 
   private static String text(byte[] name) {

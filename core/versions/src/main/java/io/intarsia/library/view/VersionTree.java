@@ -3,8 +3,8 @@ package io.intarsia.library.view;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -167,11 +167,8 @@ public final class VersionTree {
   }
 
   private boolean isEmpty(DirectoryEntry entry) throws IOException {
-    boolean[] empty = {entry.type() == FileType.DIRECTORY};
-    if (empty[0]) {
-      DirectoryObject.read(reader::readObject, entry.requireDirectory(), child -> empty[0] = false);
-    }
-    return empty[0];
+    return entry.type() == FileType.DIRECTORY
+        && new DirectoryCursor(reader::readObject, entry.requireDirectory()).next() == null;
   }
 
   /** Gives a specific error if the path is a dangling or encrypted symbolic link. */

@@ -114,4 +114,23 @@ class DirectoryTest {
     assertThat(pieces(write(entries))).hasSize(3);
     assertThat(entries.getFirst().name()).isEqualTo("linka".getBytes(StandardCharsets.UTF_8));
   }
+
+  @Test
+  void findsNamesInAnyPiece() throws IOException {
+    List<DirectoryEntry> entries = new ArrayList<>();
+    for (int i = 2; i < 12_000; i += 2) {
+      entries.add(numberedFile(i));
+    }
+    Fingerprint directory = write(entries);
+    assertThat(pieces(directory)).hasSizeGreaterThan(2);
+    int boundary = 0;
+    for (Fingerprint piece : pieces(directory)) {
+      boundary += 2 * read(piece).size();
+      for (int i : new int[] {1, 2, boundary, boundary + 1, boundary + 2}) {
+        DirectoryEntry found = DirectoryObject.find(objects, directory, numberedFile(i).name());
+        assertThat(found == null ? "" : Entries.text(found))
+            .isEqualTo(i % 2 == 0 && i < 12_000 ? Entries.text(numberedFile(i)) : "");
+      }
+    }
+  }
 }

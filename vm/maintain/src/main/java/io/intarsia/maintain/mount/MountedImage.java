@@ -6,6 +6,7 @@ import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
+import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -216,7 +217,7 @@ public final class MountedImage implements AutoCloseable {
 
   /** Rejects a system built for a different CPU architecture. */
   private void requireCompatibleArchitecture() throws IOException {
-    OperatingSystem found = library.software(version).system();
+    OperatingSystem found = Inspection.of(library).quickSoftware(version).system();
     String architecture = found == null ? null : found.architecture();
     if (architecture != null
         && !architecture.equals(System.getProperty("os.arch").replace("aarch64", "arm64"))

@@ -1,0 +1,44 @@
+package io.intarsia.library.inspection;
+
+import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.packages.InstalledSoftware;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** Variants of {@code Library}'s queries that suit versions with millions of files. */
+public interface Inspection {
+  /** Implemented by local and remote libraries. */
+  interface Provider {
+    Inspection inspection();
+  }
+
+  /** The service of a {@code Library}, a type that this package must not depend on. */
+  static Inspection of(AutoCloseable library) {
+    return ((Provider) library).inspection();
+  }
+
+  /**
+   * A version's software. Language packages are left out, with a note, if they are not cached and
+   * there are many files to search.
+   */
+  InstalledSoftware quickSoftware(ImageReference version) throws IOException;
+
+  /** Visits the differences of each set of kinds in turn, in the byte order of their paths. */
+  void differences(
+      ImageReference a,
+      ImageReference b,
+      List<Set<FileDifference.Kind>> groups,
+      FileDifference.Visitor visitor)
+      throws IOException;
+
+  /** The same for two subtrees, under the paths of the second. */
+  void differencesBelow(
+      PathReference a,
+      PathReference b,
+      List<Set<FileDifference.Kind>> groups,
+      FileDifference.Visitor visitor)
+      throws IOException;
+}

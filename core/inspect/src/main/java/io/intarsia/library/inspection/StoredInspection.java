@@ -1,0 +1,42 @@
+package io.intarsia.library.inspection;
+
+import io.intarsia.library.compare.CompareVersions;
+import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.software.VersionSoftware;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.packages.InstalledSoftware;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** Inspects a store that this process accesses directly. */
+public record StoredInspection(Workspaces workspaces) implements Inspection {
+  @Override
+  public InstalledSoftware quickSoftware(ImageReference version) throws IOException {
+    return workspaces.call(workspace ->
+        new VersionSoftware(workspace).quickly(VersionFinder.version(workspace, version)));
+  }
+
+  @Override
+  public void differences(
+      ImageReference a,
+      ImageReference b,
+      List<Set<FileDifference.Kind>> groups,
+      FileDifference.Visitor visitor)
+      throws IOException {
+    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b).visit(groups, visitor));
+  }
+
+  @Override
+  public void differencesBelow(
+      PathReference a,
+      PathReference b,
+      List<Set<FileDifference.Kind>> groups,
+      FileDifference.Visitor visitor)
+      throws IOException {
+    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b).visit(groups, visitor));
+  }
+}
