@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import java.nio.file.Files;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.library.error.LibraryException;
@@ -24,6 +25,9 @@ final class Guard implements AutoCloseable {
   /** Long enough for the guard of a killed backup to finish. */
   private static final String LOCK_SECONDS = "15";
 
+  /** The exit status of {@code flock} if the lock is taken. */
+  private static final int BUSY = 75;
+
   private static final String FULL = "full ";
 
   private final Process process;
@@ -46,7 +50,7 @@ final class Guard implements AutoCloseable {
   static Guard start(Virsh virsh, String uuid, Path directory) throws IOException {
     // With the dot, flock cannot create a file if the directory has just been deleted.
     List<String> command =
-        new ArrayList<>(List.of("setsid", "flock", "-w", LOCK_SECONDS, directory + "/."));
+        new ArrayList<>(List.of("setsid", "flock", "-E", "" + BUSY, "-w", LOCK_SECONDS, directory + "/."));
     command.addAll(List.of("sh", "-c", Scripts.text("guard.sh"), "intarsia-guard"));
     command.addAll(
         List.of(virsh.uri(), uuid, directory.toString(), "" + ProcessHandle.current().pid()));
@@ -56,10 +60,32 @@ final class Guard implements AutoCloseable {
       return guard;
     } catch (IOException e) {
       guard.close();
+      if (guard.process.exitValue() == BUSY) {
+        throw new LibraryException("another backup of this VM is in progress" + holders(directory), e);
+      }
       throw e instanceof LibvirtException
           ? e
-          : new LibraryException("another backup of this VM is in progress", e);
+          : new LibraryException("cannot lock the VM for its backup: " + guard.failure(), e);
     }
+  }
+
+  /** Names the processes that have the lock's descriptor open. */
+  private static String holders(Path directory) {
+    List<String> pids = ProcessHandle.allProcesses().map(each -> Long.toString(each.pid())).filter(pid -> holds(pid, directory)).toList();
+    return pids.isEmpty() ? "" : " (locked by PID " + String.join(", ", pids) + ")";
+  }
+
+  private static boolean holds(String pid, Path directory) {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc", pid, "fd/3")).equals(directory.toRealPath());
+    } catch (IOException e) {
+      return false; // it has exited, or belongs to another user
+    }
+  }
+
+  private String failure() throws IOException {
+    String message = process.errorReader().readAllAsString().strip();
+    return message.isEmpty() ? "flock exited with status " + process.exitValue() : message;
   }
 
   /** Sets the checkpoint to delete on exit; empty for none. */

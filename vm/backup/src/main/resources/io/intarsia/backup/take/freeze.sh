@@ -3,10 +3,11 @@
 uri=$1 vm=$2 directory=$3 seconds=$4
 trap '' HUP INT TERM PIPE
 
-v() { virsh --quiet --connect "$uri" "$@" </dev/null 2>&1 >/dev/null; }
+# Call it in a subshell, which it replaces: a hung virsh must not keep the lock if this script is killed.
+v() { exec virsh --quiet --connect "$uri" "$@" </dev/null 2>&1 >/dev/null 9>&-; }
 report() { printf '%s\n' "$*" | tr '\n' ' ' && echo; }
 # A frozen agent refuses these queries.
-is_thawed() { { v domtime "$vm" || v domhostname "$vm" --source agent; } >/dev/null; }
+is_thawed() { { (v domtime "$vm") || (v domhostname "$vm" --source agent); } >/dev/null; }
 
 exec 9>"$directory/intarsia-freeze.lock"
 if ! flock -w 5 9; then
@@ -16,7 +17,7 @@ if ! flock -w 5 9; then
 fi
 
 if error=$(v domfsfreeze "$vm"); then report frozen; else report failed "$error"; fi
-timeout -s KILL "$seconds" cat >/dev/null && result=thawed || result="lapsed the backup did not begin within $seconds seconds"
+timeout -s KILL "$seconds" cat >/dev/null 9>&- && result=thawed || result="lapsed the backup did not begin within $seconds seconds"
 
 if error=$(v domfsthaw "$vm"); then
   report "$result"
@@ -25,5 +26,5 @@ elif is_thawed; then
 else
   report stuck "$error"
   # libvirt deletes the directory when the VM stops.
-  while [ -d "$directory" ] && ! v domfsthaw "$vm" >/dev/null && ! is_thawed; do sleep 2; done
+  while [ -d "$directory" ] && ! (v domfsthaw "$vm") >/dev/null && ! is_thawed; do sleep 2; done
 fi

@@ -1,12 +1,13 @@
 # guard.sh URI UUID DIRECTORY PID: cleans up after a backup, even if the backup process is killed.
 # It runs under the VM's lock and reads one command per line. End of input means that the backup is over.
+# The lock is flock's descriptor 3. Children that may run for long close it, so that it ends with this script.
 uri=$1 vm=$2 directory=$3 backup=$4
 checkpoint= destroy= orderly= watchers=
 trap '' HUP INT TERM PIPE
 
 # Each command gets a minute, because the backup waits for this script. 'timeout' resets the ignored signals.
 v() {
-  timeout -s KILL 60 sh -c 'trap "" HUP INT TERM; exec "$@"' sh virsh --quiet --connect "$uri" "$@" </dev/null 2>/dev/null
+  timeout -s KILL 60 sh -c 'trap "" HUP INT TERM; exec "$@"' sh virsh --quiet --connect "$uri" "$@" </dev/null 2>/dev/null 3<&-
 }
 has_job() { v backup-dumpxml "$vm" | grep -qF "/intarsia.sock'"; }
 qmp() { v qemu-monitor-command "$vm" "{\"execute\":\"$1\",\"arguments\":{${2-}}}"; }
@@ -26,7 +27,7 @@ end_job() {
   # Even a very slow host gets three rounds: one finds the job, one aborts it, and one sees that it has ended.
   while [ $((round += 1)) -le 3 ] || [ "$(date +%s)" -lt "$deadline" ]; do
     # One virsh for all, because starting it is the main cost. The status is that of 'hostname', which fails without a daemon.
-    if ! state=$(v "$abort backup-dumpxml $vm; echo '<end/>'; dumpxml $vm; hostname"); then
+    if ! state=$(exec 3<&-; v "$abort backup-dumpxml $vm; echo '<end/>'; dumpxml $vm; hostname"); then
       abort=
       sleep 1
       continue
@@ -48,7 +49,9 @@ end_job() {
 
 # watch BYTES PATH: ends the job when less than BYTES are free in PATH. Guest writes would fail on a full scratch file.
 watch() {
-  while [ -d "$directory" ] && free=$(stat -f -c '%a * %S' "$2"); do
+  exec 3<&-
+  # Unlike 'kill -0', this test also fails if the guard has become a zombie.
+  while [ -e "/proc/$$/fd/0" ] && [ -d "$directory" ] && free=$(stat -f -c '%a * %S' "$2"); do
     if [ $(($free)) -lt "$1" ] && has_job; then
       echo "full $2"
       # QEMU would hang until a suspended backup has read its replies.

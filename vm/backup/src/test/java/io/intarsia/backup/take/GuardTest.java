@@ -1,0 +1,64 @@
+package io.intarsia.backup.take;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.List;
+import io.intarsia.library.host.HostProgram;
+import io.intarsia.backup.libvirt.Virsh;
+
+@Tag("kill")
+class GuardTest {
+  private static final Virsh VIRSH = new Virsh("test:///default");
+
+  @TempDir Path directory;
+
+  @Test
+  void theWatcherOfAKilledGuardHoldsNoLockAndEnds() throws Exception {
+    try (Guard guard = Guard.start(VIRSH, "vm", directory)) {
+      guard.watch(directory, 0);
+      ProcessHandle flock = awaitChild(ProcessHandle.current(), "flock");
+      ProcessHandle script = awaitChild(flock, "sh");
+      ProcessHandle watcher = awaitChild(script, "sh");
+      awaitChild(watcher, "sleep");
+      signal("STOP", watcher);
+      try {
+        signal("KILL", script);
+        Guard.start(VIRSH, "vm", directory).close();
+      } finally {
+        signal("CONT", watcher);
+      }
+      // A zombie counts as alive, but has no command.
+      for (int i = 0; i < 6000 && watcher.info().command().isPresent(); i++) {
+        Thread.sleep(10);
+      }
+      assertThat(watcher.info().command()).isEmpty();
+    }
+  }
+
+  @Test
+  void otherFailuresAreNotReportedAsABusyLock() {
+    assertThatThrownBy(() -> Guard.start(VIRSH, "vm", directory.resolve("gone")))
+        .hasMessageContainingAll("cannot lock the VM", "gone");
+  }
+
+  private static ProcessHandle awaitChild(ProcessHandle parent, String program) throws InterruptedException {
+    while (true) {
+      for (ProcessHandle child : parent.children().toList()) {
+        if (child.info().command().orElse("").endsWith(program)) {
+          return child;
+        }
+      }
+      assertThat(parent.isAlive()).isTrue();
+      Thread.sleep(10);
+    }
+  }
+
+  private static void signal(String name, ProcessHandle process) throws IOException {
+    HostProgram.run(List.of("sh", "-c", "kill -" + name + " " + process.pid()));
+  }
+}
