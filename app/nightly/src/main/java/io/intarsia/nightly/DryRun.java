@@ -125,7 +125,7 @@ public final class DryRun {
           RetentionPlan.afterBackup(
               library.versions(image),
               library.removed(image),
-              AttachedDisks.of(library::cat, image),
+              AttachedDisks.of(library::cat, image), vm.uuid(),
               Set.copyOf(settings.list(Key.EXCLUDE_DISKS, vm)),
               settings.retention(vm),
               Instant.now());

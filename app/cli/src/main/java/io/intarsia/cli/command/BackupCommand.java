@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.policy.BackupOutcome;
@@ -46,7 +47,7 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
   private final Argument<String> name =
       optionalParameter(
-          "NAME", Converters::name, "The image to store the backup in. Default: the VM's name.");
+          "NAME", Converters::name, "The image to store the backup in, which must not belong to another VM. Default: the VM's name.");
   private final Argument<Boolean> all =
       flag("--all", "Back up all VMs on this host, running or not.");
   private final Argument<List<String>> exclude =
@@ -214,6 +215,9 @@ final class BackupCommand extends LibraryCommand {
     List<Vm> chosen = selection.included();
     if (chosen.isEmpty()) {
       program.note(virsh().uri() + " has no VMs to back up");
+    }
+    if (!name.isAbsent() && !chosen.isEmpty()) {
+      ImageName.requireAvailable(library, name.get(), chosen.getFirst(), host().vms());
     }
     if (!set.get().isEmpty()) {
       checkSettings(library);

@@ -145,4 +145,27 @@ class BackupSafetyTest {
     backUp(new SimulatedHost("kvm2", stores), new Vm(WEB.uuid(), "www"), true, "");
     assertThat(backUp(host, WEB, false, "")).contains("came from host kvm2");
   }
+
+  @Test
+  void refusesTheImageOfAnotherVm() {
+    backUp(host, SimulatedHost.vm("db"), true, "data");
+    assertThat(backUp(host, WEB, true, "db --keep-last 1")).contains("'db' is another VM", "--all");
+    assertThat(backUp(host, WEB, true, "data")).contains("holds backups of another VM (db, ");
+    assertThat(run(host, "backups")).doesNotContain("web");
+    assertThat(run(host, "backup db data")).contains("data@2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup db", "remove db", "remove db --by-arrival", "expire"})
+  void retentionKeepsEachVmOfAMixedImage(String command) {
+    Path other = home.resolve("other");
+    run(host, "init --store " + other);
+    backUp(host, SimulatedHost.vm("db"), true, "");
+    setClock(1);
+    backUp(host, WEB, true, "--store " + other);
+    run(host, "pull web " + other + " --as db");
+    setClock(2);
+    assertThat(run(host, "backup db")).contains("db@3");
+    assertThat(run(host, command + " --keep-daily 7")).contains("db@1").doesNotContain("db@2");
+  }
 }

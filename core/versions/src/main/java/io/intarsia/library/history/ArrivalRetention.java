@@ -58,7 +58,8 @@ public record ArrivalRetention(Retention periods, Duration within) {
     }
     RetentionPlan plan = new RetentionPlan(history, periods, now).considering(disks);
     if (within.isPositive()) {
-      keepWithin(plan, history);
+      keepWithin(plan, history, Set.of());
+ plan.vms().forEach(vm -> keepWithin(plan, history, vm));
     }
     for (PeriodRule rule : PeriodRule.of(periods)) {
       plan.diskSets().forEach(required -> keepBacklogs(plan, history, created, rule, required));
@@ -68,11 +69,14 @@ public record ArrivalRetention(Retention periods, Duration within) {
   }
 
   /** Counts back from the newest intact version whose arrival time is reliable. */
-  private void keepWithin(RetentionPlan plan, List<Entry> history) {
+  private void keepWithin(RetentionPlan plan, List<Entry> history, Set<String> required) {
     BitSet reliable = plan.timeline().reliable(Duration.ZERO);
     Instant newest = null;
     for (int i = history.size() - 1; i >= 0; i--) {
-      Instant arrived = history.get(i).time();
+      if (!plan.hasDisks(i, required)) {
+continue;
+}
+Instant arrived = history.get(i).time();
       if (reliable.get(i) && newest == null && plan.counts(i)) {
         newest = arrived;
       }

@@ -8,6 +8,9 @@ import java.util.Set;
  * Both sets are empty for a version that is damaged or is not a VM backup.
  */
 public interface BackupDisks {
+  /** The UUID of the VM that a version is a backup of; empty if there is none, or it is lost. */
+  String vm(int version) throws IOException;
+
   /** The disks that a version contains. */
   Set<String> stored(int version) throws IOException;
 

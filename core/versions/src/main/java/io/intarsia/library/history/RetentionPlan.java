@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * ones, so the newest intact version is always kept.
  *
  * <p>If the backups of a VM differ in their disks, the rules are also applied to those that have a
- * given set of the VM's current disks, so that a partial backup never displaces a fuller one.
+ * given set of the VM's current disks, so that a partial backup never displaces a fuller one. If an
+ * image holds the backups of several VMs, the rules are applied to each VM.
  */
 public final class RetentionPlan {
   /** What retention needs to know about a version, which may have been removed. */
@@ -48,11 +49,17 @@ public final class RetentionPlan {
   private final Timeline timeline;
   private final BitSet kept = new BitSet();
 
-  /** The disks of each version that counts, by its index. */
+  /**
+   * The disks of each version that counts, by its index, as {@code UUID/vda}. The UUID itself is
+   * listed like a disk, even for a damaged backup.
+   */
   private final Map<Integer, Set<String>> disks = new HashMap<>();
 
   /** The sets of disks for which the rules are applied. */
   private final Set<Set<String>> diskSets = new HashSet<>(Set.of(Set.of()));
+
+  /** The disks that each VM had at its newest backup, by its UUID. */
+  private final Map<String, Set<String>> currentDisks = new HashMap<>();
 
   /**
    * @param history all versions that the image has or had, oldest first
@@ -64,24 +71,44 @@ public final class RetentionPlan {
     applyRules();
   }
 
-  /** Also keeps the backups that only ones with fewer disks would displace. */
+  /** Also keeps the backups that only ones with fewer disks, or of other VMs, would displace. */
   RetentionPlan considering(BackupDisks source) throws IOException {
     if (expired().isEmpty()) {
       return this;
     }
-    Set<String> current = new HashSet<>();
     for (int i = history.size() - 1; i >= 0; i--) {
-      int number = history.get(i).number();
-      Set<String> stored = counts(i) ? source.stored(number) : Set.of();
-      if (current.isEmpty() && !stored.isEmpty()) {
-        current.addAll(stored);
-        current.addAll(source.defined(number));
+      if (isRemovable(i)) {
+        readDisks(i, source);
       }
-      disks.put(i, stored);
-      diskSets.add(stored.stream().filter(current::contains).collect(Collectors.toSet()));
     }
+    diskSets.addAll(vms());
     applyRules();
     return this;
+  }
+
+  private void readDisks(int index, BackupDisks source) throws IOException {
+    int number = history.get(index).number();
+    String vm = source.vm(number);
+    Set<String> stored = qualified(vm, counts(index) ? source.stored(number) : Set.of());
+    Set<String> current = currentDisks.computeIfAbsent(vm, _ -> new HashSet<>());
+    if (current.isEmpty() && !stored.isEmpty()) {
+      current.addAll(stored);
+      current.addAll(qualified(vm, source.defined(number)));
+    }
+    diskSets.add(stored.stream().filter(current::contains).collect(Collectors.toSet()));
+    if (!vm.isEmpty()) {
+      stored.add(vm);
+    }
+    disks.put(index, stored);
+  }
+
+  private static Set<String> qualified(String vm, Set<String> targets) {
+    return targets.stream().map(each -> vm + "/" + each).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** For each VM, the set with which {@link #hasDisks} selects all its backups. */
+  List<Set<String>> vms() {
+    return currentDisks.keySet().stream().filter(vm -> !vm.isEmpty()).map(Set::of).toList();
   }
 
   private void applyRules() {
@@ -98,13 +125,13 @@ public final class RetentionPlan {
    *
    * @param versions the existing versions of an image
    * @param removed its removed versions
+   * @param vm the UUID of the VM to be backed up
    * @param excluded the disks that the backup leaves out
    */
   public static List<Integer> afterBackup(
       List<VersionSummary> versions,
       List<VersionSummary> removed,
-      BackupDisks disks,
-      Set<String> excluded,
+      BackupDisks disks, String vm, Set<String> excluded,
       Retention policy,
       Instant now)
       throws IOException {
@@ -120,17 +147,33 @@ public final class RetentionPlan {
         });
     int next = history.getLast().number() + 1;
     history.add(new Entry(next, now, State.INTACT, false));
-    Set<String> defined = new HashSet<>(disks.defined(versions.getLast().version()));
-    defined.addAll(disks.stored(versions.getLast().version()));
+    Set<String> defined = lastDisks(vm, versions, disks);
     Set<String> included = new HashSet<>(defined);
     included.removeAll(excluded);
     return new RetentionPlan(history, policy, now)
-        .considering(new WithNext(disks, next, included, defined))
+        .considering(new WithNext(disks, next, vm, included, defined))
         .expired();
   }
 
-  private record WithNext(BackupDisks earlier, int next, Set<String> included, Set<String> all)
+  /** The disks that a VM had at its newest backup. */
+  private static Set<String> lastDisks(String vm, List<VersionSummary> versions, BackupDisks disks) throws IOException {
+    for (VersionSummary each : versions.reversed()) {
+      if (disks.vm(each.version()).equals(vm)) {
+        Set<String> all = new HashSet<>(disks.defined(each.version()));
+        all.addAll(disks.stored(each.version()));
+        return all;
+      }
+    }
+    return Set.of();
+  }
+
+  private record WithNext(BackupDisks earlier, int next, String uuid, Set<String> included, Set<String> all)
       implements BackupDisks {
+    @Override
+    public String vm(int version) throws IOException {
+      return version == next ? uuid : earlier.vm(version);
+    }
+
     @Override
     public Set<String> stored(int version) throws IOException {
       return version == next ? included : earlier.stored(version);

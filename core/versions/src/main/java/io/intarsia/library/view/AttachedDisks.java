@@ -1,5 +1,7 @@
 package io.intarsia.library.view;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.NotFoundException;
@@ -30,16 +32,19 @@ public final class AttachedDisks implements BackupDisks {
   }
 
   @FunctionalInterface
-  private interface Targets {
-    List<String> in(ImageReference version, String attachment) throws IOException;
+  private interface Attachments {
+ String text(ImageReference version, String attachment) throws IOException;
   }
 
-  private final String image;
-  private final Targets targets;
+  /** libvirt writes the VM's own UUID before any other. */
+  private static final Pattern UUID = Pattern.compile("<uuid>([^<]{1,36})</uuid>");
 
-  private AttachedDisks(String image, Targets targets) {
+  private final String image;
+  private final Attachments attachments;
+
+  private AttachedDisks(String image, Attachments attachments) {
     this.image = image;
-    this.targets = targets;
+    this.attachments = attachments;
   }
 
   /** Reads only the attachments, and none of the disks' manifests. */
@@ -51,8 +56,7 @@ public final class AttachedDisks implements BackupDisks {
               VersionFinder.version(workspace, workspace.intactCatalog(), version).manifest();
           Fingerprint tree = ImageManifest.get(workspace.objects(), manifest).attachments();
           return tree == null
-              ? List.of()
-              : DiskNames.read(
+              ? "" : DiskNames.read(
                   workspace.store().reader(),
                   FileSystemManifest.get(workspace.objects(), tree),
                   attachment);
@@ -68,30 +72,35 @@ public final class AttachedDisks implements BackupDisks {
           ByteArrayOutputStream bytes = new ByteArrayOutputStream();
           library.cat(new PathReference(version, StoredFileSystems.ATTACHMENTS, path), bytes);
           return bytes.size() > Attachment.MAX_BYTES
-              ? List.of()
-              : DiskNames.parse(bytes.toString(StandardCharsets.UTF_8));
+              ? "" : bytes.toString(StandardCharsets.UTF_8);
         });
   }
 
   @Override
+  public String vm(int version) throws IOException {
+    Matcher uuid = UUID.matcher(read(version, DiskNames.DEFINITION));
+    return uuid.find() ? uuid.group(1) : "";
+  }
+
+  @Override
   public Set<String> stored(int version) throws IOException {
-    return read(version, DiskNames.METADATA);
+    return Set.copyOf(DiskNames.parse(read(version, DiskNames.METADATA)));
   }
 
   @Override
   public Set<String> defined(int version) throws IOException {
-    return read(version, DiskNames.DEFINITION);
+    return Set.copyOf(DiskNames.parse(read(version, DiskNames.DEFINITION)));
   }
 
-  private Set<String> read(int version, String attachment) throws IOException {
+  private String read(int version, String attachment) throws IOException {
     try {
-      return Set.copyOf(targets.in(new ImageReference(image, version), attachment));
+      return attachments.text(new ImageReference(image, version), attachment);
     } catch (NotFoundException
         | DamagedVersionException
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
-      return Set.of();
+      return "";
     }
   }
 }

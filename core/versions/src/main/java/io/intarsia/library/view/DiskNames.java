@@ -54,7 +54,7 @@ public final class DiskNames {
 
   /** The targets of the stored disks, in their order; empty if the version is not a VM backup. */
   static List<String> stored(ChunkReader reader, StoredImage image) throws IOException {
-    List<String> targets = read(reader, image.attachments(), METADATA);
+    List<String> targets = parse(read(reader, image.attachments(), METADATA));
     boolean isValid =
         targets.size() == image.disks().size() && Set.copyOf(targets).size() == targets.size();
     return isValid ? targets : List.of();
@@ -62,30 +62,32 @@ public final class DiskNames {
 
   /** The targets of all disks of the VM, including those that were excluded from the backup. */
   static List<String> defined(ChunkReader reader, StoredImage image) throws IOException {
-    return read(reader, image.attachments(), DEFINITION);
+    return parse(read(reader, image.attachments(), DEFINITION));
   }
 
-  static List<String> read(
+  /** The text of an attachment; empty if it is missing or damaged. */
+  static String read(
       ChunkReader reader, @Nullable FileSystemManifest attachments, String attachment)
       throws IOException {
     if (attachments == null) {
-      return List.of();
+      return "";
     }
     try {
       byte[] path = attachment.getBytes(StandardCharsets.UTF_8);
       TreePath file = TreePath.find(reader::readObject, attachments, path, false);
-      return file == null
-          ? List.of()
-          : parse(ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES));
+      return file == null ? "" : ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES);
     } catch (LibraryException
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
-      return List.of();
+      return "";
     }
   }
 
   static List<String> parse(String document) {
+    if (document.isEmpty()) {
+      return List.of(); // without loading the XML parser
+    }
     try {
       List<String> targets = targets(document);
       return targets.stream().allMatch(TARGET.asMatchPredicate()) ? targets : List.of();

@@ -91,4 +91,12 @@ class ArrivalRetentionTest {
     arrive(4, "2020-01-04", "2035-01-01");
     assertThat(expired(Retention.NOTHING, 30)).isEmpty();
   }
+
+  @Test
+  void eachVmOfAnImageHasItsOwnRetention() throws IOException {
+    List.of(1, 2, 3, 4, 5, 6).forEach(day -> arrive(day, day));
+    disks.putAll(Map.of(1, "1A", 2, "1A", 3, "1A", 4, "2A", 5, "2A", 6, "2A"));
+    assertThat(expired(new Retention(0, 2, 0, 0), 0)).containsExactly(1, 4);
+    assertThat(expired(Retention.NOTHING, 2)).containsExactly(1, 4);
+  }
 }

@@ -1,5 +1,7 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.library.error.LibraryException;
+import java.util.function.Predicate;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
@@ -43,6 +45,35 @@ public final class ImageName {
     return LastBackup.versions(library, plain).isEmpty() || holdsBackupsOf(vm, library, plain)
         ? plain
         : own;
+  }
+
+  /**
+   * Refuses an image that the user has chosen for a VM, if it belongs to another VM.
+   *
+   * @param all the VMs of the host
+   */
+  public static void requireAvailable(Library library, String image, Vm vm, List<Vm> all) throws IOException {
+    if (image.equals(of(library, vm))) {
+      return;
+    }
+    if (all.stream().anyMatch(other -> !other.equals(vm) && other.is(image))) {
+      throw refusal("'" + image + "' is another VM");
+    }
+    // A rebuilt VM may already share the image with its predecessor.
+    boolean isInUse = holdsBackupsOf(vm, library, image);
+    Predicate<Vm> isOther = other -> !other.uuid().equals(vm.uuid()) && !(isInUse && other.name().equals(vm.name()));
+    LastBackup foreign = LastBackup.find(library, image, isOther, _ -> {});
+    if (foreign != null) {
+      Vm other = Vm.of(foreign.machine());
+      throw refusal("the image '%s' holds backups of another VM (%s, UUID %s)".formatted(image, other.name(), other.uuid()));
+    }
+  }
+
+  private static LibraryException refusal(String reason) {
+    return new LibraryException(
+        reason
+            + ", so nothing was backed up. The second argument names the image for the backup; omit it or"
+            + " choose another. To back up several VMs, run 'intarsia backup VM' for each, or use --all");
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import java.util.function.Predicate;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.Library;
@@ -38,11 +39,17 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
   static @Nullable LastBackup find(
       Library library, String image, Vm vm, Consumer<VersionSummary> unreadable)
       throws IOException {
+    return find(library, image, other -> other.uuid().equals(vm.uuid()), unreadable);
+  }
+
+  /** The newest backup of any VM that is wanted; null if there is none. */
+  static @Nullable LastBackup find(
+      Library library, String image, Predicate<Vm> isWanted, Consumer<VersionSummary> unreadable) throws IOException {
     for (VersionSummary each : versions(library, image)) {
       try {
         VersionDetails version = library.show(new ImageReference(image, each.version()));
         StoredMachine machine = StoredMachine.of(library, version);
-        if (machine != null && Xml.parse(machine.definition()).text("uuid").equals(vm.uuid())) {
+        if (machine != null && isWanted.test(Vm.of(machine))) {
           return new LastBackup(version, machine);
         }
       } catch (NoSuchVersionException e) {

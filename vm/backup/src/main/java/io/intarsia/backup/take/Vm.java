@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.backup.BackupStatus;
@@ -11,6 +12,12 @@ import java.util.List;
 
 /** A VM that libvirt knows. */
 public record Vm(String uuid, String name) {
+
+  /** The VM that a backup was taken of. */
+  static Vm of(StoredMachine backup) throws IOException {
+    Xml domain = Xml.parse(backup.definition());
+    return new Vm(domain.text("uuid"), domain.text("name"));
+  }
 
   /** All VMs of a host, running or not, sorted by name. */
   public static List<Vm> all(Virsh virsh) throws IOException {
