@@ -125,7 +125,8 @@ public final class DryRun {
           RetentionPlan.afterBackup(
               library.versions(image),
               library.removed(image),
-              AttachedDisks.of(library::cat, image), vm.uuid(),
+              AttachedDisks.of(library::cat, image),
+              vm.uuid(),
               Set.copyOf(settings.list(Key.EXCLUDE_DISKS, vm)),
               settings.retention(vm),
               Instant.now());

@@ -74,7 +74,10 @@ public interface Catalog extends AutoCloseable {
   /** The image with that id, or null. It may have no present version. */
   @Nullable Image image(long imageId) throws CatalogException;
 
-  /** The versions of an image by number; none if no image has the id. */
+  /**
+   * The versions of an image, oldest first, which after a merge is not by number; none if no image
+   * has the id.
+   */
   List<Version> versions(long imageId, boolean includeRemoved) throws CatalogException;
 
   /** Up to {@code limit} present versions of an image, newest first. */

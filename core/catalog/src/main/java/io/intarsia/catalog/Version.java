@@ -28,4 +28,12 @@ public record Version(
   public boolean present() {
     return removedAt == null;
   }
+
+  /**
+   * Whether it was checked in here, given the time of its record. A check-in is dated just after
+   * that time, whereas a received version keeps its original date.
+   */
+  public boolean wasCheckedInAt(Instant recorded) {
+    return !created.isBefore(recorded) && created.isBefore(recorded.plusSeconds(2));
+  }
 }

@@ -206,7 +206,10 @@ public interface Library extends AutoCloseable {
   /** Lists the images that have at least one version, sorted by name. */
   List<ImageSummary> list() throws IOException;
 
-  /** Lists the versions of an image in ascending order, excluding removed ones. */
+  /**
+   * Lists the versions of an image, oldest first, excluding removed ones. Their numbers ascend,
+   * unless a push or pull has added an older version under a new number.
+   */
   List<VersionSummary> versions(String name) throws IOException;
 
   /** Returns the summary of one image, as in {@link #list}. */

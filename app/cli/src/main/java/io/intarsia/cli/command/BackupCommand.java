@@ -1,6 +1,5 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.policy.BackupOutcome;
@@ -10,6 +9,7 @@ import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.policy.VmSelection;
 import io.intarsia.backup.policy.VmSettings;
 import io.intarsia.backup.take.BackupRequest.Tracking;
+import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.RateLimit;
@@ -47,7 +47,9 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
   private final Argument<String> name =
       optionalParameter(
-          "NAME", Converters::name, "The image to store the backup in, which must not belong to another VM. Default: the VM's name.");
+          "NAME",
+          Converters::name,
+          "The image to store the backup in, which must not belong to another VM. Default: the VM's name.");
   private final Argument<Boolean> all =
       flag("--all", "Back up all VMs on this host, running or not.");
   private final Argument<List<String>> exclude =

@@ -63,7 +63,9 @@ record LastDownload(VersionDetails details, Origin origin, boolean isNewest) {
   private boolean wasStoredEarlier(Origin other, Library library) throws IOException {
     List<VersionSummary> earlier =
         library.versions(version().image()).reversed().stream()
-            .filter(each -> each.version() < version().version() && each.lost() == 0)
+            .dropWhile(each -> each.version() != version().version())
+            .skip(1)
+            .filter(each -> each.lost() == 0)
             .limit(MAX_COMPARED_VERSIONS)
             .toList();
     for (VersionSummary each : earlier) {

@@ -276,7 +276,7 @@ final class TransferCommand extends LibraryCommand {
             .forEach(note -> program.note(where + note));
       }
     }
-    new DefaultVersion(receiver).after(added).forEach(note -> program.note(where + note));
+    new DefaultVersion(receiver).afterTransfer(added).forEach(note -> program.note(where + note));
   }
 
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */

@@ -168,4 +168,40 @@ class BackupSafetyTest {
     assertThat(run(host, "backup db")).contains("db@3");
     assertThat(run(host, command + " --keep-daily 7")).contains("db@1").doesNotContain("db@2");
   }
+
+  @ParameterizedTest
+  @CsvSource({"24, web@2, web@3", "60, web@3, web@2"})
+  void allCommandsAgreeOnTheNewestBackupAfterAMerge(int hour, String newest, String older) {
+    Path other = home.resolve("other");
+    run(host, "init --store " + other);
+    backUp(host, WEB, true, "");
+    run(host, "push --all " + other);
+    setClock(hour);
+    backUp(host, WEB, true, "--store " + other);
+    setClock(48);
+    backUp(host, WEB, true, "");
+    setClock(61);
+    assertThat(run(host, "pull --all " + other).contains("web@3 is older than web@2"))
+        .isEqualTo(hour < 48);
+    assertThat(run(host, "show web")).contains(newest);
+    assertThat(run(host, "backups")).contains(newest);
+    assertThat(run(host, "remove web --keep-last 1 --dry-run"))
+        .contains(older)
+        .doesNotContain(newest);
+    backUp(host, WEB, true, "");
+    assertThat(run(host, "show web")).contains("web@4", newest);
+  }
+
+  @Test
+  void warnsIfAWrongClockDecidesAMerge() {
+    Path other = home.resolve("other");
+    run(host, "init --store " + other);
+    setClock(-87_600);
+    backUp(host, WEB, true, "");
+    run(host, "push --all " + other);
+    backUp(host, WEB, true, "--store " + other);
+    setClock(-200_000);
+    backUp(host, WEB, true, "");
+    assertThat(run(host, "pull --all " + other)).containsSubsequence("web@3", "taken to be newer than web@2");
+  }
 }

@@ -50,7 +50,8 @@ final class VersionPage {
       return version.derivedFrom();
     }
     return visit.library().versions(version.image()).reversed().stream()
-        .filter(other -> other.version() < version.version())
+        .dropWhile(other -> other.version() != version.version())
+        .skip(1)
         .findFirst()
         .map(other -> other.image() + "@" + other.version())
         .orElse(null);

@@ -4,6 +4,7 @@ import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,9 @@ final class Images {
       """
       SELECT i.id, i.name, i.owner, i.created_millis, i.locked, i.row_check, d.number, d.row_check,
         (SELECT MAX(v.number) FROM version v WHERE v.image_id = i.id AND v.removed_millis IS NULL),
-        COALESCE(s.versions, 0), COALESCE(s.stamp, 0), COALESCE(s.row_check, 0)
+        COALESCE(s.versions, 0), COALESCE(s.stamp, 0), COALESCE(s.row_check, 0),
+        (SELECT v.number FROM version v WHERE v.image_id = i.id AND v.removed_millis IS NULL
+          ORDER BY v.created_millis DESC, v.number DESC LIMIT 1)
       FROM image i LEFT JOIN chosen_default d ON d.image_id = i.id
       """;
 
@@ -34,7 +37,8 @@ final class Images {
   static List<Image> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
     String join = "LEFT JOIN " + VersionSummaries.source(database) + " s ON s.image_id = i.id ";
-    List<Image> images = database.list(Images::read, SELECT + join + rest, parameters);
+    List<Image> images =
+        database.list(rows -> read(database, rows), SELECT + join + rest, parameters);
     if (images.isEmpty()) {
       return images;
     }
@@ -51,7 +55,7 @@ final class Images {
     return images.isEmpty() ? null : images.getFirst();
   }
 
-  private static Image read(Rows rows) throws CatalogException {
+  private static Image read(Database database, Rows rows) throws CatalogException {
     ImageRow row = readRow(rows);
     Long number = rows.integerOrNull(7);
     if (number != null) {
@@ -61,6 +65,11 @@ final class Images {
     long versions = VersionSummaries.read(rows, row.id(), 10).versions();
     if ((newest == null) != (versions == 0)) {
       throw rows.damaged("the version count of image " + row.id() + " is wrong");
+    }
+    if (newest != null && !newest.equals(rows.integerOrNull(13))) {
+      for (Version version : Chronology.newest(database, row.id(), 1)) {
+        newest = version.id().number();
+      }
     }
     return new Image(
         row.id(),

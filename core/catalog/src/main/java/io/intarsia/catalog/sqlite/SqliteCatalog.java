@@ -185,19 +185,15 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized List<Version> versions(long imageId, boolean includeRemoved)
       throws CatalogException {
-    String which = includeRemoved ? "" : "AND v.removed_millis IS NULL ";
-    return Versions.select(
-        database, "WHERE v.image_id = ? " + which + "ORDER BY v.number", imageId);
+    return includeRemoved
+        ? Chronology.all(database, imageId)
+        : Chronology.present(database, imageId);
   }
 
   @Override
   public synchronized List<Version> newestVersions(long imageId, long limit)
       throws CatalogException {
-    return Versions.select(
-        database,
-        "WHERE v.image_id = ? AND v.removed_millis IS NULL ORDER BY v.number DESC LIMIT ?",
-        imageId,
-        limit);
+    return Chronology.newest(database, imageId, limit);
   }
 
   @Override
@@ -209,7 +205,7 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized List<Version> presentVersions(boolean defaultOnly) throws CatalogException {
     return defaultOnly
-        ? Versions.defaults(database)
+        ? database.inSnapshot(() -> Versions.defaults(database))
         : Versions.select(database, "WHERE v.removed_millis IS NULL ORDER BY v.image_id, v.number");
   }
 

@@ -11,6 +11,9 @@ import java.util.List;
 final class VersionSummaries {
   static final String TABLE = "version_summary";
 
+  /** An index that older releases did not create along with the table. */
+  private static final String BY_DATE = "version_created";
+
   /** Computes the rows of the table from the versions. */
   private static final String COMPUTE =
       """
@@ -28,12 +31,16 @@ final class VersionSummaries {
   /** Adds the table and indexes if they are missing and the catalog can be written. */
   static void create(Database database) {
     try {
-      if (!exists(database)) {
+      if (!exists(database) || !exists(database, BY_DATE)) {
         database.writing(() -> {
           if (!exists(database)) {
             database.execute(Schema.CURRENT.script("version_summary.sql"));
             database.execute("INSERT INTO version_summary " + COMPUTE);
           }
+          database.execute(
+              "CREATE INDEX IF NOT EXISTS "
+                  + BY_DATE
+                  + " ON version (image_id, created_millis, number) WHERE removed_millis IS NULL");
           return true;
         });
       }
@@ -43,7 +50,11 @@ final class VersionSummaries {
   }
 
   private static boolean exists(Database database) throws CatalogException {
-    return database.number("SELECT COUNT(*) FROM sqlite_master WHERE name = ?", TABLE) > 0;
+    return exists(database, TABLE);
+  }
+
+  private static boolean exists(Database database, String name) throws CatalogException {
+    return database.number("SELECT COUNT(*) FROM sqlite_master WHERE name = ?", name) > 0;
   }
 
   /** The table, or a subquery with the same rows, for a FROM clause. */

@@ -3,10 +3,12 @@ package io.intarsia.catalog.sqlite;
 import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogTotals;
+import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,16 +66,15 @@ final class Versions {
 
   /** Each image's pinned default version, or else its newest. */
   static List<Version> defaults(Database database) throws CatalogException {
-    return select(
-        database,
-        """
-        WHERE (v.image_id, v.number) IN
-          (SELECT i.id, COALESCE(d.number,
-              (SELECT MAX(n.number) FROM version n
-                WHERE n.image_id = i.id AND n.removed_millis IS NULL))
-            FROM image i LEFT JOIN chosen_default d ON d.image_id = i.id)
-          AND v.removed_millis IS NULL ORDER BY v.image_id\
-        """);
+    List<Version> defaults = new ArrayList<>();
+    for (Image image : Images.select(database, "ORDER BY i.id")) {
+      Long number = image.defaultVersion();
+      Version version = number == null ? null : find(database, new VersionId(image.id(), number));
+      if (version != null && version.present()) {
+        defaults.add(version);
+      }
+    }
+    return defaults;
   }
 
   static List<Version> newestWithFileSystem(Database database, String uuid, long limit)

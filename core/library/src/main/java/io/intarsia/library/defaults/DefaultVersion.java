@@ -1,5 +1,8 @@
 package io.intarsia.library.defaults;
 
+import io.intarsia.library.backup.BackupStatus;
+import java.util.stream.Collectors;
+import java.time.Instant;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.VersionSummary;
@@ -7,10 +10,14 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,21 +44,65 @@ public record DefaultVersion(Library library) {
 
   /** Warns about images whose default is still an older version after new versions were created. */
   public List<String> after(Collection<ImageReference> created) {
-    Map<String, Integer> newest = new TreeMap<>();
+    Map<String, Set<Integer>> numbers = new TreeMap<>();
     for (ImageReference each : created) {
-      newest.merge(each.name(), Objects.requireNonNull(each.version()), Math::max);
+      numbers
+          .computeIfAbsent(each.name(), _ -> new HashSet<>())
+          .add(Objects.requireNonNull(each.version()));
     }
-    List<String> notes = new ArrayList<>();
-    newest.forEach((image, number) -> {
-      Integer current = defaultNumber(image);
-      if (current != null && current < number) {
-        notes.add(
-            ("'%s' still refers to %s, not to %s@%d; run 'intarsia default %s newest' to make the"
+    return numbers.entrySet().stream()
+        .flatMap(each -> Stream.ofNullable(warning(each.getKey(), each.getValue())))
+        .toList();
+  }
+
+  private @Nullable String warning(String image, Set<Integer> created) {
+    Integer current = defaultNumber(image);
+    int highest = Collections.max(created);
+    if (current == null || current >= highest) {
+      return null;
+    }
+    return versions(image).reversed().stream()
+        .takeWhile(each -> !each.isDefault())
+        .filter(each -> created.contains(each.version()))
+        .findFirst()
+        .map(newer ->
+            ("'%s' still refers to %s, not to %s; run 'intarsia default %s newest' to make the"
                     + " newest version the default")
-                .formatted(image, image + "@" + current, image, number, image));
-      }
-    });
+                .formatted(image, image + "@" + current, name(newer), image))
+        .orElse(
+            "%1$s@%2$d is older than %1$s@%3$d, so '%1$s' refers to %1$s@%3$d"
+                .formatted(image, highest, current));
+  }
+
+  /** The warnings for versions that came from another store. */
+  public List<String> afterTransfer(Collection<ImageReference> received) {
+    List<String> notes = new ArrayList<>(after(received));
+    received.stream()
+        .collect(Collectors.groupingBy(ImageReference::name, TreeMap::new, Collectors.toSet()))
+        .forEach((image, own) -> Stream.ofNullable(doubt(versions(image), own)).forEach(notes::add));
     return notes;
+  }
+
+  /** Warns if only implausible dates put the received versions after the previous newest one. */
+  private static @Nullable String doubt(List<VersionSummary> versions, Set<ImageReference> received) {
+    List<VersionSummary> latest = versions.reversed().stream()
+        .takeWhile(each -> received.contains(new ImageReference(each.image(), each.version()))).toList();
+    List<VersionSummary> earlier = versions.subList(0, versions.size() - latest.size());
+    if (latest.isEmpty() || earlier.isEmpty() || name(earlier.getLast()).equals(latest.getLast().derivedFrom())) {
+      return null;
+    }
+    VersionSummary newest = versions.getLast();
+    VersionSummary previous = earlier.getLast();
+    boolean isPlausible = date(newest).isBefore(Instant.now().plus(BackupStatus.MAX_CLOCK_SKEW))
+        && !date(newest).isBefore(date(previous))
+        && earlier.stream().noneMatch(each -> date(each).isAfter(date(previous)));
+    return isPlausible ? null :
+        "%s (%s) is taken to be newer than %s (%s), but a clock may have been wrong; check both before you restore or remove versions"
+            .formatted(name(newest), newest.created(), name(previous), previous.created());
+  }
+
+  private static Instant date(VersionSummary version) {
+    return Instant.parse(version.created());
   }
 
   /** The warnings for a version created by a check-in. */

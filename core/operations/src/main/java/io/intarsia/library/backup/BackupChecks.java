@@ -16,9 +16,9 @@ record BackupChecks(Workspace workspace) {
     for (BackupEntry entry : entries()) {
       BackupView view = new BackupView(workspace.permissions(), workspace.catalog());
       VersionId version = new VersionId(entry.imageId(), check.version());
-      boolean isListed = entry.made().stream().anyMatch(made -> made.version().equals(version));
-      if ((isListed || isOffsiteVerification(check))
-          && view.image(entry).name().equals(image)
+      if (view.image(entry).name().equals(image)
+          && (isOffsiteVerification(check)
+              || made(entry).stream().anyMatch(made -> made.version().equals(version)))
           && (!isReported || view.mayReplace(entry))) {
         record(entry, check);
       }
@@ -32,7 +32,7 @@ record BackupChecks(Workspace workspace) {
     for (BackupEntry entry : entries()) {
       String image =
           new BackupView(workspace.permissions(), workspace.catalog()).image(entry).name();
-      for (BackupEntry.Made made : entry.made()) {
+      for (BackupEntry.Made made : made(entry)) {
         int number = (int) made.version().number();
         if (!made.time().isAfter(start) && isPresent(entry, number)) {
           Outcome outcome = lost.contains(image + "@" + number) ? Outcome.FAILED : others;
@@ -62,8 +62,7 @@ record BackupChecks(Workspace workspace) {
               // Neither an inconclusive check nor that of an older backup may hide a failure.
               if ((old.outcome() == Outcome.FAILED && check.outcome() == Outcome.UNKNOWN)
                   || (!isOffsiteVerification(check)
-                      && old.version() > check.version()
-                      && isPresent(entry, old.version()))) {
+                      && isNewer(entry, old.version(), check.version()))) {
                 return;
               }
               checks.remove(stored);
@@ -75,6 +74,19 @@ record BackupChecks(Workspace workspace) {
     if (check.output() != null && isRecorded.get()) {
       files.setBootOutput(entry, List.of(new BootOutput.Stored(check.time(), check.output())));
     }
+  }
+
+  private List<BackupEntry.Made> made(BackupEntry entry) throws IOException {
+    return ReceivedBackups.addedTo(entry, workspace.catalog());
+  }
+
+  /** Whether a backup is present, and is newer than another. */
+  private boolean isNewer(BackupEntry entry, int number, int other) throws IOException {
+    List<VersionId> newestFirst = made(entry).stream().map(BackupEntry.Made::version).toList();
+    int index = newestFirst.indexOf(new VersionId(entry.imageId(), number));
+    return index >= 0
+        && index < newestFirst.indexOf(new VersionId(entry.imageId(), other))
+        && isPresent(entry, number);
   }
 
   private static boolean isOffsiteVerification(BackupCheck check) {

@@ -75,12 +75,14 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
     GoodBackup good = null;
     String consistency = null;
     List<MissingListing> missing = List.of();
-    List<Made> made = entry.made();
+    List<Made> made = ReceivedBackups.addedTo(entry, catalog);
     for (int i = 0; i < made.size() && good == null; i++) {
       VersionId id = made.get(i).version();
       Image image = imageIfGood(id, marks, catalog);
       if (image != null) {
-        Instant time = time(made.subList(i, made.size()), now, warnings);
+        // A received backup may be older than reported ones that have been removed.
+        int end = entry.made().contains(made.get(i)) ? made.size() : i + 1;
+        Instant time = time(made.subList(i, end), now, warnings);
         good = new GoodBackup(image.name(), (int) id.number(), time);
         missing = listings.of(Objects.requireNonNull(catalog.version(id)));
         missing.forEach(each -> warnings.add(each.warning(image.name() + "@" + id.number())));

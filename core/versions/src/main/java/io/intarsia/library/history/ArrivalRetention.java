@@ -27,8 +27,8 @@ import java.util.Set;
 public record ArrivalRetention(Retention periods, Duration within) {
 
   /**
-   * Plans the removal, as a dry run. The default version stays, and so does any whose arrival is
-   * unknown.
+   * Plans the removal, as a dry run. The default and the newest version stay, and so does any whose
+   * arrival is unknown.
    *
    * @param versions the existing versions of the image
    * @param log the log of the image
@@ -52,14 +52,15 @@ public record ArrivalRetention(Retention periods, Duration within) {
         history.add(
             version == null
                 ? new Entry(number, arrived, State.REMOVED, false)
-                : Entry.of(version, arrived, version.isDefault()));
+                : Entry.of(
+                    version, arrived, version.isDefault() || version.equals(versions.getLast())));
         created.add(version == null ? Instant.MAX : Instant.parse(version.created()));
       }
     }
     RetentionPlan plan = new RetentionPlan(history, periods, now).considering(disks);
     if (within.isPositive()) {
       keepWithin(plan, history, Set.of());
- plan.vms().forEach(vm -> keepWithin(plan, history, vm));
+      plan.vms().forEach(vm -> keepWithin(plan, history, vm));
     }
     for (PeriodRule rule : PeriodRule.of(periods)) {
       plan.diskSets().forEach(required -> keepBacklogs(plan, history, created, rule, required));
@@ -74,9 +75,9 @@ public record ArrivalRetention(Retention periods, Duration within) {
     Instant newest = null;
     for (int i = history.size() - 1; i >= 0; i--) {
       if (!plan.hasDisks(i, required)) {
-continue;
-}
-Instant arrived = history.get(i).time();
+        continue;
+      }
+      Instant arrived = history.get(i).time();
       if (reliable.get(i) && newest == null && plan.counts(i)) {
         newest = arrived;
       }

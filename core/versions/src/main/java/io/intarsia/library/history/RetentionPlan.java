@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Decides which versions of an image a retention policy removes. Only intact, unprotected versions
@@ -103,7 +101,9 @@ public final class RetentionPlan {
   }
 
   private static Set<String> qualified(String vm, Set<String> targets) {
-    return targets.stream().map(each -> vm + "/" + each).collect(Collectors.toCollection(HashSet::new));
+    return targets.stream()
+        .map(each -> vm + "/" + each)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** For each VM, the set with which {@link #hasDisks} selects all its backups. */
@@ -131,7 +131,9 @@ public final class RetentionPlan {
   public static List<Integer> afterBackup(
       List<VersionSummary> versions,
       List<VersionSummary> removed,
-      BackupDisks disks, String vm, Set<String> excluded,
+      BackupDisks disks,
+      String vm,
+      Set<String> excluded,
       Retention policy,
       Instant now)
       throws IOException {
@@ -139,13 +141,11 @@ public final class RetentionPlan {
       return List.of();
     }
     List<Entry> history = new ArrayList<>();
-    Stream.concat(versions.stream(), removed.stream())
-        .sorted(Comparator.comparing(VersionSummary::version))
-        .forEach(each -> {
-          boolean isPinned = each.isDefault() && !each.equals(versions.getLast());
-          history.add(Entry.of(each, Instant.parse(each.created()), isPinned));
-        });
-    int next = history.getLast().number() + 1;
+    for (VersionSummary each : interleaved(versions, removed)) {
+      boolean isPinned = each.isDefault() && !each.equals(versions.getLast());
+      history.add(Entry.of(each, Instant.parse(each.created()), isPinned));
+    }
+    int next = history.stream().mapToInt(Entry::number).max().orElseThrow() + 1;
     history.add(new Entry(next, now, State.INTACT, false));
     Set<String> defined = lastDisks(vm, versions, disks);
     Set<String> included = new HashSet<>(defined);
@@ -155,8 +155,23 @@ public final class RetentionPlan {
         .expired();
   }
 
+  /** Merges two lists by number, and keeps the order of each. */
+  private static List<VersionSummary> interleaved(List<VersionSummary> a, List<VersionSummary> b) {
+    List<VersionSummary> all = new ArrayList<>();
+    int next = 0;
+    for (VersionSummary each : a) {
+      while (next < b.size() && b.get(next).version() < each.version()) {
+        all.add(b.get(next++));
+      }
+      all.add(each);
+    }
+    all.addAll(b.subList(next, b.size()));
+    return all;
+  }
+
   /** The disks that a VM had at its newest backup. */
-  private static Set<String> lastDisks(String vm, List<VersionSummary> versions, BackupDisks disks) throws IOException {
+  private static Set<String> lastDisks(String vm, List<VersionSummary> versions, BackupDisks disks)
+      throws IOException {
     for (VersionSummary each : versions.reversed()) {
       if (disks.vm(each.version()).equals(vm)) {
         Set<String> all = new HashSet<>(disks.defined(each.version()));
@@ -167,7 +182,8 @@ public final class RetentionPlan {
     return Set.of();
   }
 
-  private record WithNext(BackupDisks earlier, int next, String uuid, Set<String> included, Set<String> all)
+  private record WithNext(
+      BackupDisks earlier, int next, String uuid, Set<String> included, Set<String> all)
       implements BackupDisks {
     @Override
     public String vm(int version) throws IOException {

@@ -69,13 +69,14 @@ public record Undelete(Workspace workspace, Progress progress) {
     workspace.permissions().requireRemoval(image);
     Integer number = reference.version();
     LocalDate lastDay = Objects.requireNonNullElse(reference.lastDay(), LocalDate.MAX);
-    Comparator<Version> byNumber = Comparator.comparingLong(each -> each.id().number());
+
     Comparator<Version> byRemoval =
         Comparator.comparing(each -> Objects.requireNonNull(each.removedAt()));
-    return catalog.versions(image.id(), true).stream()
+    return catalog.versions(image.id(), true).reversed().stream()
         .filter(each -> !each.present() && (number == null || number == each.id().number()))
         .filter(each -> !LocalDate.ofInstant(each.created(), ZoneOffset.UTC).isAfter(lastDay))
-        .max(reference.hasVersion() ? byNumber : byRemoval.thenComparing(byNumber))
+        .reduce((newer, older) ->
+            reference.hasVersion() || byRemoval.compare(newer, older) >= 0 ? newer : older)
         .orElseThrow(() ->
             new NoSuchVersionException(
                 ("no removed version matches '%s'; run 'intarsia list --removed' to list removed"

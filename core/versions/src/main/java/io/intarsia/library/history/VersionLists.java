@@ -77,7 +77,7 @@ public record VersionLists(
         image.id());
   }
 
-  /** The removed versions of one image, or all if the name is null, by image and number. */
+  /** The removed versions of one image, or all if the name is null, by image and age. */
   public List<VersionSummary> removed(@Nullable String name) throws IOException {
     List<Image> images =
         name == null ? catalog.images() : List.of(VersionFinder.known(permissions, catalog, name));
@@ -106,7 +106,7 @@ public record VersionLists(
     return numbers;
   }
 
-  /** Versions of an image that are not removed, ascending. */
+  /** Versions of an image that are not removed, oldest first. */
   public List<VersionSummary> versions(String name) throws IOException {
     Image image = VersionFinder.image(permissions, catalog, name);
     List<VersionSummary> summaries = new ArrayList<>();

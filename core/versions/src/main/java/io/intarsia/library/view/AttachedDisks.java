@@ -1,7 +1,5 @@
 package io.intarsia.library.view;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.NotFoundException;
@@ -20,8 +18,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the disks of an image's backups from their attachments. */
 public final class AttachedDisks implements BackupDisks {
@@ -33,7 +32,7 @@ public final class AttachedDisks implements BackupDisks {
 
   @FunctionalInterface
   private interface Attachments {
- String text(ImageReference version, String attachment) throws IOException;
+    String text(ImageReference version, String attachment) throws IOException;
   }
 
   /** libvirt writes the VM's own UUID before any other. */
@@ -56,7 +55,8 @@ public final class AttachedDisks implements BackupDisks {
               VersionFinder.version(workspace, workspace.intactCatalog(), version).manifest();
           Fingerprint tree = ImageManifest.get(workspace.objects(), manifest).attachments();
           return tree == null
-              ? "" : DiskNames.read(
+              ? ""
+              : DiskNames.read(
                   workspace.store().reader(),
                   FileSystemManifest.get(workspace.objects(), tree),
                   attachment);
@@ -71,8 +71,7 @@ public final class AttachedDisks implements BackupDisks {
           byte[] path = attachment.getBytes(StandardCharsets.UTF_8);
           ByteArrayOutputStream bytes = new ByteArrayOutputStream();
           library.cat(new PathReference(version, StoredFileSystems.ATTACHMENTS, path), bytes);
-          return bytes.size() > Attachment.MAX_BYTES
-              ? "" : bytes.toString(StandardCharsets.UTF_8);
+          return bytes.size() > Attachment.MAX_BYTES ? "" : bytes.toString(StandardCharsets.UTF_8);
         });
   }
 

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A letter for each disk of a version: upper case if it is stored, lower case if excluded. A digit identifies the VM. */
+/**
+ * A letter for each disk of a version: upper case if it is stored, lower case if excluded. A digit
+ * identifies the VM.
+ */
 record ListedDisks(Map<Integer, String> letters) implements BackupDisks {
   @Override
   public String vm(int version) {
@@ -23,6 +26,10 @@ record ListedDisks(Map<Integer, String> letters) implements BackupDisks {
   }
 
   private static Set<String> names(String letters) {
-    return letters.chars().filter(Character::isLetter).mapToObj(Character::toString).collect(Collectors.toSet());
+    return letters
+        .chars()
+        .filter(Character::isLetter)
+        .mapToObj(Character::toString)
+        .collect(Collectors.toSet());
   }
 }

@@ -298,13 +298,17 @@ class RetentionTest {
     "diii, 1A 2A 2A 2A, 1 2",
     "diii, 1A 1A 2A 2A, 0 2",
   })
-  void aBackupNeverDisplacesThatOfAnotherVm(String states, String backups, String expired) throws IOException {
-    List<Entry> history = history(IntStream.range(0, 4).mapToObj(RetentionTest::night).toList(), states);
+  void aBackupNeverDisplacesThatOfAnotherVm(String states, String backups, String expired)
+      throws IOException {
+    List<Entry> history =
+        history(IntStream.range(0, 4).mapToObj(RetentionTest::night).toList(), states);
     String[] each = backups.split(" ", -1);
     ListedDisks disks = new ListedDisks(Map.of(0, each[0], 1, each[1], 2, each[2], 3, each[3]));
     for (String rule : Retention.RULES) {
       assertThat(new RetentionPlan(history, only(rule, 1), LATER).considering(disks).expired())
-          .as(rule).map(String::valueOf).containsExactly(expired.split(" "));
+          .as(rule)
+          .map(String::valueOf)
+          .containsExactly(expired.split(" "));
     }
   }
 }

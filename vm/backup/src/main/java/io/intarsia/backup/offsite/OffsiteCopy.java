@@ -22,6 +22,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -148,11 +149,12 @@ public final class OffsiteCopy {
   /** Damage in an older backup does not hold up the newer ones. */
   private void sendUnsent(OffsiteImage image, int lastGood) throws IOException {
     List<Integer> unsent = image.unsent(lastGood);
+    Set<VersionSummary> due = Set.copyOf(image.upTo(lastGood));
     for (VersionSummary each : image.missing()) {
       String name = names(List.of(each));
       if (each.lost() > 0) {
         damagedOriginals.add(name);
-      } else if (each.version() < lastGood && !unsent.contains(each.version())) {
+      } else if (due.contains(each) && !unsent.contains(each.version())) {
         progress.note(
             ("did not push %s, because its number is taken at the destination; copy it with"
                     + " 'intarsia push %1$s STORE --as NAME'")

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The versions of one image in this store and off-site, including removed ones. Their numbers may
@@ -56,25 +57,49 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
    * destination has never had. The last good backup is sent again unless a later one has arrived.
    */
   List<Integer> unsent(int lastGood) {
-    int lastReceived = lastReceived();
     Predicate<VersionSummary> isReceived = isReceived();
-    return present(local).stream()
-        .filter(each -> each.lost() == 0 && each.version() <= lastGood)
-        .filter(each ->
-            each.version() > lastReceived
-                || (each.version() == lastReceived && lastReceived == lastGood)
-                || (!isReceived.test(each) && isFree(each)))
-        .map(VersionSummary::version)
-        .toList();
+    List<VersionSummary> present = present(local);
+    int lastRemoved =
+        local.stream()
+            .filter(each -> each.removed() != null)
+            .filter(isReceived)
+            .mapToInt(VersionSummary::version)
+            .max()
+            .orElse(0);
+    int lastReceived =
+        IntStream.range(0, present.size())
+            .filter(i -> isReceived.test(present.get(i)))
+            .max()
+            .orElse(-1);
+    List<VersionSummary> candidates = upTo(lastGood);
+    List<Integer> unsent = new ArrayList<>();
+    for (int i = 0; i < candidates.size(); i++) {
+      VersionSummary each = candidates.get(i);
+      boolean isLatest = i >= lastReceived && each.version() > lastRemoved;
+      boolean isLastGood = each.version() == lastGood;
+      boolean isDue =
+          isReceived.test(each) ? isLatest && isLastGood : isLatest || isLastGood || isFree(each);
+      if (isDue && each.lost() == 0) {
+        unsent.add(each.version());
+      }
+    }
+    return unsent;
+  }
+
+  /** The local versions up to and including one, oldest first. */
+  List<VersionSummary> upTo(int number) {
+    List<VersionSummary> present = present(local);
+    int index = present.stream().map(VersionSummary::version).toList().indexOf(number);
+    return index < 0
+        ? present.stream()
+            .filter(each -> each.version() < number)
+            .toList() // it has just been removed
+        : present.subList(0, index + 1);
   }
 
   /** The versions that the destination has never had. */
   List<VersionSummary> missing() {
     return present(local).stream().filter(isReceived().negate()).toList();
-  }
-
-  private int lastReceived() {
-    return local.stream().filter(isReceived()).mapToInt(VersionSummary::version).max().orElse(0);
   }
 
   private Predicate<VersionSummary> isReceived() {
@@ -91,7 +116,7 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
     return versions.stream().collect(Collectors.groupingBy(VersionSummary::created));
   }
 
-  /** An old version that has to take a new number would become the newest. */
+  /** An old version that has to take a new number becomes the newest in an older release. */
   private boolean isFree(VersionSummary version) {
     return remote.stream().noneMatch(each -> each.version() == version.version());
   }

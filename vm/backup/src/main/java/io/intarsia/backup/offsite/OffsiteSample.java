@@ -47,7 +47,10 @@ final class OffsiteSample {
       return copies;
     }
     BackupCheck last = vm.offsiteVerified();
-    List<VersionSummary> older = copies.subList(0, copies.size() - 1).reversed();
+    List<VersionSummary> older =
+        copies.subList(0, copies.size() - 1).stream()
+            .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
+            .toList();
     VersionSummary next =
         older.stream()
             .filter(each -> last == null || each.version() < last.version())

@@ -3,9 +3,11 @@ package io.intarsia.backup.restore;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -43,12 +45,11 @@ record BackupFinder(Library library, Consumer<String> warnings) {
     KnownVm vm = choose(name, matches);
     VersionDetails version =
         library.show(
-            number == null && vm.sharesImage()
+            number == null && vm.laterVms() > 0
                 ? new ImageReference(vm.image(), vm.version())
                 : new ImageReference(vm.image(), number, lastDay));
-    if (suffix == null && version.summary().version() < vm.version()) {
-      warnings.accept(
-          "restoring the default version of " + vm.image() + "; the newest backup is " + vm);
+    if (suffix == null && vm.laterVms() == 0) {
+      warnOfNewer(version.summary(), vm);
     }
     for (KnownVm other : known) {
       if (!other.uuid().equals(vm.uuid())) {
@@ -60,6 +61,23 @@ record BackupFinder(Library library, Consumer<String> warnings) {
       }
     }
     return version;
+  }
+
+  private void warnOfNewer(VersionSummary chosen, KnownVm vm) throws IOException {
+    List<VersionSummary> versions = library.versions(vm.image());
+    List<Integer> order = versions.stream().map(VersionSummary::version).toList();
+    if (order.indexOf(chosen.version()) < order.indexOf(vm.version())) {
+      warnings.accept(
+          "restoring the default version of " + vm.image() + "; the newest backup is " + vm);
+      return;
+    }
+    versions.reversed().stream()
+        .filter(each -> Instant.parse(each.created()).isAfter(Instant.parse(chosen.created())))
+        .findFirst()
+        .ifPresent(other ->
+            warnings.accept(
+                "restoring %1$s@%2$d as the newest backup, although %1$s@%3$d has a later date (%4$s); a clock may have been wrong"
+                    .formatted(vm.image(), chosen.version(), other.version(), other.created())));
   }
 
   private static @Nullable ImageReference parse(String text) {
@@ -84,7 +102,7 @@ record BackupFinder(Library library, Consumer<String> warnings) {
   private static KnownVm choose(String name, List<KnownVm> matches) throws LibraryException {
     KnownVm newest =
         matches.stream()
-            .max(Comparator.comparingLong(KnownVm::imageId).thenComparingInt(KnownVm::version))
+            .max(Comparator.comparingLong(KnownVm::imageId).thenComparingInt(vm -> -vm.laterVms()))
             .orElseThrow();
     if (!matches.stream().allMatch(vm -> vm.uuid().equals(newest.uuid()) || newest.replaced(vm))) {
       throw new LibraryException(

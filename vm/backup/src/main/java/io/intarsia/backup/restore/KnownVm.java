@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the VM's newest backup in the image
  * @param first the time of the image's oldest version
  * @param last the time of {@code version}
- * @param sharesImage whether a later version of the image belongs to another VM
+ * @param laterVms the number of other VMs that have a newer backup in the image
  */
 record KnownVm(
     String name,
@@ -23,7 +23,7 @@ record KnownVm(
     int version,
     Instant first,
     Instant last,
-    boolean sharesImage) {
+    int laterVms) {
 
   boolean matches(String word) {
     return name.equals(word) || uuid.equalsIgnoreCase(word) || image.equals(word);
@@ -35,7 +35,7 @@ record KnownVm(
   boolean replaced(KnownVm other) {
     return name.equals(other.name)
         && (host == null || other.host == null || host.equals(other.host))
-        && (image.equals(other.image) ? version > other.version : first.isAfter(other.last));
+        && (image.equals(other.image) ? laterVms < other.laterVms : first.isAfter(other.last));
   }
 
   @Override

@@ -94,7 +94,7 @@ record KnownVms(
                 version.version(),
                 Instant.parse(versions.getFirst().created()),
                 Instant.parse(version.created()),
-                !found.isEmpty()));
+                found.size()));
       }
     }
     if (isLikely && found.isEmpty() && unreadable != null) {

@@ -1,6 +1,5 @@
 package io.intarsia.backup.take;
 
-import java.nio.file.Files;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.library.error.LibraryException;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,8 @@ final class Guard implements AutoCloseable {
   static Guard start(Virsh virsh, String uuid, Path directory) throws IOException {
     // With the dot, flock cannot create a file if the directory has just been deleted.
     List<String> command =
-        new ArrayList<>(List.of("setsid", "flock", "-E", "" + BUSY, "-w", LOCK_SECONDS, directory + "/."));
+        new ArrayList<>(
+            List.of("setsid", "flock", "-E", "" + BUSY, "-w", LOCK_SECONDS, directory + "/."));
     command.addAll(List.of("sh", "-c", Scripts.text("guard.sh"), "intarsia-guard"));
     command.addAll(
         List.of(virsh.uri(), uuid, directory.toString(), "" + ProcessHandle.current().pid()));
@@ -61,7 +62,8 @@ final class Guard implements AutoCloseable {
     } catch (IOException e) {
       guard.close();
       if (guard.process.exitValue() == BUSY) {
-        throw new LibraryException("another backup of this VM is in progress" + holders(directory), e);
+        throw new LibraryException(
+            "another backup of this VM is in progress" + holders(directory), e);
       }
       throw e instanceof LibvirtException
           ? e
@@ -71,7 +73,11 @@ final class Guard implements AutoCloseable {
 
   /** Names the processes that have the lock's descriptor open. */
   private static String holders(Path directory) {
-    List<String> pids = ProcessHandle.allProcesses().map(each -> Long.toString(each.pid())).filter(pid -> holds(pid, directory)).toList();
+    List<String> pids =
+        ProcessHandle.allProcesses()
+            .map(each -> Long.toString(each.pid()))
+            .filter(pid -> holds(pid, directory))
+            .toList();
     return pids.isEmpty() ? "" : " (locked by PID " + String.join(", ", pids) + ")";
   }
 

@@ -1,15 +1,15 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.library.error.LibraryException;
-import java.util.function.Predicate;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Chooses the image for a VM's backups. Retention there must never remove anything else. */
@@ -52,7 +52,8 @@ public final class ImageName {
    *
    * @param all the VMs of the host
    */
-  public static void requireAvailable(Library library, String image, Vm vm, List<Vm> all) throws IOException {
+  public static void requireAvailable(Library library, String image, Vm vm, List<Vm> all)
+      throws IOException {
     if (image.equals(of(library, vm))) {
       return;
     }
@@ -61,11 +62,14 @@ public final class ImageName {
     }
     // A rebuilt VM may already share the image with its predecessor.
     boolean isInUse = holdsBackupsOf(vm, library, image);
-    Predicate<Vm> isOther = other -> !other.uuid().equals(vm.uuid()) && !(isInUse && other.name().equals(vm.name()));
+    Predicate<Vm> isOther =
+        other -> !other.uuid().equals(vm.uuid()) && !(isInUse && other.name().equals(vm.name()));
     LastBackup foreign = LastBackup.find(library, image, isOther, _ -> {});
     if (foreign != null) {
       Vm other = Vm.of(foreign.machine());
-      throw refusal("the image '%s' holds backups of another VM (%s, UUID %s)".formatted(image, other.name(), other.uuid()));
+      throw refusal(
+          "the image '%s' holds backups of another VM (%s, UUID %s)"
+              .formatted(image, other.name(), other.uuid()));
     }
   }
 

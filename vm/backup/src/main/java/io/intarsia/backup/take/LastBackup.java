@@ -1,8 +1,6 @@
 package io.intarsia.backup.take;
 
-import java.util.function.Predicate;
 import io.intarsia.backup.StoredMachine;
-import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.NewestVersions;
@@ -12,6 +10,7 @@ import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The newest version of an image that is a backup of a VM. */
@@ -44,7 +43,8 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
 
   /** The newest backup of any VM that is wanted; null if there is none. */
   static @Nullable LastBackup find(
-      Library library, String image, Predicate<Vm> isWanted, Consumer<VersionSummary> unreadable) throws IOException {
+      Library library, String image, Predicate<Vm> isWanted, Consumer<VersionSummary> unreadable)
+      throws IOException {
     for (VersionSummary each : versions(library, image)) {
       try {
         VersionDetails version = library.show(new ImageReference(image, each.version()));

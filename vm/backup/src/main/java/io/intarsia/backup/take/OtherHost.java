@@ -63,7 +63,9 @@ public final class OtherHost {
         continue;
       }
       if (good != null) {
-        return last != null && !stored.isEmpty() && isNewer(last.version().summary(), good)
+        return last != null
+                && !stored.isEmpty()
+                && isCurrent(last.version().summary(), good, unreadable)
             ? stored
             : listed.host();
       }
@@ -74,9 +76,11 @@ public final class OtherHost {
     return stored;
   }
 
-  private static boolean isNewer(VersionSummary version, GoodBackup good) {
+  /** Whether the newest readable backup is the listed one, or is newer. */
+  private static boolean isCurrent(
+      VersionSummary version, GoodBackup good, List<VersionSummary> unreadable) {
     return version.image().equals(good.image())
-        && version.version() > good.version()
+        && unreadable.stream().noneMatch(each -> each.version() == good.version())
         && version.lost() == 0;
   }
 

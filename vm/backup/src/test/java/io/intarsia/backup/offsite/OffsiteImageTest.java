@@ -22,4 +22,13 @@ class OffsiteImageTest {
     List<VersionSummary> renumbered = List.of(version(7, 1), version(8, 1), version(9, 2));
     assertThat(new OffsiteImage("web", local, renumbered).missing()).isEmpty();
   }
+
+  @Test
+  void sendsTheNewestBackupOfAMergedHistory() {
+    List<VersionSummary> merged = List.of(version(1, 1), version(3, 2), version(2, 3));
+    assertThat(new OffsiteImage("web", merged, List.of(version(1, 1), version(2, 2))).unsent(2))
+        .containsExactly(2);
+    assertThat(new OffsiteImage("web", merged, List.of(version(1, 1))).unsent(2))
+        .containsExactly(3, 2);
+  }
 }

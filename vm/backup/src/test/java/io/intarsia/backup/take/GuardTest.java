@@ -1,15 +1,16 @@
 package io.intarsia.backup.take;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.library.host.HostProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.List;
-import io.intarsia.library.host.HostProgram;
-import io.intarsia.backup.libvirt.Virsh;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("kill")
 class GuardTest {
@@ -46,7 +47,8 @@ class GuardTest {
         .hasMessageContainingAll("cannot lock the VM", "gone");
   }
 
-  private static ProcessHandle awaitChild(ProcessHandle parent, String program) throws InterruptedException {
+  private static ProcessHandle awaitChild(ProcessHandle parent, String program)
+      throws InterruptedException {
     while (true) {
       for (ProcessHandle child : parent.children().toList()) {
         if (child.info().command().orElse("").endsWith(program)) {
