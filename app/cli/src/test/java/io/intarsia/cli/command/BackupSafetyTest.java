@@ -202,6 +202,7 @@ class BackupSafetyTest {
     backUp(host, WEB, true, "--store " + other);
     setClock(-200_000);
     backUp(host, WEB, true, "");
-    assertThat(run(host, "pull --all " + other)).containsSubsequence("web@3", "taken to be newer than web@2");
+    assertThat(run(host, "pull --all " + other))
+        .containsSubsequence("web@3", "taken to be newer than web@2");
   }
 }

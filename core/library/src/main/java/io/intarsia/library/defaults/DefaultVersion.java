@@ -1,13 +1,12 @@
 package io.intarsia.library.defaults;
 
-import io.intarsia.library.backup.BackupStatus;
-import java.util.stream.Collectors;
-import java.time.Instant;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,25 +79,33 @@ public record DefaultVersion(Library library) {
     List<String> notes = new ArrayList<>(after(received));
     received.stream()
         .collect(Collectors.groupingBy(ImageReference::name, TreeMap::new, Collectors.toSet()))
-        .forEach((image, own) -> Stream.ofNullable(doubt(versions(image), own)).forEach(notes::add));
+        .forEach(
+            (image, own) -> Stream.ofNullable(doubt(versions(image), own)).forEach(notes::add));
     return notes;
   }
 
   /** Warns if only implausible dates put the received versions after the previous newest one. */
-  private static @Nullable String doubt(List<VersionSummary> versions, Set<ImageReference> received) {
-    List<VersionSummary> latest = versions.reversed().stream()
-        .takeWhile(each -> received.contains(new ImageReference(each.image(), each.version()))).toList();
+  private static @Nullable String doubt(
+      List<VersionSummary> versions, Set<ImageReference> received) {
+    List<VersionSummary> latest =
+        versions.reversed().stream()
+            .takeWhile(each -> received.contains(new ImageReference(each.image(), each.version())))
+            .toList();
     List<VersionSummary> earlier = versions.subList(0, versions.size() - latest.size());
-    if (latest.isEmpty() || earlier.isEmpty() || name(earlier.getLast()).equals(latest.getLast().derivedFrom())) {
+    if (latest.isEmpty()
+        || earlier.isEmpty()
+        || name(earlier.getLast()).equals(latest.getLast().derivedFrom())) {
       return null;
     }
     VersionSummary newest = versions.getLast();
     VersionSummary previous = earlier.getLast();
-    boolean isPlausible = date(newest).isBefore(Instant.now().plus(BackupStatus.MAX_CLOCK_SKEW))
-        && !date(newest).isBefore(date(previous))
-        && earlier.stream().noneMatch(each -> date(each).isAfter(date(previous)));
-    return isPlausible ? null :
-        "%s (%s) is taken to be newer than %s (%s), but a clock may have been wrong; check both before you restore or remove versions"
+    boolean isPlausible =
+        date(newest).isBefore(Instant.now().plus(BackupStatus.MAX_CLOCK_SKEW))
+            && !date(newest).isBefore(date(previous))
+            && earlier.stream().noneMatch(each -> date(each).isAfter(date(previous)));
+    return isPlausible
+        ? null
+        : "%s (%s) is taken to be newer than %s (%s), but a clock may have been wrong; check both before you restore or remove versions"
             .formatted(name(newest), newest.created(), name(previous), previous.created());
   }
 

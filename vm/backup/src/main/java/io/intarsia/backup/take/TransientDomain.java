@@ -204,6 +204,8 @@ final class TransientDomain implements AutoCloseable {
           .filter(each -> DISK_ELEMENTS.contains(each.name()))
           .forEach(disk::add);
       disk.all("source/reservations").forEach(Xml::remove);
+      // libvirt would silently drop an optional disk that it cannot open.
+      disk.all("source").forEach(source -> source.unset("startupPolicy"));
       if (!writable.contains(from)) {
         disk.add("readonly");
       }

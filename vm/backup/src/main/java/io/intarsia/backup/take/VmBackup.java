@@ -13,7 +13,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -39,7 +38,12 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         && !SafetyBackup.image(library, vm).equals(request.image())) {
       throw new LibraryException("an earlier 'restore --replace' did not finish; run it again");
     }
-    List<VmDisk> disks = VmDisk.of(virsh, selectDisks(state));
+    DiskSelection selection = new DiskSelection(request.excluded(), progress::note);
+    boolean isRunning = !state.get("id").isEmpty();
+    if (isRunning && selection.areAllTransient(state) && virsh.lists(vm.uuid(), "--persistent")) {
+      state = Xml.parse(virsh.run("dumpxml", "--inactive", vm.uuid())); // read as if it were off
+    }
+    List<VmDisk> disks = VmDisk.of(virsh, selection.from(state));
     if (disks.isEmpty()) {
       return null;
     }
@@ -50,43 +54,12 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         return store(locked, state, history, policy(true, before), before, Consistency.CRASH);
       }
     }
-    String warning = OtherHost.warning(library, request);
+    String warning = isRunning ? null : OtherHost.warning(library, request);
     if (warning != null) {
       progress.note(warning);
       return null;
     }
     return storeStopped(state, disks, BackupHistory.read(library, request.image(), vm));
-  }
-
-  private List<Xml> selectDisks(Xml state) {
-    List<String> targets = new ArrayList<>();
-    List<Xml> selected = new ArrayList<>();
-    for (Xml disk : VmDisk.elements(state)) {
-      String target = disk.get("target", "dev");
-      targets.add(target);
-      if (request.excluded().contains(target)) {
-        continue;
-      }
-      if (disk.first("shareable") != null) {
-        // QEMU refuses the job, and libvirt 9.0 crashes when it does.
-        progress.note(target + " is not backed up: it is shareable, so other VMs may write to it");
-        continue;
-      }
-      if (disk.get("device").equals("lun")) {
-        progress.note(
-            target
-                + " uses SCSI pass-through, which bypasses QEMU's block layer: it is read in"
-                + " full, and guest writes during the backup can make the copy inconsistent");
-      }
-      selected.add(disk);
-    }
-    for (String excluded : request.excluded()) {
-      if (!targets.contains(excluded)) {
-        progress.note(
-            "cannot exclude " + excluded + ": the VM's disks are " + String.join(", ", targets));
-      }
-    }
-    return selected;
   }
 
   /**

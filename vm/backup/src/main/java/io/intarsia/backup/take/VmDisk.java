@@ -119,6 +119,7 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
     return format().equals("qcow2")
         && !qcow2.text("compat").equals("0.10")
         && !qcow2.contains("data-file")
+        && xml.first("transient") == null
         && whyUntrackable() == null;
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.boot.machine;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.library.reference.ImageReference;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +50,8 @@ public record Machine(
   /**
    * A disk.
    *
-   * @param serial empty for none
-   * @param sectorBytes 512 or 4096
+   * @param identity QEMU's properties from which the guest derives the names in /dev/disk/by-id
+   * @param sectorBytes a power of 2
    */
-  public record Disk(Bus bus, String serial, int sectorBytes) {}
+  public record Disk(Bus bus, Map<String, String> identity, int sectorBytes) {}
 }

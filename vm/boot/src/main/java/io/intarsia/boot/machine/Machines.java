@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public final class Machines {
     boolean virtio = !files.isWindows();
     List<Disk> disks =
         version.disks().stream()
-            .map(disk -> new Disk(virtio ? Bus.VIRTIO : Bus.SATA, "", sectorBytes(disk)))
+            .map(disk -> new Disk(virtio ? Bus.VIRTIO : Bus.SATA, Map.of(), sectorBytes(disk)))
             .toList();
     if (firmware == null) {
       // Many cloud images support both. BIOS starts faster and needs no further package.
@@ -143,18 +144,12 @@ public final class Machines {
     int bootDisk = 0;
     int bootOrder = Integer.MAX_VALUE;
     for (int i = 0; i < backup.disks().size(); i++) {
-      Xml disk = disk(domain, backup.disks().get(i).target());
-      String order = validOrEmpty(disk.get("boot", "order"), "[0-9]{1,6}");
-      if (!order.isEmpty() && Integer.parseInt(order) < bootOrder) {
-        bootOrder = Integer.parseInt(order);
+      BackupDisk disk = BackupDisk.of(domain, backup.disks().get(i).target());
+      if (disk.bootOrder() < bootOrder) {
+        bootOrder = disk.bootOrder();
         bootDisk = i;
       }
-      boolean is4kNative = disk.get("blockio", "logical_block_size").equals("4096");
-      disks.add(
-          new Disk(
-              bus(disk.get("target", "bus"), q35),
-              validOrEmpty(disk.text("serial"), "[A-Za-z0-9_.+-]{1,36}"),
-              is4kNative ? 4096 : sectorBytes(version.disks().get(i))));
+      disks.add(disk.hardware(q35, sectorBytes(version.disks().get(i))));
     }
     String nicModel = domain.get("devices/interface/model", "type");
     String mac =
@@ -173,20 +168,23 @@ public final class Machines {
     return !uefi ? Firmware.BIOS : secure ? Firmware.SECURE_UEFI : Firmware.UEFI;
   }
 
-  private static Xml disk(Xml domain, String target) {
-    return domain.all("devices/disk").stream()
-        .filter(disk -> disk.get("target", "dev").equals(target))
-        .findFirst()
-        .orElseGet(() -> Xml.create("disk"));
-  }
-
-  private static Bus bus(String name, boolean q35) {
-    return switch (name) {
-      case "virtio", "" -> Bus.VIRTIO;
-      case "scsi" -> Bus.SCSI;
-      case "ide" -> q35 ? Bus.SATA : Bus.IDE;
-      default -> Bus.SATA;
-    };
+  /** Warnings about the disks of a backup that have another kind of controller than in its VM. */
+  public static List<String> warnings(Machine machine) throws IOException {
+    StoredMachine backup = machine.backup();
+    if (backup == null) {
+      return List.of();
+    }
+    Xml domain = Xml.parse(backup.definition());
+    List<String> warnings = new ArrayList<>();
+    for (int i = 0; i < backup.disks().size(); i++) {
+      String warning =
+          BackupDisk.of(domain, backup.disks().get(i).target())
+              .warning(machine.disks().get(i).bus());
+      if (warning != null) {
+        warnings.add(machine.image() + ": " + warning);
+      }
+    }
+    return warnings;
   }
 
   private static String validOrEmpty(String text, String pattern) {

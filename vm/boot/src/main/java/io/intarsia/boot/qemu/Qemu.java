@@ -2,6 +2,7 @@ package io.intarsia.boot.qemu;
 
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
+import io.intarsia.boot.machine.Machines;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.reference.ImageReference;
@@ -98,6 +99,7 @@ public final class Qemu implements AutoCloseable {
       Launch launch, List<String> options, ScratchDirectory scratch, Consumer<String> notes)
       throws IOException {
     Machine machine = launch.machine();
+    Machines.warnings(machine).forEach(notes);
     if (machine.firmware() != Machine.Firmware.BIOS) {
       Ovmf.find(machine).writeVariables(machine, scratch, notes);
     }

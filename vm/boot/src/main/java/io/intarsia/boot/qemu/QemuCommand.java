@@ -114,7 +114,8 @@ public final class QemuCommand {
             .formatted(index, index, DISKS));
     StringBuilder device = new StringBuilder(attach(disk.bus()));
     device.append(",drive=d" + index + ",werror=enospc,rerror=report");
-    device.append(disk.serial().isEmpty() ? "" : ",serial=" + disk.serial());
+    disk.identity()
+        .forEach((name, value) -> device.append("," + name + "=" + value.replace(",", ",,")));
     if (disk.sectorBytes() != 512) {
       device.append(",logical_block_size=" + disk.sectorBytes());
       device.append(",physical_block_size=" + disk.sectorBytes());

@@ -2,6 +2,7 @@ package io.intarsia.backup.restore.definition;
 
 import io.intarsia.backup.libvirt.Xml;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,6 @@ final class Disks {
         stored(disk, source, access);
       } else if (medium != null && isDrive(disk)) {
         omit(disk);
-        disk.all("driver").forEach(driver -> driver.set("type", "raw"));
         disk.add("source").set("file", medium.toString());
         access.note(name(disk) + " was restored to " + medium);
       } else if (!disk.all("source").stream().allMatch(Disks::isEmpty)
@@ -54,9 +54,10 @@ final class Disks {
     }
     SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
     disk.all("shareable").forEach(Xml::remove);
-    disk.all("driver/metadata_cache").forEach(Xml::remove);
+
     if (disk.get("device").equals("lun")) {
       disk.set("device", "disk").unset("sgio", "rawio");
+      access.note(name(disk) + " used SCSI pass-through, but is restored as an emulated disk");
     }
     if (disk.first("driver") == null) {
       disk.add("driver");
@@ -67,12 +68,33 @@ final class Disks {
       case DiskSource.File file ->
           disk.set("type", "file").add("source").set("file", file.path().toString());
       case DiskSource.Live live -> {
+        for (String setting : removeFileSettings(disk)) {
+          access.note("omitted (requires --copy): the setting '" + setting + "' of " + name(disk));
+        }
         Xml nbd = disk.set("type", "network").add("source");
         nbd.set("protocol", "nbd").set("name", live.export());
         nbd.add("host").set("transport", "unix").set("socket", live.socket().toString());
         nbd.add("reconnect").set("delay", RECONNECT_SECONDS); // libvirt before 9.2 ignores it
       }
     }
+  }
+
+  /**
+   * Removes the settings that libvirt accepts only for files or for qcow2, and returns their names.
+   */
+  private static List<String> removeFileSettings(Xml disk) {
+    List<String> names = new ArrayList<>();
+    for (String path : List.of("transient", "driver/metadata_cache")) {
+      for (Xml setting : disk.all(path)) {
+        names.add(setting.name());
+        setting.remove();
+      }
+    }
+    if (disk.get("driver", "discard_no_unref").equals("on")) {
+      names.add("discard_no_unref");
+    }
+    disk.all("driver").forEach(driver -> driver.unset("discard_no_unref"));
+    return names;
   }
 
   /** Whether a disk that was not stored keeps its source. */
@@ -101,7 +123,8 @@ final class Disks {
   private static void omit(Xml disk) {
     if (isDrive(disk)) {
       SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
-      disk.set("type", "file");
+      removeFileSettings(disk);
+      disk.set("type", "file").all("driver").forEach(driver -> driver.set("type", "raw"));
     } else {
       disk.remove();
     }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -56,6 +57,13 @@ final class Nics {
 
   private static boolean isKept(Xml nic, HostAccess access) {
     String type = nic.get("type");
+    if (type.equals("vhostuser") && nic.get("backend", "type").equals("passt")) {
+      // libvirt starts passt and chooses the socket. Before 11.1, it would use one that is named
+      // here.
+      nic.all("source").forEach(source -> source.unset("type", "path", "mode"));
+      access.grant("network passt");
+      return true;
+    }
     Xml source = nic.first("source");
     String named =
         nic.get("source", type.equals("direct") ? "dev" : type.equals("bridge") ? type : "network");
@@ -77,9 +85,7 @@ final class Nics {
             case "rom" ->
                 part.get("file").isEmpty() || access.allowsReading("ROM", part.get("file"));
             case "portForward" -> access.allowsExclusive("forwarded ports");
-            case "backend" ->
-                Set.of("type").containsAll(part.attributes().keySet())
-                    || access.allowsExclusive("network backend " + part.attributes().values());
+            case "backend" -> keepsBackend(part, access);
             case "target" ->
                 !SHAREABLE.contains(nic.get("type"))
                     || part.get("dev").matches("(vnet|macvtap|macvlan)\\d*|")
@@ -90,6 +96,16 @@ final class Nics {
         part.remove();
       }
     }
+  }
+
+  /** A back end that loses its paths keeps its type, on which other settings depend. */
+  private static boolean keepsBackend(Xml backend, HostAccess access) {
+    Map<String, String> paths = backend.attributes();
+    paths.keySet().removeAll(Set.of("type", "hostname", "fqdn"));
+    if (!paths.isEmpty() && !access.allowsExclusive("network backend " + paths.values())) {
+      paths.keySet().forEach(backend::unset);
+    }
+    return !backend.attributes().isEmpty();
   }
 
   private static String newAddress(Set<String> taken) {

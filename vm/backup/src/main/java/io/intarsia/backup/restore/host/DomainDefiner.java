@@ -22,6 +22,7 @@ public record DomainDefiner(Virsh virsh, String definition, Findings findings) {
   /** Devices that a guest boots without. Each comes after those that it may depend on. */
   private static final List<String> OPTIONAL =
       List.of(
+          "interface",
           "video",
           "graphics",
           "audio",

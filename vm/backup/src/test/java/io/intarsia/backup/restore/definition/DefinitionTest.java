@@ -72,7 +72,10 @@ class DefinitionTest {
     assertThat(disk.get("source", "file")).isEqualTo("/new/web.qcow2");
     assertThat(disk.get("driver", "type")).isEqualTo("qcow2");
     assertThat(disk.get("driver", "discard")).isEqualTo("unmap");
-    assertThat(restored.notes()).singleElement().asString().contains("disk sda was encrypted");
+    assertThat(restored.notes())
+        .hasSize(2)
+        .asString()
+        .contains("disk sda was encrypted", "pass-through");
   }
 
   @Test
