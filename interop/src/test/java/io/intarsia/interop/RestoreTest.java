@@ -87,6 +87,32 @@ class RestoreTest {
   }
 
   @Test
+  void aVmRunsFromAMirrorAndMovesOffIt() throws IOException {
+    Cli store = Cli.create(work.resolve("store"));
+    Path system = disk("system.qcow2", 1);
+    libvirt.define("web", system);
+    run(store, "backup", "web");
+    libvirt.virsh("undefine", "web", "--checkpoints-metadata");
+    run(store, "mirror", work + "/mirror");
+    Cli mirror = Cli.at(Path.of(":local,case_sensitive=true:" + work + "/mirror"));
+
+    JsonNode restored = run(mirror, "restore", "web");
+    try {
+      libvirt.virsh("suspend", "web");
+      // The parameters of a remote may be credentials.
+      assertThat(restored.at("/server/start").asString()).doesNotContain("case_sensitive");
+      assertSame(
+          "nbd+unix:///live/web-vda?socket=" + restored.at("/server/socket").asString(), system);
+
+      run(mirror, "restore", "web", "--move-to", work.toString());
+      assertSame(work.resolve("web-restored-vda.qcow2"), system);
+      assertThat(run(mirror, "live")).hasSize(1);
+    } finally {
+      Tool.run("sh", "-c", restored.at("/server/stop").asString());
+    }
+  }
+
+  @Test
   void aDefinitionFromAnotherHostIsAdapted() throws IOException {
     Cli cli = Cli.create(work.resolve("store"));
     Path foreign =

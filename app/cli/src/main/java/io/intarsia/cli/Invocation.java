@@ -44,7 +44,7 @@ final class Invocation {
   }
 
   private static CommandLine commandLine(String[] args, Streams streams) {
-    Intarsia program = new Intarsia(streams, StoreLocator::of);
+    Intarsia program = new Intarsia(streams, new StoreLocator());
     CommandLine line = ProgramCommands.ALL.line(program, args);
     line.setErr(writer(streams.err()));
     line.setExpandAtFiles(false);

@@ -245,19 +245,21 @@ class MirrorRepairTest {
     run(0, "describe", "disk", "newest");
 
     loseRecord(13);
-    assertThat(failedRepair()).contains("mirror --restore " + mirror(), "repair --from SCRATCH");
+    assertThat(failedRepair()).contains("repair --from " + mirror());
     assertThat(failedRepair("--from", disk)).contains("has given up nothing");
     run(0, "--store", scratch, "mirror", "--restore", mirror().toString());
-    run(0, "repair", "--from", scratch);
+    run(0, "repair", "--from", mirror().toString());
     run(0, "show", "disk@2");
 
     loseRecord(15);
-    assertThat(failedRepair("--from", scratch)).contains("on hold").doesNotContain("SCRATCH");
+    assertThat(failedRepair("--from", scratch))
+        .contains("on hold")
+        .doesNotContain("Repair from the mirror");
     run(0, "repair", "--accept-lost-records");
 
     loseRecord(2);
     assertThat(failedRepair("--accept-lost-records")).contains("has now been given up");
-    assertThat(failedRepair()).contains("on hold").doesNotContain("SCRATCH");
+    assertThat(failedRepair()).contains("on hold").doesNotContain("Repair from the mirror");
     run(0, "repair", "--accept-lost-records");
     run(0, "verify");
     assertThat(update(ExitStatus.FAILED).err()).contains("diverged");
@@ -270,14 +272,10 @@ class MirrorRepairTest {
 
     String advice = new String(run(ExitStatus.DAMAGE_FOUND, "repair").out(), UTF_8);
     List<String> commands = advice.lines().filter(line -> line.startsWith("  intarsia ")).toList();
-    assertThat(commands).hasSize(2);
+    assertThat(commands).hasSize(1);
     for (String command : commands) {
-      String[] words =
-          command
-              .replaceFirst("#.*", "")
-              .replace("SCRATCH", home + "/scratch")
-              .strip()
-              .split(" ", -1);
+      String[] words = command.replaceFirst("#.*", "").strip().split(" ", -1);
+
       run(0, Arrays.copyOfRange(words, 1, words.length));
     }
     run(0, "checkout", "disk", home.resolve("back.raw").toString());

@@ -60,8 +60,6 @@ class StoreCreationTest {
             Run.at(home, "--store", address, "init"),
             Run.in(Map.of("INTARSIA_STORE", address), false, "checkin", disk, "disk"),
             Run.at(home, "push", "disk", address),
-            Run.at(home, "pull", "--all", address),
-            Run.at(home, "repair", "--from", address),
             Run.at(home, "cache", "fill", address, "--size", "1MiB"),
             Run.at(home, "deploy", "disk", home + "/out", "--cache", address))) {
       assertThat(run.status()).isNotZero();
@@ -70,6 +68,18 @@ class StoreCreationTest {
     assertThatThrownBy(() -> Libraries.create(Path.of(address), 1 << 16))
         .hasMessageContaining("looks like a remote address");
     assertThat(Path.of(address).getName(0)).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sam@nas:/x", "sftp://nas/x", "\\\\nas\\x"})
+  void rejectsASourceThatIsNeitherAStoreNorAMirror(String address) {
+    Run.good(home, "checkin", disk, "disk");
+    for (Run run :
+        List.of(
+            Run.at(home, "pull", "--all", address), Run.at(home, "repair", "--from", address))) {
+      assertThat(run.status()).isNotZero();
+      assertThat(run.err()).contains("looks like a remote address", "'./");
+    }
   }
 
   @Test

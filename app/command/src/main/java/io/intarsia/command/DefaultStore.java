@@ -13,19 +13,24 @@ import org.jspecify.annotations.Nullable;
  * The store that commands use without {@code --store}.
  *
  * @param source the variable or configuration file that names it; null for {@code ~/.intarsia}
+ * @param text the location as it was given
  */
-record DefaultStore(Path location, @Nullable String source) {
+record DefaultStore(Path location, @Nullable String source, String text) {
   private static final String VARIABLE = "INTARSIA_STORE";
   private static final String HOST_FILE_VARIABLE = "INTARSIA_HOST_CONFIG";
   private static final String NAME = ".intarsia";
   private static final String FILE = "intarsia/config.toml";
   private static final int HOME_FIELD = 5;
 
+  DefaultStore(Path location, @Nullable String source) {
+    this(location, source, location.toString());
+  }
+
   /** Under sudo, the invoking user's file and store are used unless root has its own. */
   static DefaultStore of(Map<String, String> environment) throws IOException {
     String variable = environment.getOrDefault(VARIABLE, "");
     if (!variable.isEmpty()) {
-      return new DefaultStore(Path.of(variable), "$" + VARIABLE);
+      return new DefaultStore(Path.of(variable), "$" + VARIABLE, variable);
     }
     Path home = Path.of(environment.getOrDefault("HOME", "/"));
     DefaultStore found = read(userFile(environment), home);

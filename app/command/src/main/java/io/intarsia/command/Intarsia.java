@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ public final class Intarsia extends Command {
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
-                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, or a cluster"
-                      + " file. Default: $INTARSIA_STORE, then the store named in config.toml, then ~/.intarsia;"
+                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, a cluster"
+                      + " file, or a mirror such as s3:bucket/images (read-only). Default: $INTARSIA_STORE, then the store named in config.toml, then ~/.intarsia;"
                       + " see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
@@ -212,5 +213,12 @@ public final class Intarsia extends Command {
      * @param program its environment provides any credentials that the store needs
      */
     StoreLocation find(Path named, Intarsia program) throws IOException;
+
+    /** Opens a mirror until {@link #closeMirrors}. */
+    default StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
+      throw new LibraryException("this program cannot open the mirror " + mirror);
+    }
+
+    default void closeMirrors() {}
   }
 }

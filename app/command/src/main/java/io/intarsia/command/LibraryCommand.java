@@ -15,6 +15,7 @@ import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.VmMarker;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -122,6 +123,10 @@ public abstract class LibraryCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
+    MirrorAddress mirror = program.stores().mirror();
+    if (mirror != null) {
+      MirrorCommands.requireAllowed(program, mirror);
+    }
     try {
       check();
     } catch (LibraryException e) {
@@ -139,10 +144,19 @@ public abstract class LibraryCommand extends Subcommand {
       }
       int status = run(library);
       noteDamage();
+      if (mirror != null && status == ExitStatus.DAMAGE_FOUND) {
+        program.note(MirrorCommands.REPAIR_ADVICE);
+      }
       return status;
+    } catch (IOException e) {
+      if (mirror != null && Failure.of(e).kind() == Failure.Kind.DAMAGED) {
+        program.note(MirrorCommands.REPAIR_ADVICE);
+      }
+      throw e;
     } finally {
       program.output().endProgress();
-      if (program.stores().server() == null) {
+      program.stores().closeMirrors();
+      if (program.stores().server() == null && mirror == null) {
         DirectoryOwner.giveAll(program.stores().storeDirectory());
       }
     }
@@ -152,7 +166,9 @@ public abstract class LibraryCommand extends Subcommand {
     for (String damage : opened == null ? List.<String>of() : opened.damages()) {
       if (notedDamage.add(damage)) {
         program.note(
-            "worked around damage in the store (run 'intarsia repair' to fix it): " + damage);
+            program.stores().mirror() == null
+                ? "worked around damage in the store (run 'intarsia repair' to fix it): " + damage
+                : "worked around damage in the mirror: " + damage);
       }
     }
   }

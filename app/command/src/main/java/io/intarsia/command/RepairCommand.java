@@ -11,11 +11,14 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.LocalPath;
+import io.intarsia.library.repair.MirrorAccess;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.workspace.Hold;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 final class RepairCommand extends LibraryCommand {
@@ -24,7 +27,7 @@ final class RepairCommand extends LibraryCommand {
           described(
                   "--from",
                   "STORE|FILE",
-                  "Other stores (of any chunk size) or image files (in any format) that may contain"
+                  "Other stores (of any chunk size), mirrors or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
                   "The repair can take much longer if any of the stores is encrypted.")
               .arity("1..*")
@@ -92,15 +95,29 @@ final class RepairCommand extends LibraryCommand {
     if (acceptLostRecords.get()) {
       return accept(library);
     }
-    for (Path source : from.get()) {
-      if (!Files.isRegularFile(source)) {
-        LocalPath.require(source, "--from needs an image file, or a local or mounted store");
+    List<Path> paths = new ArrayList<>();
+    List<StoreLocation> mirrors = new ArrayList<>();
+    for (String text : from.typed()) {
+      Path source = Path.of(text);
+      MirrorAddress mirror = program.stores().opensStoreItself() ? MirrorAddress.parse(text) : null;
+      if (Files.isRegularFile(source)) {
+        paths.add(source);
+      } else if (mirror != null) {
+        mirrors.add(program.stores().place(mirror));
+      } else {
+        paths.add(
+            LocalPath.require(
+                source,
+                "--from needs an image file, a local or mounted store or, without a server, a mirror"));
       }
     }
     KeyInput fromKeys =
         KeyInput.ofOtherStore(
             fromKeyFile.orNull(), "--from-key-file", program.streams(), program.stores().keys());
-    RepairResult result = library.repair(from.get(), fromKeys, program.progress());
+    RepairResult result =
+        library instanceof MirrorAccess local
+            ? local.repair(paths, mirrors, fromKeys, program.progress())
+            : library.repair(paths, fromKeys, program.progress());
     printReport(
         result.damaged().isEmpty() && result.damagedFiles() == 0,
         json -> json(json, result),

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /** Selects the store that a command works on, and opens or creates it. */
@@ -62,8 +63,7 @@ public final class StoreAccess {
   /** With {@code -v}, logs which store is used. */
   void logStore() {
     if (program.isVerbose()) {
-      ServerAddress server = server();
-      program.progress().inform("using store " + (server == null ? storeDirectory() : server));
+      program.progress().inform("using store " + name());
     }
   }
 
@@ -77,7 +77,7 @@ public final class StoreAccess {
 
   /** Returns the warning about the host's other stores, or null if there is none. */
   public @Nullable String otherStores() {
-    return context == null && store.isAbsent()
+    return context == null && store.isAbsent() && mirror() == null
         ? HostStores.of(streams.environment()).warning(configuredPath())
         : null;
   }
@@ -90,12 +90,16 @@ public final class StoreAccess {
   /**
    * The store's directory.
    *
-   * @throws ParameterException if the store is accessed through a server
+   * @throws ParameterException if the store is accessed through a server, or is a mirror
    */
   public Path storeDirectory() {
     if (server() != null) {
       throw program.wrongUsage(
           "this command needs direct access to the store; specify its directory with --store");
+    }
+    MirrorAddress mirror = mirror();
+    if (mirror != null) {
+      throw program.wrongUsage(mirror.refusal("this command"));
     }
     return configuredPath().toAbsolutePath().normalize();
   }
@@ -109,7 +113,7 @@ public final class StoreAccess {
   public List<String> options() throws IOException {
     List<String> words = new ArrayList<>();
     if (!store.isAbsent()) {
-      words.addAll(List.of("--store", WhereCommand.text(store.get())));
+      words.addAll(List.of("--store", name()));
     }
     if (!keyFile.isAbsent()) {
       words.addAll(List.of("--key-file", keyFile.get().toAbsolutePath().toString()));
@@ -147,7 +151,7 @@ public final class StoreAccess {
       Path option = store.orNull();
       try {
         if (option != null) {
-          chosen = new DefaultStore(option, "--store");
+          chosen = new DefaultStore(option, "--store", typedOption(option));
         } else if (context != null) {
           // never opened: a server's commands must not depend on configuration files
           chosen = DefaultStore.inHome(Path.of("/"));
@@ -161,11 +165,33 @@ public final class StoreAccess {
     return chosen;
   }
 
+  /** The option may come before or after the command's name. */
+  private String typedOption(Path value) {
+    OptionSpec after = program.running().getParseResult().matchedOption("--store");
+    List<String> typed = after == null ? store.typed() : after.originalStringValues();
+    return typed.isEmpty() ? value.toString() : typed.getLast();
+  }
+
+  /** Null unless the store is a mirror. */
+  public @Nullable MirrorAddress mirror() {
+    try {
+      return context == null ? MirrorAddress.parse(chosen().text()) : null;
+    } catch (LibraryException e) {
+      throw program.wrongUsage(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The store's absolute path or address, without credentials. */
+  public String name() {
+    Object address = mirror() == null ? server() : mirror();
+    return (address == null ? storeDirectory() : address).toString();
+  }
+
   /** The server's address, or null for a store that is accessed directly. */
   public @Nullable ServerAddress server() {
     try {
       ServerAddress server = ServerAddress.parse(configuredPath().toString());
-      if (server == null && context == null) {
+      if (server == null && context == null && mirror() == null) {
         LocalPath.ofStore(configuredPath());
       }
       return server;
@@ -192,7 +218,9 @@ public final class StoreAccess {
     }
     StoreLocation place = place();
     if (!keyFile.isAbsent() && place.exists() && !StoreKeys.exist(place)) {
-      throw new KeyException(place.directory() + " is not encrypted; omit --key-file");
+      throw new KeyException(
+          (place.isMirror() ? place.name() : place.directory())
+              + " is not encrypted; omit --key-file");
     }
     try {
       return Libraries.open(place, keys(), Principal.ofProcess());
@@ -207,7 +235,17 @@ public final class StoreAccess {
   }
 
   StoreLocation place() throws IOException {
-    return place(storeDirectory());
+    MirrorAddress mirror = mirror();
+    return mirror == null ? place(storeDirectory()) : place(mirror);
+  }
+
+  /** Opens a mirror, which stays open until the command ends. */
+  public StoreLocation place(MirrorAddress mirror) throws IOException {
+    return locator.find(mirror, program);
+  }
+
+  void closeMirrors() {
+    locator.closeMirrors();
   }
 
   public StoreLocation place(Path named) throws IOException {
@@ -216,7 +254,7 @@ public final class StoreAccess {
 
   /** Whether {@code --store} names a cluster file. */
   public boolean isCluster() {
-    return Files.isRegularFile(storeDirectory());
+    return mirror() == null && Files.isRegularFile(storeDirectory());
   }
 
   /** The source of the store's key, used only if it is encrypted. */

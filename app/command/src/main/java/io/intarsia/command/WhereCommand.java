@@ -34,7 +34,8 @@ public final class WhereCommand extends Subcommand {
         host.get()
             ? DefaultStore.ofHost(program.streams().environment())
             : program.stores().chosen();
-    String location = store == null ? null : text(store.location());
+    String location =
+        store == null ? null : host.get() ? text(store.location()) : program.stores().name();
     String source = store == null ? null : store.source();
     printIfJson(json -> json.object().put("store", location).put("source", source).endObject());
     if (!program.json() && location != null) {

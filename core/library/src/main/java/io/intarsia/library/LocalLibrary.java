@@ -59,6 +59,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.inspection.StoredInspection;
 import io.intarsia.library.live.LiveRecords;
+import io.intarsia.library.live.MirrorLiveRecords;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.live.StoredLiveRecords;
 import io.intarsia.library.maintenance.CatalogRebuild;
@@ -88,6 +89,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.repair.AutomaticRepair;
 import io.intarsia.library.repair.Heal;
 import io.intarsia.library.repair.HealResult;
+import io.intarsia.library.repair.MirrorAccess;
 import io.intarsia.library.repair.Repair;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.rights.ImagePermissions;
@@ -138,6 +140,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.SpaceWatch;
@@ -160,6 +163,7 @@ import org.jspecify.annotations.Nullable;
 /** A library whose store this process accesses directly. */
 final class LocalLibrary
     implements Library,
+        MirrorAccess,
         SpaceService.Provider,
         Coverage.Provider,
         Inspection.Provider,
@@ -361,8 +365,13 @@ final class LocalLibrary
   }
 
   @Override
+  public boolean isMirror() {
+    return workspaces.location().isMirror();
+  }
+
+  @Override
   public LiveRecords liveRecords() {
-    return new StoredLiveRecords(workspaces);
+    return isMirror() ? new MirrorLiveRecords(workspaces) : new StoredLiveRecords(workspaces);
   }
 
   @Override
@@ -787,11 +796,18 @@ final class LocalLibrary
   @Override
   public RepairResult repair(List<Path> from, KeySource fromKeys, Progress progress)
       throws IOException {
+    return repair(from, List.of(), fromKeys, progress);
+  }
+
+  @Override
+  public RepairResult repair(
+      List<Path> from, List<StoreLocation> mirrors, KeySource fromKeys, Progress progress)
+      throws IOException {
     return asAdministrator()
         .callAlone(workspace -> {
           workspace.requireWritable();
           workspace.close();
-          return new Repair(workspace, from, fromKeys, progress).run();
+          return new Repair(workspace, from, fromKeys, progress).withMirrors(mirrors).run();
         });
   }
 

@@ -104,13 +104,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
   /** Runs a command whose output is not text. */
   Outcome run(List<String> words, Redirect output, Progress progress) throws IOException {
-    List<String> command = new ArrayList<>(PROGRAM);
-    command.addAll(OPTIONS);
-    command.addAll(words);
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().putAll(environment);
-    builder.environment().keySet().removeIf(name -> name.matches(IGNORED_VARIABLES));
-    Process process = builder.redirectOutput(output).start();
+    Process process = process(words).redirectOutput(output).start();
     try {
       process.getOutputStream().close();
       return await(process, new Output(progress));
@@ -120,6 +114,16 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     } finally {
       HostProgram.kill(process);
     }
+  }
+
+  ProcessBuilder process(List<String> words) {
+    List<String> command = new ArrayList<>(PROGRAM);
+    command.addAll(OPTIONS);
+    command.addAll(words);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    builder.environment().keySet().removeIf(name -> name.matches(IGNORED_VARIABLES));
+    return builder;
   }
 
   private Outcome await(Process process, Output output) throws InterruptedException {

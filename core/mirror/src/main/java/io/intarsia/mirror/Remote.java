@@ -319,7 +319,7 @@ public final class Remote {
   }
 
   /** Returns the output of a command that has succeeded. */
-  private List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
+  List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
     if (outcome.error() != null) {
       throw failure(outcome, action);
     }
@@ -331,7 +331,7 @@ public final class Remote {
         "cannot %s %s: %s".formatted(action, this, redacted(String.valueOf(outcome.error()))));
   }
 
-  private static String redacted(String error) {
+  static String redacted(String error) {
     return error.replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
   }
 

@@ -7,6 +7,7 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,11 @@ public interface ChunkReader {
 
   /** Reads a chunk ahead, unless there is no cache or another thread is loading it. */
   default void expect(Fingerprint fingerprint) throws IOException {}
+
+  /**
+   * Announces the next calls of {@link #readFrame}, in order, so that a mirror can download ahead.
+   */
+  default void expectFrames(Collection<FrameId> frames) {}
 
   /** Records that a frame has a valid checksum but the wrong contents. */
   default void reportDamage(FrameId frame) throws IOException {}

@@ -26,6 +26,7 @@ import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.heal.ParityBlobs;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.SegmentNames;
 import io.intarsia.store.pack.PackLayout;
@@ -160,7 +161,7 @@ public final class Store implements AutoCloseable {
   private Consumer<PackId> suspects(Index index, BlobStore raw) {
     SuspectPacks suspects = new SuspectPacks(raw);
     return pack -> {
-      if (access == Access.WRITE && !index.view().isCondemned(pack)) {
+      if (access == Access.WRITE && !location.isMirror() && !index.view().isCondemned(pack)) {
         suspects.add(pack);
       }
     };
@@ -356,7 +357,12 @@ public final class Store implements AutoCloseable {
    * packs' tables of contents (using up to 40 MB) instead of the index.
    */
   public ChunkReader bulkReader() {
-    return reader.withTables(parts.blobs());
+    // A mirror's small index is already downloaded, whereas each table takes several requests.
+    boolean hasIndex =
+        location.isMirror()
+            && parts.index().view().segments().stream().mapToLong(IndexSegment::length).sum()
+                <= IndexLayout.SMALL_BYTES;
+    return hasIndex ? reader : reader.withTables(parts.blobs());
   }
 
   /** Makes future inserters skip the matching chunks, which another store must then supply. */
@@ -401,7 +407,7 @@ public final class Store implements AutoCloseable {
    * is read-only or full, or its database is down.
    */
   public void publishOrphans() throws IOException {
-    if (access != Access.WRITE) {
+    if (access != Access.WRITE || location.isMirror()) {
       return;
     }
     try {

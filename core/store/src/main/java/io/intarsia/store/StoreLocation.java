@@ -84,6 +84,14 @@ public interface StoreLocation {
     return null;
   }
 
+  /**
+   * Whether this is a mirror. Its files are downloaded on demand, and another host may replace them
+   * at any time. Only those that are never mirrored can be written.
+   */
+  default boolean isMirror() {
+    return false;
+  }
+
   /** Whether small files get spare copies. A cluster's database has its own redundancy. */
   default boolean keepsCopies() {
     return host() == null;

@@ -30,7 +30,7 @@ final class StoreOpening {
       if (session != null) {
         session.saw(epoch);
       }
-      if (access == Access.WRITE) {
+      if (access == Access.WRITE && !location.isMirror()) {
         complete(store, raw);
       }
       return store;

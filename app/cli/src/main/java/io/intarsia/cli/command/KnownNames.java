@@ -103,7 +103,7 @@ final class KnownNames {
     CommandLine line =
         new Commands()
             .with("names", program -> new QueryCommand(program, query, names))
-            .line(new Intarsia(silent, StoreLocator::of), args);
+            .line(new Intarsia(silent, new StoreLocator()), args);
     line.setExpandAtFiles(false);
     line.setExecutionExceptionHandler((_, _, _) -> ExitStatus.FAILED);
     line.setParameterExceptionHandler((_, _) -> ExitStatus.WRONG_USAGE);

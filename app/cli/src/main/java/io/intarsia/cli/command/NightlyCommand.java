@@ -171,7 +171,7 @@ final class NightlyCommand extends Subcommand {
     Streams own = program.streams();
     Streams ofJob =
         new Streams(own.in(), own.out(), own.err(), false, false, settings.environment());
-    return new LocalHost(settings, new Intarsia(ofJob, StoreLocator::of), lock);
+    return new LocalHost(settings, new Intarsia(ofJob, new StoreLocator()), lock);
   }
 
   /** Errors in writing the log must not stop the backups, and a print stream ignores them. */

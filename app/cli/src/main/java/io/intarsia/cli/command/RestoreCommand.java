@@ -11,12 +11,12 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.process.Launcher;
-import io.intarsia.remote.client.ServerAddress;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,6 +150,9 @@ final class RestoreCommand extends LibraryCommand {
     refuseIf(
         !limit.isAbsent() && copy.isAbsent() && !replace.get(),
         "--limit-rate requires --copy or --replace");
+    refuseIf(
+        replace.get() && !noSafetyBackup.get() && program.stores().mirror() != null,
+        "a mirror is read-only, so it cannot hold the safety backup of --replace; back up the VM to another store, and add --no-safety-backup");
     for (String word : network.get()) {
       String[] names = word.split("=", 2);
       refuseIf(
@@ -185,7 +188,7 @@ final class RestoreCommand extends LibraryCommand {
         new Restore(library, virsh, program.streams().environment(), program.progress())
             .run(request);
     RestoreReport report = new RestoreReport(restored, virsh.uri());
-    printResult(report::json, text -> report.text(text, program.stores()::storeDirectory));
+    printResult(report::json, text -> report.text(text, () -> serverStore(library)));
     if (restored.startError() != null) {
       program.note(report.startFailure());
       return ExitStatus.FAILED;
@@ -218,9 +221,7 @@ final class RestoreCommand extends LibraryCommand {
     }
     words.addAll(List.of("intarsia", "restore", version, "--replace"));
     targets.forEach(target -> words.addAll(List.of("--disk", target)));
-    ServerAddress server = program.stores().server();
-    words.addAll(
-        List.of("--store", "" + (server == null ? program.stores().storeDirectory() : server)));
+    words.addAll(List.of("--store", program.stores().name()));
     Path key = program.stores().keyFile();
     if (key != null && Files.isRegularFile(key)) {
       words.addAll(List.of("--key-file", key.toAbsolutePath().toString()));
@@ -245,10 +246,16 @@ final class RestoreCommand extends LibraryCommand {
             .isPresent();
   }
 
+  private Path serverStore(Library library) {
+    return program.stores().mirror() == null
+        ? program.stores().storeDirectory()
+        : library.directory();
+  }
+
   /** How a process without a terminal opens this store. */
   private RestoreRequest.Program server(Library library) throws IOException {
     List<String> words = new ArrayList<>(Launcher.words());
-    words.addAll(List.of("--store", program.stores().storeDirectory().toString()));
+    words.addAll(List.of("--store", serverStore(library).toString()));
     List<String> needed =
         new ArrayList<>(program.stores().isCluster() ? CLUSTER_VARIABLES : List.of());
     Map<String, String> variables = new HashMap<>(program.streams().environment());
@@ -263,6 +270,11 @@ final class RestoreCommand extends LibraryCommand {
               + " $INTARSIA_KEY_COMMAND. To restore without an NBD server, use --copy DIR");
     }
     variables.keySet().retainAll(needed);
+    MirrorAddress mirror = program.stores().mirror();
+    if (mirror != null) {
+      variables.putAll(
+          MirrorOpening.handOver(mirror, library.directory(), program.streams().environment()));
+    }
     return new RestoreRequest.Program(words, variables);
   }
 }

@@ -4,20 +4,41 @@ import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.NodeCacheSize;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.mirror.read.MirrorLocation;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Resolves a {@code --store} value that is a directory or a cluster file. */
-public final class StoreLocator {
-  private StoreLocator() {}
+/** Resolves a {@code --store} value that is a directory, a cluster file or a mirror. */
+public final class StoreLocator implements Intarsia.Locator {
+  private final List<MirrorLocation> mirrors = new ArrayList<>();
+
+  @Override
+  public StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
+    mirrors.add(MirrorOpening.open(mirror, program));
+    return mirrors.getLast();
+  }
+
+  @Override
+  public void closeMirrors() {
+    mirrors.forEach(MirrorLocation::close);
+    mirrors.clear();
+  }
 
   /**
    * @param program its environment provides any credentials that are not in the cluster file
    */
-  public static StoreLocation of(Path named, Intarsia program) throws IOException {
+  @Override
+  public StoreLocation find(Path named, Intarsia program) throws IOException {
+    MirrorAddress mirror = MirrorAddress.parse(named.toAbsolutePath().toString());
+    if (mirror != null) {
+      throw new LibraryException(mirror.refusal("this command"));
+    }
     if (Files.isRegularFile(named)) {
       return new ClusterLocation(NodeCacheSize.follow(settings(named, program)), program::note);
     }

@@ -8,6 +8,7 @@ import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
@@ -226,7 +227,7 @@ final class TransferCommand extends LibraryCommand {
       }
       noteDefaults(results, isPush ? other : library);
     } finally {
-      if (ServerAddress.parse(store) == null) {
+      if (ServerAddress.parse(store) == null && MirrorAddress.parse(store) == null) {
         DirectoryOwner.giveAll(directory(store));
       }
     }
@@ -289,10 +290,16 @@ final class TransferCommand extends LibraryCommand {
 
   private Library other(String name) throws IOException {
     ServerAddress server = ServerAddress.parse(name);
+    MirrorAddress mirror = MirrorAddress.parse(name);
+    if (mirror != null && isPush) {
+      throw new LibraryException(mirror.refusal("it as a destination"));
+    }
     return server != null
         ? program.stores().open(server)
         : Libraries.open(
-            program.stores().place(directory(name)),
+            mirror == null
+                ? program.stores().place(directory(name))
+                : program.stores().place(mirror),
             KeyInput.ofOtherStore(
                 otherKeyFile.orNull(),
                 isPush ? "--to-key-file" : "--from-key-file",

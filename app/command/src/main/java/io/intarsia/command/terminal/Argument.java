@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
@@ -27,6 +28,11 @@ public record Argument<T>(ArgSpec argument, @Nullable T absent) {
   public @Nullable T orNull() {
     T value = argument.getValue();
     return value == null ? absent : value;
+  }
+
+  /** The values as they were typed. A {@code Path} loses the double slashes of an address. */
+  public List<String> typed() {
+    return argument.originalStringValues();
   }
 
   public boolean isAbsent() {

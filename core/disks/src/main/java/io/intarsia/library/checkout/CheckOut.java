@@ -82,6 +82,11 @@ public final class CheckOut {
         qcow2 == null || qcow2.backing() == null
             ? null
             : BackingVersion.find(workspace, qcow2.backing());
+    if (workspace.location().isMirror()) {
+      for (StoredDisk disk : disks) {
+        MapPrefetch.run(disk.manifest().blockMap(reader()::readObject));
+      }
+    }
     return new DiskFiles(request, progress)
         .write(name, disks.stream().map(Outgoing::new).toList(), backing, out);
   }

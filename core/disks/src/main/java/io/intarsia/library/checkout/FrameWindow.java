@@ -70,6 +70,7 @@ public final class FrameWindow {
     for (int at = 0; at < small.size(); at += SMALL_FRAMES_PER_BATCH) {
       queue.add(small.subList(at, Math.min(small.size(), at + SMALL_FRAMES_PER_BATCH)));
     }
+    reader.expectFrames(queue.stream().flatMap(List::stream).map(FrameWork::frame).toList());
     frames.clear();
     smallFrames.clear();
     pieces = 0;

@@ -157,7 +157,10 @@ record NightlyFiles(Workspace workspace) {
 
   private List<NightlyRun> read(String name) throws IOException {
     try {
-      return LIST.decode(name, ServiceFiles.read(workspace, name));
+      List<NightlyRun> runs = LIST.decode(name, ServiceFiles.read(workspace, name));
+      return workspace.location().isMirror()
+          ? runs.stream().map(MirroredRuns::finished).toList()
+          : runs;
     } catch (DamagedException | InvalidObjectException e) {
       return List.of(); // the next run replaces the file
     }

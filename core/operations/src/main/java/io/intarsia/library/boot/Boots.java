@@ -47,7 +47,8 @@ public final class Boots {
 
   /** Whether reading ahead means downloading. */
   public boolean isCluster() throws IOException {
-    return workspaces.call(workspace -> workspace.location().host() != null);
+    return workspaces.call(
+        workspace -> workspace.location().host() != null || workspace.location().isMirror());
   }
 
   /** The trace of the last boot of a version or of its parent; may be empty. */

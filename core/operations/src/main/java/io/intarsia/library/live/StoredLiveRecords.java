@@ -53,8 +53,12 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
     if (!found.isEmpty()) {
       return found.getFirst();
     }
-    String suggestion = NearestName.question(name, list().stream().map(LiveRecord::name).toList());
-    throw new NotFoundException(
+    throw notFound(name, list());
+  }
+
+  static NotFoundException notFound(String name, List<LiveRecord> all) {
+    String suggestion = NearestName.question(name, all.stream().map(LiveRecord::name).toList());
+    return new NotFoundException(
         "there is no live image '"
             + name
             + "'"
@@ -88,22 +92,32 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
         preparation,
         (workspace, catalog) -> {
           var found = VersionFinder.version(workspace, catalog, base);
-          byte[] manifest = found.version().manifest();
-          StoredImage image = StoredImage.of(workspace.objects(), Fingerprint.read(manifest, 0));
-          if (disk == null && image.disks().size() > 1) {
-            throw new LibraryException(
-                found.name() + " has " + image.disks().size() + " disks: choose one with --disk");
-          }
-          StoredDisk chosen = image.disk(found.name(), disk == null ? 0 : disk);
-          long size = chosen.manifest().size();
-          if (virtualBytes != null && virtualBytes < size) {
-            throw new LibraryException(
-                "a clone cannot be smaller than " + found.name() + " (" + size + " bytes)");
-          }
           return new InitialState(
-              virtualBytes == null ? size : virtualBytes,
-              new LiveBase(found.version().id(), manifest, chosen.number()));
+              cloneSize(workspace, found, disk, virtualBytes),
+              new LiveBase(
+                  found.version().id(), found.version().manifest(), disk == null ? 0 : disk));
         });
+  }
+
+  /** Checks the arguments of {@link #create}, and returns the size of the live image. */
+  static long cloneSize(
+      Workspace workspace,
+      VersionFinder.Found found,
+      @Nullable Integer disk,
+      @Nullable Long virtualBytes)
+      throws IOException {
+    StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
+    if (disk == null && image.disks().size() > 1) {
+      throw new LibraryException(
+          found.name() + " has " + image.disks().size() + " disks: choose one with --disk");
+    }
+    StoredDisk chosen = image.disk(found.name(), disk == null ? 0 : disk);
+    long size = chosen.manifest().size();
+    if (virtualBytes != null && virtualBytes < size) {
+      throw new LibraryException(
+          "a clone cannot be smaller than " + found.name() + " (" + size + " bytes)");
+    }
+    return virtualBytes == null ? size : virtualBytes;
   }
 
   @Override

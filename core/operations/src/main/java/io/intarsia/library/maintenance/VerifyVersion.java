@@ -14,6 +14,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.index.Index;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.verify.RootCheck;
 import java.io.IOException;
@@ -41,7 +42,9 @@ record VerifyVersion(Workspace workspace, Progress progress) {
     long healable = 0;
     long leftOut = 0;
     IOException failure = read.failure();
-    if (failure != null
+    if (workspace.location().isMirror()) {
+      healable = judgeMirror(store, found, read, damaged);
+    } else if (failure != null
         || !read.suspects().isEmpty()
         || DamageMarks.read(workspace.location(), workspace.keys()).lost(version.id()) > 0) {
       Set<PackId> suspects = new HashSet<>(KnownDamage.packs(workspace));
@@ -64,6 +67,30 @@ record VerifyVersion(Workspace workspace, Progress progress) {
         found.image().name(),
         (int) version.id().number(),
         new VerifyResult(read.pieces(), bytes, bytes, bytes, 0, damaged, leftOut, healable, 0));
+  }
+
+  /**
+   * Reports only what the reads found, because even a quick verification downloads the metadata of
+   * all versions. Returns the number of packs whose damage was worked around.
+   */
+  private static long judgeMirror(
+      Store store, VersionFinder.Found found, RootCheck.Findings read, List<Damage> damaged)
+      throws IOException {
+    Set<PackId> packs = new HashSet<>(read.suspects());
+    if (!packs.isEmpty()) {
+      packs.retainAll(
+          Index.covered(store.parts().index().refresh())); // an update has moved the others
+    }
+    addPacks(packs, damaged);
+    IOException failure = read.failure();
+    if (failure == null) {
+      return packs.size();
+    }
+    if (damaged.isEmpty()) {
+      throw failure;
+    }
+    damaged.replaceAll(each -> within(found, each));
+    return 0;
   }
 
   private static Damage within(VersionFinder.Found found, Damage damage) {

@@ -35,26 +35,29 @@ final class MirrorHint {
             "the repair has stopped, and has given up nothing: a record has no intact copy in this store, but the"
                 + " mirror may have one.");
     lines.add(
-        "if the restored mirror lacks the record too, that repair gives it up. If the mirror is gone, 'intarsia repair"
+        "if the mirror lacks the record too, that repair gives it up. If the mirror is gone, 'intarsia repair"
             + " --accept-lost-records' gives it up. A record that has been given up cannot be restored");
     return lines;
   }
 
   private static List<String> commands(Workspace workspace, String reason) {
     List<String> lines = new ArrayList<>();
-    lines.add(reason + " Restore the mirror into a new directory SCRATCH, and repair from it:");
+    lines.add(reason + " Repair from the mirror:");
+    String repair =
+        "  intarsia --store "
+            + ShellQuoting.of(workspace.directory().toAbsolutePath().toString())
+            + " repair --from ";
     List<MirrorStatus> mirrors = mirrors(workspace);
     for (MirrorStatus mirror : mirrors) {
       Instant updated = mirror.updated();
       lines.add(
-          restore(ShellQuoting.of(mirror.destination()))
+          repair
+              + ShellQuoting.of(mirror.destination())
               + (updated == null ? "" : "  # updated " + updated.truncatedTo(ChronoUnit.SECONDS)));
     }
     if (mirrors.isEmpty()) {
-      lines.add(restore("REMOTE")); // earlier releases did not record the name
+      lines.add(repair + "REMOTE"); // earlier releases did not record the name
     }
-    String store = ShellQuoting.of(workspace.directory().toAbsolutePath().toString());
-    lines.add("  intarsia --store " + store + " repair --from SCRATCH");
     return lines;
   }
 
@@ -85,9 +88,5 @@ final class MirrorHint {
     } catch (IOException e) {
       return List.of(); // the keys may be what is damaged
     }
-  }
-
-  private static String restore(String remote) {
-    return "  intarsia --store SCRATCH mirror --restore " + remote;
   }
 }

@@ -65,6 +65,7 @@ public final class Repair {
   private long lost;
   private long restored;
   private boolean ignoresMirror;
+  private List<StoreLocation> mirrors = List.of();
 
   /** Repairs from these stores and image files; {@code fromKeys} unlocks encrypted stores. */
   public Repair(Workspace workspace, List<Path> from, KeySource fromKeys, Progress progress) {
@@ -73,6 +74,12 @@ public final class Repair {
     this.from = List.copyOf(from);
     this.fromKeys = fromKeys;
     this.progress = progress;
+  }
+
+  /** Adds sources that are tried last, because reading them means downloading. */
+  public Repair withMirrors(List<StoreLocation> sources) {
+    mirrors = List.copyOf(sources);
+    return this;
   }
 
   /** Repairs as much as possible. An unusable source fails before anything is changed. */
@@ -111,7 +118,8 @@ public final class Repair {
 
   private RepairResult repair() throws IOException {
     requireStore();
-    try (RepairSources sources = RepairSources.open(workspace.directory(), from, fromKeys)) {
+    try (RepairSources sources =
+        RepairSources.open(workspace.directory(), from, mirrors, fromKeys)) {
       var found = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
       Set<String> files = new LinkedHashSet<>();
       Set<PackId> packs = new HashSet<>();

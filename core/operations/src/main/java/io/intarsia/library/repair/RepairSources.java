@@ -2,6 +2,7 @@ package io.intarsia.library.repair;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.object.StoredObject;
@@ -25,11 +26,16 @@ final class RepairSources implements AutoCloseable {
    * @param keys supplies the keys of encrypted stores
    * @throws LibraryException if a source is unusable
    */
-  static RepairSources open(Path repaired, List<Path> from, KeySource keys) throws IOException {
+  static RepairSources open(
+      Path repaired, List<Path> from, List<StoreLocation> mirrors, KeySource keys)
+      throws IOException {
     RepairSources all = new RepairSources();
     try {
       for (Path path : from) {
         all.sources.add(open(repaired, path, keys));
+      }
+      for (StoreLocation mirror : mirrors) {
+        all.sources.add(StoreRepairSource.open(mirror, keys));
       }
       return all;
     } catch (IOException | RuntimeException e) {
@@ -52,7 +58,7 @@ final class RepairSources implements AutoCloseable {
       throw new LibraryException(
           "'" + path + "' is the store being repaired; specify a different source");
     }
-    return StoreRepairSource.open(path, keys);
+    return StoreRepairSource.open(StoreLocation.of(path), keys);
   }
 
   List<RepairSource> list() {

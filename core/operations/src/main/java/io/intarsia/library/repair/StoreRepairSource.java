@@ -18,7 +18,6 @@ import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreRepairSource(String name, Store store) implements RepairSource {
   /** Opens a store, asking for its key if needed; throws {@link LibraryException} if unreadable. */
-  static StoreRepairSource open(Path path, KeySource keys) throws IOException {
+  static StoreRepairSource open(StoreLocation location, KeySource keys) throws IOException {
     try {
       return new StoreRepairSource(
-          path.toString(), Store.open(StoreLocation.of(path), Access.READ, keys));
+          location.name(),
+          Store.open(location, location.isMirror() ? Access.READ_DAMAGED : Access.READ, keys));
     } catch (StoreException | KeyException e) {
       throw new LibraryException(
-          "cannot use '" + path + "' as a repair source: " + e.getMessage(), e);
+          "cannot use '" + location.name() + "' as a repair source: " + e.getMessage(), e);
     }
   }
 

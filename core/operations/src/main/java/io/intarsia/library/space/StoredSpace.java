@@ -65,6 +65,7 @@ public final class StoredSpace implements SpaceService {
   private boolean isSmall(Workspace workspace) throws IOException {
     StoreLocation location = workspace.location();
     return location.host() == null
+        && !location.isMirror()
         && workspace.read(Catalog::images).stream().mapToLong(Image::versionCount).sum()
             <= FEW_VERSIONS
         && location.storedBytes("index/") <= smallIndexBytes;

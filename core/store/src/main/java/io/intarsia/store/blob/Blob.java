@@ -21,6 +21,14 @@ public interface Blob extends Closeable {
     return false;
   }
 
+  /** Whether {@link #prefetch} has an effect. Such a blob also combines small reads by itself. */
+  default boolean canPrefetch() {
+    return false;
+  }
+
+  /** Starts to download a range that will be read soon. Errors are left to that read. */
+  default void prefetch(long position, long length) {}
+
   /** Whether {@link #map} can return large ranges without allocating memory. */
   default boolean isMappable() {
     return false;

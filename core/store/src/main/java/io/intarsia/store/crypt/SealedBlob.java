@@ -14,6 +14,9 @@ final class SealedBlob implements Blob {
   /** Units that are read at once. */
   private static final int BATCH = 16;
 
+  /** The same for a download, in which a frame should take one round trip. */
+  private static final int DOWNLOAD_BATCH = 129;
+
   private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
 
   private final String file;
@@ -52,6 +55,20 @@ final class SealedBlob implements Blob {
   }
 
   @Override
+  public boolean canPrefetch() {
+    return raw.canPrefetch();
+  }
+
+  @Override
+  public void prefetch(long position, long length) {
+    long first = position / SealedLayout.UNIT;
+    long count = Math.ceilDiv(position + length, SealedLayout.UNIT) - first;
+    raw.prefetch(
+        SealedLayout.HEADER_LENGTH + first * SealedLayout.SEALED_UNIT,
+        count * SealedLayout.SEALED_UNIT);
+  }
+
+  @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, into.length);
     if (position < 0 || position > plainLength - length) {
@@ -71,13 +88,15 @@ final class SealedBlob implements Blob {
     }
   }
 
-  /** Reads at most {@link #BATCH} units; returns how many of the bytes wanted are done. */
+  /** Reads one batch of units; returns how many of the bytes wanted are done. */
   private int readBatch(Buffers buffers, long first, int skip, byte[] into, int to, int left)
       throws IOException {
-    int count = (int) Math.min(BATCH, Math.max(0, (long) skip + left - 1) / SealedLayout.UNIT + 1);
+    int batch = raw.canPrefetch() ? DOWNLOAD_BATCH : BATCH;
+    int count = (int) Math.min(batch, Math.max(0, (long) skip + left - 1) / SealedLayout.UNIT + 1);
     long from = first * SealedLayout.SEALED_UNIT;
     int stored = (int) Math.min((long) count * SealedLayout.SEALED_UNIT, sealedLength() - from);
-    raw.read(SealedLayout.HEADER_LENGTH + from, buffers.sealed, 0, stored);
+    byte[] input = count > BATCH ? new byte[stored] : buffers.sealed;
+    raw.read(SealedLayout.HEADER_LENGTH + from, input, 0, stored);
     int done = 0;
     int before = skip;
     for (int i = 0; i < count; i++) {
@@ -86,9 +105,9 @@ final class SealedBlob implements Blob {
       int plain = sealed - Primitives.TAG_LENGTH;
       int wanted = Math.min(plain - before, left - done);
       if (wanted == plain) {
-        open(buffers, first + i, start, sealed, into, to + done);
+        open(buffers.cipher, first + i, input, start, sealed, into, to + done);
       } else {
-        open(buffers, first + i, start, sealed, buffers.unit, 0);
+        open(buffers.cipher, first + i, input, start, sealed, buffers.unit, 0);
         System.arraycopy(buffers.unit, before, into, to + done, wanted);
       }
       done += wanted;
@@ -101,12 +120,13 @@ final class SealedBlob implements Blob {
     return plainLength + units * Primitives.TAG_LENGTH;
   }
 
-  private void open(Buffers buffers, long unit, int start, int length, byte[] into, int to)
+  private void open(
+      Cipher cipher, long unit, byte[] input, int start, int length, byte[] into, int to)
       throws DamagedException {
     byte[] nonce = SealedLayout.nonce(unit, unit == units - 1);
     try {
-      buffers.cipher.init(Cipher.DECRYPT_MODE, key, Primitives.nonce(nonce));
-      buffers.cipher.doFinal(buffers.sealed, start, length, into, to);
+      cipher.init(Cipher.DECRYPT_MODE, key, Primitives.nonce(nonce));
+      cipher.doFinal(input, start, length, into, to);
     } catch (GeneralSecurityException e) {
       DamagedException damaged =
           new DamagedException(

@@ -10,4 +10,14 @@ public final class ReadOnlyStoreException extends StoreException {
             + store
             + " is read-only: its directory is not writable or is on a read-only file system");
   }
+
+  private ReadOnlyStoreException(String message) {
+    super(message);
+  }
+
+  public static ReadOnlyStoreException ofMirror(String name) {
+    return new ReadOnlyStoreException(
+        name
+            + " is a mirror, which is read-only; to make changes, download it with 'intarsia --store DIR mirror --restore'");
+  }
 }

@@ -41,6 +41,16 @@ final class ReconstructedBlob implements Blob {
   }
 
   @Override
+  public boolean canPrefetch() {
+    return pack.canPrefetch();
+  }
+
+  @Override
+  public void prefetch(long position, long length) {
+    pack.prefetch(position, length);
+  }
+
+  @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     if (position < 0 || position > size() - length) {
       throw new EOFException("the pack ends unexpectedly at byte " + size());
@@ -89,7 +99,25 @@ final class ReconstructedBlob implements Blob {
     return solved.get(block);
   }
 
+  /**
+   * A stripe is spread over the whole pack, so for several, the pack is cheaper than their blocks.
+   */
+  private void prefetchStripe(int stripe) {
+    if (!solvedStripes.isEmpty()) {
+      pack.prefetch(0, availableBytes);
+      return;
+    }
+    for (int block = 0; block < layout.blocks(); block++) {
+      if (layout.stripe(block) == stripe) {
+        pack.prefetch((long) block * StripeLayout.BLOCK, StripeLayout.BLOCK);
+      }
+    }
+  }
+
   private void solve(int stripe) throws IOException {
+    if (pack.canPrefetch()) {
+      prefetchStripe(stripe);
+    }
     long[] sums = new long[StripeLayout.BLOCK];
     byte[] block = new byte[StripeLayout.BLOCK];
     List<Integer> blocks = new ArrayList<>();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@link PackLayout#CHUNKS}, {@link PackLayout#OBJECTS} or {@link PackLayout#DEPENDENT}
  */
 public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames) {
+  /** The table of contents and the footer of a pack of full chunks. */
+  private static final int TYPICAL_TAIL_BYTES = 128 << 10;
+
   /** Reads and checks all but the frames; throws {@link DamagedException} even on I/O errors. */
   public static PackFile open(PackId id, Blob blob) throws IOException {
     String key = PackLayout.key(id);
@@ -35,6 +38,8 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         || length > PackLayout.MAX_PACK) {
       throw new DamagedException(key, "invalid pack length of " + length + " bytes");
     }
+    long tail = Math.min(length, TYPICAL_TAIL_BYTES);
+    blob.prefetch(length - tail, tail);
     try {
       byte kind = readHeader(id, key, blob);
       return new PackFile(id, kind, length, readFrames(key, kind, blob, length));

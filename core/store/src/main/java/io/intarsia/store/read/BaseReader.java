@@ -85,6 +85,7 @@ final class BaseReader {
 
   private void copyFromOtherPack(
       Fingerprint base, Place failed, IOException failure, byte[] into, int at) throws IOException {
+    places.refresh(); // an update of a mirror may have moved the base
     for (Place place : places(base)) {
       if (place.frame().equals(failed.frame()) || place.length() != failed.length()) {
         continue;
@@ -99,7 +100,7 @@ final class BaseReader {
   }
 
   /** The copies of a chunk that need no base, so that delta chains have length one. */
-  private List<Place> places(Fingerprint base) throws IOException {
+  List<Place> places(Fingerprint base) throws IOException {
     List<Place> standalone = new ArrayList<>(places.places(base));
     standalone.removeIf(place -> place.frame().codec() == PackLayout.PREFIXED);
     if (standalone.isEmpty()) {

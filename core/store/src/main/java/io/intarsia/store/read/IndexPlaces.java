@@ -14,6 +14,8 @@ import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +43,9 @@ public final class IndexPlaces implements PlaceSource {
 
   /** The best place of a chunk, also if another process added it just now; null if none has it. */
   @Nullable Place locate(Fingerprint fingerprint) throws IOException {
-    Place place = index.view().locate(fingerprint);
+    Place place = best(index.view(), fingerprint);
     if (place == null) {
-      place = index.refresh().locate(fingerprint);
+      place = best(index.refresh(), fingerprint);
     }
     if (place == null) {
       requireIndexed(fingerprint);
@@ -53,18 +55,48 @@ public final class IndexPlaces implements PlaceSource {
 
   @Override
   public List<Place> places(Fingerprint fingerprint) throws IOException {
-    List<Place> places = index.places(fingerprint);
+    List<Place> places = all(fingerprint);
     return places.isEmpty() ? placesNow(fingerprint) : places;
   }
 
   /** The locations according to the current index. */
   List<Place> placesNow(Fingerprint fingerprint) throws IOException {
     index.refresh();
-    List<Place> places = index.places(fingerprint);
+    List<Place> places = all(fingerprint);
     if (places.isEmpty()) {
       requireIndexed(fingerprint);
     }
     return places;
+  }
+
+  @Override
+  public void refresh() throws IOException {
+    index.refresh();
+  }
+
+  private @Nullable Place best(IndexView view, Fingerprint fingerprint) throws IOException {
+    try {
+      return view.locate(fingerprint);
+    } catch (UncheckedIOException e) {
+      return refreshAfter(e).locate(fingerprint);
+    }
+  }
+
+  private List<Place> all(Fingerprint fingerprint) throws IOException {
+    try {
+      return index.places(fingerprint);
+    } catch (UncheckedIOException e) {
+      refreshAfter(e);
+      return index.places(fingerprint);
+    }
+  }
+
+  /** An update of a mirror can delete a segment that is open, but not yet downloaded. */
+  private IndexView refreshAfter(UncheckedIOException failure) throws IOException {
+    if (!(failure.getCause() instanceof NoSuchFileException)) {
+      throw failure;
+    }
+    return index.refresh();
   }
 
   boolean isLive(PackId pack) {

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,15 @@ public final class PackReader implements AutoCloseable {
    */
   public int read(FrameId frame, byte[] into) throws IOException {
     return withRecovery(frame.pack(), () -> readOnce(frame, into));
+  }
+
+  /** Null unless the packs that were opened so far can be downloaded ahead. */
+  @Nullable FramePrefetch prefetch(Collection<FrameId> frames) {
+    synchronized (open) {
+      return open.values().stream().anyMatch(Blob::canPrefetch)
+          ? new FramePrefetch(this, bases, frames)
+          : null;
+    }
   }
 
   /** Records that a pack appears to be damaged. */
@@ -125,7 +135,7 @@ public final class PackReader implements AutoCloseable {
     Blob blob;
     try {
       blob = opening.open(PackLayout.key(pack));
-    } catch (NoSuchFileException | StoreException e) {
+    } catch (NoSuchFileException | StoreException | UnreadableException e) {
       return false;
     }
     if (blob == null) {
@@ -319,14 +329,21 @@ public final class PackReader implements AutoCloseable {
     }
   }
 
-  private Blob blob(PackId pack) throws IOException {
+  /** Opens a pack outside the lock, because that may take network requests. */
+  Blob blob(PackId pack) throws IOException {
     synchronized (open) {
       Blob known = open.get(pack);
       if (known != null) {
         return known;
       }
-      Blob opened = blobs.open(PackLayout.key(pack));
-      open.put(pack, opened);
+    }
+    Blob opened = blobs.open(PackLayout.key(pack));
+    synchronized (open) {
+      Blob other = open.putIfAbsent(pack, opened);
+      if (other != null) {
+        opened.close();
+        return other;
+      }
       withParity.remove(pack);
       closeEldest();
       return opened;

@@ -14,4 +14,7 @@ public interface PlaceSource {
    * @throws io.intarsia.store.error.DamagedException if damage hides the answer
    */
   List<Place> places(Fingerprint fingerprint) throws IOException;
+
+  /** Picks up the changes that others have made. */
+  default void refresh() throws IOException {}
 }

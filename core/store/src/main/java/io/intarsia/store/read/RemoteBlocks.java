@@ -59,7 +59,10 @@ public final class RemoteBlocks {
 
   /** Reads the first {@code length} stored bytes of a frame. */
   void read(Blob blob, FrameId frame, byte[] into, int length) throws IOException {
-    if (blob.isRemote() && covers(frame) && frame.offset() + length <= blob.size()) {
+    if (blob.isRemote()
+        && !blob.canPrefetch()
+        && covers(frame)
+        && frame.offset() + length <= blob.size()) {
       try {
         copy(blob, frame.offset(), into, length);
         return;

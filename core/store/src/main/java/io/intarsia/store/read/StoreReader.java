@@ -16,6 +16,7 @@ import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class StoreReader implements ChunkReader {
   private final FrameCache cache;
   private final Fingerprints fingerprints;
   private final @Nullable PackTables tables;
+  private volatile @Nullable FramePrefetch prefetch;
 
   public StoreReader(IndexPlaces places, PackReader packs, Fingerprints fingerprints) {
     this(
@@ -100,14 +102,23 @@ public final class StoreReader implements ChunkReader {
   }
 
   @Override
+  public void expectFrames(Collection<FrameId> frames) {
+    prefetch = packs.prefetch(frames);
+  }
+
+  @Override
   public byte[] readFrame(FrameId frame) throws IOException {
     byte[] plain = new byte[frame.plainLength()];
-    packs.read(frame, plain);
+    readFrame(frame, plain);
     return plain;
   }
 
   @Override
   public int readFrame(FrameId frame, byte[] into) throws IOException {
+    FramePrefetch ahead = prefetch;
+    if (ahead != null) {
+      ahead.reached(frame);
+    }
     return packs.read(frame, into);
   }
 

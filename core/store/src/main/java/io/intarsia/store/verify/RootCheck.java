@@ -69,6 +69,7 @@ public final class RootCheck {
         while (!todo.isEmpty() && check.pieces < end) {
           check.visit(reader, todo.pop()).stream().filter(visited::add).forEach(todo::push);
         }
+        reader.expectFrames(check.window.keySet());
         for (var frame : check.window.entrySet()) {
           FrameId id = frame.getKey();
           Map<Fingerprint, Place> chunks = frame.getValue();

@@ -48,7 +48,7 @@ public final class ManifestCopies {
    */
   public static void save(Workspace workspace, Fingerprint manifest) {
     try {
-      if (workspace.isWritable() && ServiceFiles.read(workspace, name(manifest)) == null) {
+      if (isWritable(workspace) && ServiceFiles.read(workspace, name(manifest)) == null) {
         write(workspace, manifest);
       }
     } catch (IOException e) {
@@ -56,9 +56,13 @@ public final class ManifestCopies {
     }
   }
 
+  private static boolean isWritable(Workspace workspace) {
+    return workspace.isWritable() && !workspace.location().isMirror();
+  }
+
   /** Adds the missing copies of these versions, if the store can be written. */
   public static void addMissing(Workspace workspace, List<Root> roots) throws IOException {
-    if (!workspace.isWritable()) {
+    if (!isWritable(workspace)) {
       return;
     }
     Set<String> present = new HashSet<>(ServiceFiles.list(workspace, FOLDER));

@@ -5,6 +5,7 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -74,7 +75,8 @@ final class RenewedReader implements ChunkReader {
 
   /** Whether reading a pack means downloading it. */
   boolean isCluster() {
-    return generation.workspace.location().host() != null;
+    StoreLocation location = generation.workspace.location();
+    return location.host() != null || location.isMirror();
   }
 
   /** Drops the cached frames of packs that gc has deleted on another host. */

@@ -203,10 +203,11 @@ final class RecoveringCatalog {
     return rebuilt;
   }
 
-  /** Rolls the catalog back if a shared store was restored from a backup. */
+  /** Rolls the catalog back if a shared store was restored from a backup, or a mirror replaced. */
   private void rollBackIfRestored(Catalog opened) throws IOException {
     RestoredStore restored = new RestoredStore(location, storeCatalog, opened, records());
-    if (location.host() != null && writable.getAsBoolean() && restored.isBehindCatalog()) {
+    boolean mayGoBack = location.host() != null || location.isMirror();
+    if (mayGoBack && writable.getAsBoolean() && restored.isBehindCatalog()) {
       // unavailable to a node without its database, which temporarily sees fewer records
       try (Coordination.Held held = location.coordination().tryLock(Coordination.Lock.COMMIT)) {
         if (held != null) {

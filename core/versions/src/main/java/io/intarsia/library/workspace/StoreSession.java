@@ -106,7 +106,7 @@ final class StoreSession {
       store = null;
       facts = null;
       ended.close();
-      if (writable.getAsBoolean()) {
+      if (writable.getAsBoolean() && !location.isMirror()) {
         deleteCondemned();
       }
     }

@@ -7,9 +7,12 @@ import io.intarsia.backup.take.ImageName;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.repair.MirrorAccess;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
@@ -67,14 +70,23 @@ record KnownVms(
         library.versions(image.name()).stream().filter(this::isInRange).toList();
     List<KnownVm> found = new ArrayList<>();
     VersionSummary unreadable = null;
+    boolean isMirror = library instanceof MirrorAccess local && local.isMirror();
     for (VersionSummary version :
         versions.reversed().stream().limit(isLikely ? MAX_VERSIONS : 1).toList()) {
+      if (isMirror && listed.size() <= 1 && found.stream().anyMatch(vm -> vm.matches(word))) {
+        break; // each older version would take several downloads
+      }
       Xml domain;
       try {
         domain = definition(version);
       } catch (InterruptedIOException e) {
         throw e;
       } catch (IOException e) {
+        if (isMirror
+            && isLikely
+            && !(e instanceof StoreException || e instanceof DamagedVersionException)) {
+          throw e; // an outage or an archived pack, not damage
+        }
         unreadable = unreadable == null ? version : unreadable;
         continue;
       }

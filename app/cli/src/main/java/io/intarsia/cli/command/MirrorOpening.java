@@ -1,0 +1,122 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.MirrorAddress;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostPackage;
+import io.intarsia.mirror.Rclone;
+import io.intarsia.mirror.RcloneReader;
+import io.intarsia.mirror.Remote;
+import io.intarsia.mirror.read.DirectorySource;
+import io.intarsia.mirror.read.MirrorLocation;
+import io.intarsia.mirror.read.MirrorSource;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.blob.Blobs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Opens mirrors in place, and chooses the directories for their local state. */
+final class MirrorOpening {
+  /** These commands serve disks, and a guest survives a long wait better than an I/O error. */
+  private static final Set<String> SERVERS = Set.of("nbd", "run", "start");
+
+  private static final Duration SERVER_TIMEOUT = Duration.ofHours(24);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /** The variables through which rclone finds its configuration, credentials and network. */
+  private static final Pattern VARIABLES =
+      Pattern.compile(
+          "(RCLONE|AWS|AZURE|GOOGLE|OS|OCI|SSL_CERT)_.*|(?i:(https?|no)_proxy)|HOME|PATH|XDG_CONFIG_HOME|SSH_AUTH_SOCK");
+
+  private MirrorOpening() {}
+
+  static MirrorLocation open(MirrorAddress address, Intarsia program) throws IOException {
+    Path state = namedState(address);
+    String path =
+        state == null
+            ? address.text()
+            : Files.readString(state.resolve(MirrorAddress.FILE)).strip();
+    Map<String, String> environment = program.streams().environment();
+    return MirrorLocation.open(
+        source(path, environment),
+        id ->
+            state == null
+                ? stateDirectory(path, id, environment)
+                : requireSameStore(state, path, id),
+        SERVERS.contains(program.running().getCommandName()) ? SERVER_TIMEOUT : TIMEOUT,
+        program::note);
+  }
+
+  /** Null unless the address is a state directory, rather than the mirror itself. */
+  private static @Nullable Path namedState(MirrorAddress address) {
+    Path directory = Path.of(address.text());
+    return address.isDirectory() && !Store.exists(directory) ? directory : null;
+  }
+
+  private static MirrorSource source(String path, Map<String, String> environment)
+      throws IOException {
+    if (Remote.isLocal(path)) {
+      return new DirectorySource(Path.of(path));
+    }
+    HostPackage.RCLONE.require("rclone");
+    return new RcloneReader(new Rclone(environment, Rclone.STALL), path);
+  }
+
+  /** Two mirrors of one store may differ in age, so each has its own catalog. */
+  private static Path stateDirectory(String path, String storeId, Map<String, String> environment) {
+    String name = Remote.isLocal(path) ? Remote.realPath(path).toString() : Remote.statusName(path);
+    String hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    String xdg = environment.getOrDefault("XDG_STATE_HOME", "");
+    Path base =
+        xdg.startsWith("/")
+            ? Path.of(xdg)
+            : Path.of(
+                environment.getOrDefault("HOME", System.getProperty("user.home")), ".local/state");
+    return base.toAbsolutePath()
+        .resolve("intarsia/mirrors/" + prefix(storeId) + hash.substring(0, 8));
+  }
+
+  private static String prefix(String storeId) {
+    return storeId.substring(0, 12) + "-";
+  }
+
+  private static Path requireSameStore(Path state, String path, String storeId)
+      throws LibraryException {
+    if (!String.valueOf(state.getFileName()).startsWith(prefix(storeId))) {
+      throw new LibraryException(
+          "%s belongs to another store than the one that is now mirrored in %s"
+              .formatted(state, new MirrorAddress(path)));
+    }
+    return state;
+  }
+
+  /**
+   * Lets a process that outlives this one open the mirror with {@code --store STATE}, which keeps
+   * credentials off its command line. Returns the variables that it needs.
+   */
+  static Map<String, String> handOver(
+      MirrorAddress address, Path state, Map<String, String> environment) throws IOException {
+    if (namedState(address) == null) {
+      Blobs.write(
+          StoreLocation.of(state).blobs(UUID.randomUUID().toString()),
+          MirrorAddress.FILE,
+          (address.text() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.keySet().removeIf(VARIABLES.asMatchPredicate().negate());
+    variables.computeIfPresent(
+        "RCLONE_CONFIG",
+        (_, file) -> file.isEmpty() ? file : Path.of(file).toAbsolutePath().toString());
+    return variables;
+  }
+}

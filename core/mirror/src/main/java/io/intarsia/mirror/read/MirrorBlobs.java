@@ -1,0 +1,134 @@
+package io.intarsia.mirror.read;
+
+import io.intarsia.store.StoreFile;
+import io.intarsia.store.blob.Blob;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.blob.MemoryBlob;
+import io.intarsia.store.error.ReadOnlyStoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a store whose mirrored part is read from a mirror and cannot be changed.
+ * Thread-safe.
+ *
+ * @param local holds the files that are never mirrored, such as search indexes
+ * @param scratch holds the service files that reading updates, such as the time of the last
+ *     verification, until the process ends
+ */
+record MirrorBlobs(
+    MirrorClient client, MetadataFiles metadata, DataFiles data, BlobStore local, BlobStore scratch)
+    implements BlobStore {
+  private static final String SERVICE = StoreFile.SERVICE.folder();
+  private static final List<String> NAMES = StoreFile.mirroredNames();
+  private static final List<String> FOLDERS = StoreFile.mirroredFolders();
+
+  private static boolean isMirrored(String path) {
+    return NAMES.contains(path) || FOLDERS.stream().anyMatch(path::startsWith);
+  }
+
+  /** Where this host has a file; null if it is the mirror's. */
+  private @Nullable BlobStore holder(String key) throws IOException {
+    if (!isMirrored(key)) {
+      return local;
+    }
+    return scratch.exists(key) ? scratch : null;
+  }
+
+  private BlobStore writable(String key) throws ReadOnlyStoreException {
+    if (isMirrored(key)) {
+      throw ReadOnlyStoreException.ofMirror(client.source().toString());
+    }
+    return local;
+  }
+
+  @Override
+  public Blob open(String key) throws IOException {
+    BlobStore holder = holder(key);
+    if (holder != null) {
+      return holder.open(key);
+    }
+    return MirrorListing.isData(key)
+        ? data.open(key, false)
+        : new MemoryBlob(key, metadata.read(key));
+  }
+
+  @Override
+  public @Nullable Blob openAnew(String key) throws IOException {
+    return MirrorListing.isData(key) ? data.open(key, true) : null;
+  }
+
+  @Override
+  public boolean exists(String key) throws IOException {
+    BlobStore holder = holder(key);
+    return holder == null ? client.exists(key) : holder.exists(key);
+  }
+
+  @Override
+  public long size(String key) throws IOException {
+    BlobStore holder = holder(key);
+    return holder == null ? client.require(key).size() : holder.size(key);
+  }
+
+  @Override
+  public long stamp(String key) throws IOException {
+    BlobStore holder = holder(key);
+    return holder == null ? (long) client.require(key).hashCode() << 1 | 1 : holder.stamp(key);
+  }
+
+  @Override
+  public List<String> list(String prefix) throws IOException {
+    if (!isMirrored(prefix)) {
+      return local.list(prefix);
+    }
+    if (prefix.startsWith(SERVICE) && !MirrorListing.isData(prefix)) {
+      metadata.prefetch(prefix, _ -> true); // whoever lists them reads them
+    }
+    Set<String> keys = new TreeSet<>(client.list(prefix).keySet());
+    keys.addAll(scratch.list(prefix));
+    if (prefix.equals(StoreFile.SEGMENT.folder())) {
+      data.prefetchIndex();
+    }
+    return new ArrayList<>(keys);
+  }
+
+  @Override
+  public boolean replace(String key, long before, byte @Nullable [] bytes) throws IOException {
+    if (!key.startsWith(SERVICE) || bytes == null) {
+      return writable(key).replace(key, before, bytes);
+    }
+    return Blobs.stampIfPresent(this, key) == before
+        && scratch.replace(key, Blobs.stampIfPresent(scratch, key), bytes);
+  }
+
+  @Override
+  public BlobWriter create(String key) throws IOException {
+    return writable(key).create(key);
+  }
+
+  @Override
+  public BlobWriter createLosable(String key) throws IOException {
+    return writable(key).createLosable(key);
+  }
+
+  @Override
+  public BlobWriter restore(String key) throws IOException {
+    return writable(key).restore(key);
+  }
+
+  @Override
+  public void delete(String key) throws IOException {
+    writable(key).delete(key);
+  }
+
+  @Override
+  public void sync(String prefix) throws IOException {
+    local.sync(prefix);
+  }
+}

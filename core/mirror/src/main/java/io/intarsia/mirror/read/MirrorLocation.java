@@ -1,0 +1,199 @@
+package io.intarsia.mirror.read;
+
+import io.intarsia.cluster.cache.RangeCache;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.Reserve;
+import io.intarsia.store.StoreFile;
+import io.intarsia.store.StoreHeader;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.blob.MemoryBlobs;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.ReadOnlyStoreException;
+import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.session.Coordination;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/** A mirror as a read-only store. Its catalog, caches and live images are in a local directory. */
+public final class MirrorLocation implements StoreLocation, AutoCloseable {
+  private static final long MIN_CACHE_BYTES = 256L << 20;
+  private static final long MAX_CACHE_BYTES = 10L << 30;
+  private static final long RECORD_CACHE_BYTES = 1L << 30;
+
+  private final MirrorClient client;
+  private final MetadataFiles metadata;
+  private final String id;
+  private final StoreLocation local;
+  private final RangeCache cache;
+  private final DataFiles data;
+  private final BlobStore scratch = new MemoryBlobs();
+
+  /** Chooses the local directory for the store that a mirror turns out to hold. */
+  @FunctionalInterface
+  public interface StateDirectory {
+    Path of(String storeId) throws IOException;
+  }
+
+  /**
+   * Opens a mirror, and takes over its source.
+   *
+   * @param timeout how long a read waits for the end of an outage
+   */
+  public static MirrorLocation open(
+      MirrorSource source, StateDirectory state, Duration timeout, Consumer<String> warnings)
+      throws IOException {
+    MirrorClient client = null;
+    try {
+      client = new MirrorClient(source, new Retrying(timeout, warnings));
+      MirrorLocation location = new MirrorLocation(client, state);
+      if (!location.isComplete()) {
+        warnings.accept(
+            "the mirror %s is incomplete, so it may lack the newest versions: its first upload has not finished, or it has lost files"
+                .formatted(source));
+      }
+      return location;
+    } catch (IOException | RuntimeException e) {
+      if (client != null) {
+        client.close();
+      }
+      source.close();
+      throw e;
+    }
+  }
+
+  private MirrorLocation(MirrorClient client, StateDirectory state) throws IOException {
+    this.client = client;
+    this.metadata = new MetadataFiles(client);
+    metadata.prefetch("", file -> !file.contains("/"));
+    client.schedule(new FutureTask<>(() -> client.listing().below(StoreFile.SEGMENT.folder())));
+    this.id = readHeader(client, metadata).id();
+    Path directory = state.of(id);
+    for (String folder : List.of("sessions", "locks", "tmp")) {
+      Files.createDirectories(
+          directory.resolve(folder),
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+    this.local = StoreLocation.of(directory);
+    local.coordination().sweep(); // no gc cleans up after killed commands here
+    long freeBytes = Files.getFileStore(directory).getUsableSpace();
+    this.cache =
+        new RangeCache(
+            directory.resolve("cache/data"),
+            Math.clamp(freeBytes / 4, MIN_CACHE_BYTES, MAX_CACHE_BYTES));
+    this.data = new DataFiles(client, cache, true);
+    metadata.cacheRecordsIn(new RangeCache(directory.resolve("cache/records"), RECORD_CACHE_BYTES));
+  }
+
+  private static StoreHeader readHeader(MirrorClient client, MetadataFiles metadata)
+      throws IOException {
+    BlobStore headers = new MemoryBlobs();
+    for (String file : StoreFile.HEADER.names()) {
+      try {
+        Blobs.write(headers, file, metadata.read(file));
+      } catch (NoSuchFileException | DamagedException e) {
+        // The other file decides.
+      }
+    }
+    StoreHeader header = StoreHeader.stored(headers);
+    if (header == null) {
+      throw new LibraryException(
+          client.source()
+              + " is not a mirror, or its header is unreadable, damaged or from a later release");
+    }
+    return header;
+  }
+
+  /** Without this check, a mirror that has lost its last records would pass for an older one. */
+  private boolean isComplete() throws IOException {
+    String text;
+    try {
+      text =
+          new String(metadata.read(MirrorListing.LAST_RECORD), StandardCharsets.US_ASCII).strip();
+    } catch (NoSuchFileException | DamagedException e) {
+      return e instanceof NoSuchFileException; // a plain copy of a store has no such file
+    }
+    long last = text.matches("\\d{1,16}") ? Long.parseLong(text) : -1;
+    if (last > client.listing().lastRecord()) {
+      // Looking for the record catches up with an update that has just finished.
+      return Blobs.stampIfPresent(blobs(), RecordFile.key(last)) != BlobStore.ABSENT;
+    }
+    return last >= 0;
+  }
+
+  @Override
+  public boolean isMirror() {
+    return true;
+  }
+
+  @Override
+  public void prepare() throws IOException {
+    throw ReadOnlyStoreException.ofMirror(name());
+  }
+
+  @Override
+  public void requireOwn(String store) throws IOException {
+    if (!store.equals(id)) {
+      throw new LibraryException(name() + " has been replaced by the mirror of another store");
+    }
+  }
+
+  @Override
+  public boolean exists() {
+    return true;
+  }
+
+  @Override
+  public Coordination coordination() throws IOException {
+    return local.coordination();
+  }
+
+  @Override
+  public BlobStore blobs(String session) {
+    return new MirrorBlobs(client, metadata, data, local.blobs(session), scratch);
+  }
+
+  @Override
+  public BlobStore originals() {
+    return new MirrorBlobs(
+        client, metadata, new DataFiles(client, cache, false), local.blobs(), scratch);
+  }
+
+  @Override
+  public long storedBytes(String folder) throws IOException {
+    long bytes = client.list(folder).values().stream().mapToLong(MirrorSource.Listed::size).sum();
+    for (String below : MirrorSource.DATA_FOLDERS) {
+      bytes += below.startsWith(folder) && !below.equals(folder) ? storedBytes(below) : 0;
+    }
+    return bytes;
+  }
+
+  @Override
+  public Reserve reserve() {
+    return local.reserve();
+  }
+
+  @Override
+  public Path directory() {
+    return local.directory();
+  }
+
+  @Override
+  public String name() {
+    return client.source().toString();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

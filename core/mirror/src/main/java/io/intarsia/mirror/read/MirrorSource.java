@@ -1,0 +1,54 @@
+package io.intarsia.mirror.read;
+
+import io.intarsia.store.StoreFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Read access to the files of a mirror. Each call is one attempt. Its text is the name to show.
+ * Thread-safe.
+ */
+public interface MirrorSource extends AutoCloseable {
+  /** The folders of immutable files, which are listed only when they are needed. */
+  List<String> DATA_FOLDERS =
+      List.of(
+          StoreFile.PACK.folder(),
+          StoreFile.PARITY.folder(),
+          StoreFile.SEGMENT.folder(),
+          "service/manifests/");
+
+  /** A listed file; {@code time} tells apart the contents that a name has had, and may be empty. */
+  record Listed(long size, String time) {}
+
+  /** Lists the files outside {@link #DATA_FOLDERS}, by their paths. */
+  Map<String, Listed> listMetadata() throws IOException;
+
+  /** The sizes of all files below a folder, by the last parts of their paths. */
+  Map<String, Long> list(String folder) throws IOException;
+
+  /** Reads a range, or fewer bytes if the transfer ends early. */
+  byte[] read(String file, long position, int length) throws IOException;
+
+  /**
+   * Reads a whole file. If it no longer has this size, the call fails or returns another length.
+   */
+  byte[] readAll(String file, int size) throws IOException;
+
+  /**
+   * Throws the reason why a range of a listed file cannot be read; returns if it can be read now.
+   *
+   * @throws io.intarsia.store.error.UnreadableException if the file is damaged
+   * @throws ArchivedException if it must be thawed
+   */
+  void explainFailure(String file, long position, int length) throws IOException;
+
+  /** How many requests the storage accepts at once. */
+  int transfers();
+
+  /** Discards connections, and what they remember about files. */
+  default void reconnect() {}
+
+  @Override
+  default void close() {}
+}

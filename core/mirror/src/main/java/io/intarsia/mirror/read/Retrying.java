@@ -1,0 +1,84 @@
+package io.intarsia.mirror.read;
+
+import io.intarsia.bytes.DurationText;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.error.UnreadableException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Repeats requests while a mirror is unavailable, and reports the outage once. Thread-safe. */
+final class Retrying {
+  private static final long MAX_PAUSE_MILLIS = 10_000;
+
+  private final Duration timeout;
+  private final Consumer<String> warnings;
+  private final AtomicBoolean isReported = new AtomicBoolean();
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  Retrying(Duration timeout, Consumer<String> warnings) {
+    this.timeout = timeout;
+    this.warnings = warnings;
+  }
+
+  @FunctionalInterface
+  interface Attempt<T> {
+    /** Receives the number of earlier attempts. */
+    T run(int failures) throws IOException;
+  }
+
+  /**
+   * Makes at least three attempts, unless one shows what is wrong with the file itself. The final
+   * failure is never a {@code StoreException}, which callers would take for damage.
+   */
+  <T> T run(Attempt<T> attempt) throws IOException {
+    long start = System.nanoTime();
+    for (int failures = 0; ; failures++) {
+      try {
+        T result = attempt.run(failures);
+        if (failures > 0 && isReported.getAndSet(false)) {
+          warnings.accept("the mirror can be read again");
+        }
+        return result;
+      } catch (NoSuchFileException | EOFException | UnreadableException | ArchivedException e) {
+        throw e;
+      } catch (IOException e) {
+        pause(0);
+        if (failures < 2) {
+          continue;
+        }
+        if (System.nanoTime() - start >= timeout.toNanos()) {
+          throw new LibraryException(String.valueOf(e.getMessage()), e);
+        }
+        if (!isReported.getAndSet(true)) {
+          warnings.accept(e.getMessage() + "; retrying for up to " + DurationText.of(timeout));
+        }
+        pause(Math.min(MAX_PAUSE_MILLIS, 100L * failures * failures));
+      }
+    }
+  }
+
+  /** Throws if the thread was interrupted or the mirror closed. */
+  private void pause(long millis) throws IOException {
+    try {
+      if (closed.await(millis, TimeUnit.MILLISECONDS)) {
+        throw new ClosedChannelException();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClosedByInterruptException();
+    }
+  }
+
+  /** Ends all waits. */
+  void close() {
+    closed.countDown();
+  }
+}
