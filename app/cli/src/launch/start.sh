@@ -57,6 +57,12 @@ start() {
   if read -r _ memory_kib _ 2>/dev/null </proc/meminfo && [ "$memory_kib" -gt $((64 * 409600)) ]; then
     tuning="$tuning -XX:InitialRAMPercentage=$((409600 * 1000000 / memory_kib))e-4"
   fi
+  # The heap would reserve half of a limited address space, although the rest of the JVM needs nearly 3 GB of it.
+  # shellcheck disable=SC3045 # dash, bash and BusyBox all have -v
+  space_kib=$(ulimit -v)
+  case $space_kib in
+  [0-9]*) [ "$space_kib" -ge $((8 << 20)) ] || tuning="$tuning -XX:ErgoHeapSizeLimit=$((space_kib / 7))k" ;;
+  esac
   jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" $tuning \
     "-Dintarsia.demo=$app/demo.sh" "-Dintarsia.launcher=$launcher" io.intarsia.cli.Main "$@"
 }
