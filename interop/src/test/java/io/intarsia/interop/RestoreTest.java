@@ -123,6 +123,7 @@ class RestoreTest {
             <os><type arch='x86_64' machine='pc-q35-rhel99.0.0'>hvm</type></os>
             <cpu mode='custom' check='full'><model fallback='forbid'>Future-v9</model></cpu>
             <devices><emulator>/nowhere/qemu-kvm</emulator>
+            <interface type='user'><backend type='future'/></interface>
             <watchdog model='future'/><rng model='virtio'><backend model='builtin'/></rng>
             </devices></domain>
             """);
@@ -133,7 +134,12 @@ class RestoreTest {
     JsonNode restored = run(cli, "restore", "my web", "--copy=" + work, "--definition=" + foreign);
     libvirt.virsh("suspend", "my web");
     assertThat(restored.get("notes").toString())
-        .contains("pc-q35-rhel99.0.0", "Future-v9", "watchdog future", "/nowhere/qemu-kvm");
+        .contains(
+            "pc-q35-rhel99.0.0",
+            "Future-v9",
+            "watchdog future",
+            "interface user",
+            "/nowhere/qemu-kvm");
     assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
         .contains("pc-q35-", "host-model", "<rng");
     assertSame(work.resolve("my-web-vda.qcow2"), system);
