@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param canRename false for object stores, whose uploads are atomic instead
  * @param isBucket whether it is an object store, or a layer above one
+ * @param isShare the same for an SMB share
  * @param isDirectory whether it is a local directory, with no layer such as crypt above it
  * @param isLayered whether it wraps another remote, as crypt and chunker do
  * @param listedHash a checksum that comes with a listing, by rclone's name; null if there is none
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record Backend(
     boolean canRename,
     boolean isBucket,
+    boolean isShare,
     boolean isDirectory,
     boolean isLayered,
     @Nullable String listedHash) {
@@ -24,10 +26,12 @@ record Backend(
   /** Reads the output of {@code rclone backend features}. */
   static Backend of(Json description) {
     List<String> hashes = description.at("Hashes").elements().stream().map(Json::text).toList();
+    // rclone calls a share a bucket too, but it has real directories.
+    boolean isShare = has(description, "BucketBased") && has(description, "DirMove");
     return new Backend(
         has(description, "Move"),
-        // An SMB share is a "bucket" too, but has real directories.
-        has(description, "BucketBased") && !has(description, "DirMove"),
+        has(description, "BucketBased") && !isShare,
+        isShare,
         has(description, "IsLocal"),
         has(description, "UnWrap"),
         has(description, "SlowHash")
