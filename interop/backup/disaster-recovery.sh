@@ -1,5 +1,5 @@
 #!/bin/bash
-# disaster-recovery.sh: follows docs/guides/disaster-recovery.md. Backs up two VMs, pushes them over SSH, deletes the VMs and their store, and restores them from the copy.
+# disaster-recovery.sh: follows "From an off-site store" in docs/guides/disaster-recovery.md. Backs up two VMs, pushes them over SSH, deletes the VMs and their store, and restores them from the copy.
 # Each guest is a boot sector that prints its disk's second sector. One has a secret sealed in its TPM, and a cloud-init CD-ROM.
 # Needs root, libvirtd at qemu:///system, and the packages binutils, genisoimage, iproute2, openssh-server, python3, swtpm-tools and tpm2-tools.
 set -euo pipefail
@@ -133,7 +133,7 @@ rm -r host images ./*.console
 mkdir host
 unset INTARSIA_STORE INTARSIA_KEY_COMMAND
 
-echo "== Steps 2 to 5"
+echo "== The most urgent VM"
 new_ssh_key
 intarsia --store "$offsite" list
 intarsia --store "$offsite" versions $web
@@ -143,7 +143,7 @@ intarsia --store "$offsite" restore $web --copy images --trust
 has_booted $web
 cmp seed.iso "$(virsh -q domblklist $web | awk '$1 == "hdc" { print $2 }')"
 
-echo "== Steps 6 and 7"
+echo "== The local store, the other VM and the next backups"
 export INTARSIA_STORE=$work/host/store INTARSIA_KEY_COMMAND="cat $work/local.key"
 intarsia init --encrypt >/dev/null
 intarsia pull --all "$offsite"

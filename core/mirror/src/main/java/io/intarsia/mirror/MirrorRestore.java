@@ -306,7 +306,7 @@ public final class MirrorRestore {
     }
     if (missing > 0) {
       progress.note(
-          "the mirror is incomplete: it lacks %d of %d records. If you have another mirror, restore it into a scratch directory and run 'intarsia repair --from SCRATCH'; otherwise run 'intarsia repair' to use the other records"
+          "the mirror is incomplete: it lacks %d of %d records. If you have another mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia repair' to use the other records"
               .formatted(missing, last));
     }
     if (!isFinished && (lastRecord != null || last == 0)) {

@@ -205,8 +205,7 @@ final class MirrorUpdate {
   static LibraryException needsRepair(String file, String damage) {
     String advice =
         file.startsWith(RecordFile.PREFIX)
-            ? "if you have a mirror, restore it with 'intarsia --store SCRATCH mirror --restore REMOTE' and run"
-                + " 'intarsia repair --from SCRATCH'; otherwise run 'intarsia repair'"
+            ? "if you have a mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia repair'"
             : "run 'intarsia repair'";
     return new LibraryException(
         "the store is damaged (%s), so the mirror was left unchanged; %s"

@@ -310,7 +310,9 @@ public final class Remote {
   private List<String> command(String verb, List<String> options, String... arguments) {
     List<String> words = new ArrayList<>(List.of(verb));
     words.addAll(options);
-    if (backend != null && backend.isShare() && !rclone.variables().containsKey("RCLONE_CHECKERS")) {
+    if (backend != null
+        && backend.isShare()
+        && !rclone.variables().containsKey("RCLONE_CHECKERS")) {
       words.add("--checkers=4"); // desktop editions of Windows accept 20 connections
     }
     if (limit != RateLimit.NONE) {
