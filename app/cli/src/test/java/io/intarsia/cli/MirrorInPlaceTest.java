@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,7 @@ class MirrorInPlaceTest {
     environment.put("INTARSIA_KEY_COMMAND", "echo " + "01".repeat(32));
     environment.put("AWS_CA_BUNDLE", "");
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    // The password is 22 bytes in rclone's obscured form.
+    // Any Base64 text of more than 16 bytes is an obscured password.
     String config =
         "[vault]\ntype=crypt\npassword=%s\nremote=%s\n".formatted("A".repeat(30), mirror());
     environment.put(
@@ -202,7 +203,7 @@ class MirrorInPlaceTest {
       bucket.packClass = "DEEP_ARCHIVE";
       // Verification does not trust the cache.
       assertThat(run(1, "verify web --store " + bucket.remote()).err())
-          .contains("packs/", "thaw")
+          .contains("thaw packs/ and heal/")
           .doesNotContain("damaged", "hunter2");
     }
   }
@@ -326,6 +327,23 @@ class MirrorInPlaceTest {
             "--run",
             "qemu-io -f raw -c '" + request + "' \"$uri\" >/dev/null");
     assertThat(run.status()).as(run.err()).isZero();
+  }
+
+  @Test
+  void downloadsRecordsInParallel() throws IOException {
+    checkIn("web", random(1, 8192));
+    for (int i = 0; i < 7; i++) {
+      run(0, "describe web text" + i);
+    }
+    run(0, "mirror ~/mirror");
+    try (ReadOnlyBucket bucket = new ReadOnlyBucket(mirror())) {
+      bucket.recordReads = new CountDownLatch(8);
+      assertThat(run(0, "list --store " + bucket.remote()).text()).contains("text6");
+      assertThat(bucket.hasWaitedInVain).isFalse();
+      assertThat(bucket.requests)
+          .filteredOn(request -> request.startsWith("GET records/"))
+          .hasSize(8);
+    }
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -25,6 +27,11 @@ final class ReadOnlyBucket implements AutoCloseable {
   volatile String packError = "";
 
   volatile String packClass = "STANDARD";
+
+  /** Reads of records are answered once this many have arrived. */
+  volatile CountDownLatch recordReads = new CountDownLatch(0);
+
+  volatile boolean hasWaitedInVain;
 
   private final Path root;
   private final HttpServer server;
@@ -58,13 +65,26 @@ final class ReadOnlyBucket implements AutoCloseable {
         exchange.sendResponseHeaders(404, -1);
       } else if (exchange.getRequestMethod().equals("HEAD")) {
         exchange.getResponseHeaders().set("Content-Length", "" + Files.size(root.resolve(key)));
+        exchange.getResponseHeaders().set("x-amz-storage-class", storageClass(key));
         exchange.sendResponseHeaders(200, -1);
       } else if (key.startsWith("packs/") && !packError.isEmpty()) {
         send(exchange, 403, "<Error><Code>" + packError + "</Code></Error>");
       } else {
+        if (key.startsWith("records/")) {
+          recordReads.countDown();
+          if (!hasWaitedInVain && !recordReads.await(50, TimeUnit.SECONDS)) {
+            hasWaitedInVain = true;
+          }
+        }
         sendFile(exchange, Files.readAllBytes(root.resolve(key)));
       }
+    } catch (InterruptedException e) {
+      throw new IOException(e);
     }
+  }
+
+  private String storageClass(String key) {
+    return key.startsWith("packs/") ? packClass : "STANDARD";
   }
 
   private String list(String query) throws IOException {
@@ -84,7 +104,7 @@ final class ReadOnlyBucket implements AutoCloseable {
                           key,
                           Files.size(file),
                           Files.getLastModifiedTime(file),
-                          key.startsWith("packs/") ? packClass : "STANDARD"));
+                          storageClass(key)));
         }
       }
     }

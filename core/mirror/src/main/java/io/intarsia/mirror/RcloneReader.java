@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.RateLimit;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
@@ -102,7 +103,10 @@ public final class RcloneReader implements MirrorSource {
     Rclone.Outcome outcome = rclone.run(words, Progress.none());
     Map<String, Listed> files = new HashMap<>();
     if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
-      for (String line : named.checked(outcome, "list")) {
+      if (outcome.error() != null) {
+        throw failure(outcome, "list", "");
+      }
+      for (String line : outcome.lines()) {
         Matcher entry = ENTRY.matcher(line);
         if (entry.matches()) {
           files.put(
@@ -204,12 +208,34 @@ public final class RcloneReader implements MirrorSource {
           && delivers(file, position, length)) {
         throw new UnreadableException(file, new IOException(Remote.redacted(failure.error())));
       }
-      int slash = file.lastIndexOf('/') + 1;
-      if (remote.child(file.substring(0, slash)).archived(1).contains(file.substring(slash))) {
+      if (isArchived(file)) {
         throw new ArchivedException(toString(), file);
       }
     }
-    named.checked(failure, "read " + file + " from");
+    String hint =
+        remote.backend().isBucket()
+            ? "; if packs/ and heal/ are in an archive storage class, thaw them"
+            : "";
+    throw failure(failure, "read " + file + " from", hint);
+  }
+
+  /** For some S3 providers, newer versions of rclone report the class only as metadata. */
+  private boolean isArchived(String file) throws IOException {
+    int slash = file.lastIndexOf('/') + 1;
+    if (remote.child(file.substring(0, slash)).archived(1).contains(file.substring(slash))) {
+      return true;
+    }
+    Rclone.Outcome stat =
+        rclone.run(List.of("lsjson", "--stat", "--metadata", ALIAS + file), Progress.none());
+    return stat.error() == null
+        && Json.parse(String.join("\n", stat.lines()))
+            .text("Metadata/tier")
+            .matches("GLACIER|DEEP_ARCHIVE");
+  }
+
+  private LibraryException failure(Rclone.Outcome outcome, String action, String hint) {
+    String reason = Remote.redacted(String.valueOf(outcome.error())).replace(ALIAS, toString());
+    return new LibraryException("cannot %s %s: %s%s".formatted(action, this, reason, hint));
   }
 
   /** Whether a similar read works. {@link FailedReads} does the same with whole files. */

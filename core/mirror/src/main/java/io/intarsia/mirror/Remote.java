@@ -324,7 +324,7 @@ public final class Remote {
   }
 
   /** Returns the output of a command that has succeeded. */
-  List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
+  private List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
     if (outcome.error() != null) {
       throw failure(outcome, action);
     }

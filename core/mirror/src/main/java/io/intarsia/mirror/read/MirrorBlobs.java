@@ -10,6 +10,7 @@ import io.intarsia.store.error.ReadOnlyStoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ record MirrorBlobs(
   private static final String SERVICE = StoreFile.SERVICE.folder();
   private static final List<String> NAMES = StoreFile.mirroredNames();
   private static final List<String> FOLDERS = StoreFile.mirroredFolders();
+  private static final int FEW_SERVICE_FILES = 128;
+  private static final int SMALL_SERVICE_BYTES = 16 << 10;
 
   private static boolean isMirrored(String path) {
     return NAMES.contains(path) || FOLDERS.stream().anyMatch(path::startsWith);
@@ -89,6 +92,12 @@ record MirrorBlobs(
     }
     if (prefix.startsWith(SERVICE) && !MirrorListing.isData(prefix)) {
       metadata.prefetch(prefix, _ -> true); // whoever lists them reads them
+      Map<String, MirrorSource.Listed> all = client.list(SERVICE);
+      if (all.size() <= FEW_SERVICE_FILES) {
+        // A VM's status is spread over several folders.
+        metadata.prefetch(
+            SERVICE, file -> all.containsKey(file) && all.get(file).size() <= SMALL_SERVICE_BYTES);
+      }
     }
     Set<String> keys = new TreeSet<>(client.list(prefix).keySet());
     keys.addAll(scratch.list(prefix));

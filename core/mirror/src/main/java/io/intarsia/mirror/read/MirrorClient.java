@@ -194,6 +194,7 @@ final class MirrorClient implements AutoCloseable {
             source.reconnect();
             damaged.clear();
           }
+          current.below(StoreFile.SEGMENT.folder()); // the baseline of isIndexCurrent
           listing = current;
           listingFailure = null;
           missing.clear();

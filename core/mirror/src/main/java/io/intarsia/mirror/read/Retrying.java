@@ -58,7 +58,9 @@ final class Retrying {
           throw new LibraryException(String.valueOf(e.getMessage()), e);
         }
         if (!isReported.getAndSet(true)) {
-          warnings.accept(e.getMessage() + "; retrying for up to " + DurationText.of(timeout));
+          String limit =
+              timeout.toHours() > 1 ? timeout.toHours() + " hours" : DurationText.of(timeout);
+          warnings.accept(e.getMessage() + "; retrying for up to " + limit);
         }
         pause(Math.min(MAX_PAUSE_MILLIS, 100L * failures * failures));
       }

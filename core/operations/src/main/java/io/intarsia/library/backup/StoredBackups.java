@@ -90,7 +90,8 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
 
   @Override
   public List<BackupStatus> list() throws IOException {
-    return list(/* isBrief= */ false);
+    // In a mirror, the manifests would have to be downloaded, and may be archived.
+    return list(/* isBrief= */ workspaces.location().isMirror());
   }
 
   /** Like {@link #list()}, but may omit the missing listings, which cost a read for each VM. */
