@@ -25,28 +25,31 @@ class SmallHeapTest {
             + String.join("\" \"", words)
             + "\" --store store \"$@\"; }\n"
             + """
-                mkdir tree
-                echo hello >tree/greeting
-                for d in $(seq 400); do
-                  echo "$d d 755 0 0"
-                  seq -f "$d/%g s 777 0 0 ../greeting" 200
-                done >links
-                mksquashfs tree large -pf links -quiet
-                mksquashfs tree small -quiet
-                truncate -s 8M disk.raw
-                printf '1MiB,4MiB\\n5MiB,1MiB\\n' | sfdisk -q disk.raw
-                dd if=large of=disk.raw bs=1M seek=1 conv=notrunc
-                dd if=small of=disk.raw bs=1M seek=5 conv=notrunc
-                heap=100m
-                intarsia init
+            mkdir tree
+            echo hello >tree/greeting
+            for d in $(seq 400); do
+              echo "$d d 755 0 0"
+              seq -f "$d/%g s 777 0 0 ../greeting" 200
+            done >links
+            mksquashfs tree large -pf links -quiet
+            mksquashfs tree small -quiet
+            truncate -s 8M disk.raw
+            printf '1MiB,4MiB\\n5MiB,1MiB\\n' | sfdisk -q disk.raw
+            dd if=large of=disk.raw bs=1M seek=1 conv=notrunc
+            dd if=small of=disk.raw bs=1M seek=5 conv=notrunc
+            heap=100m
+            intarsia init
             intarsia checkin disk.raw a >checkin.out 2>&1
-                intarsia cat a:p2:/greeting >small.out
-                intarsia checkout a - | cmp - disk.raw
-                heap=128m
-                intarsia reindex a
-                intarsia cat a:p1:/400/200 >large.out
+            intarsia cat a:p2:/greeting >small.out
+            intarsia checkout a - | cmp - disk.raw
+            heap=128m
+            intarsia reindex a
+            heap=100m
+            intarsia reindex a >reindex.out 2>&1
+            intarsia cat a:p1:/400/200 >large.out
             """);
     assertThat(work.resolve("checkin.out")).content().contains("too many files");
+    assertThat(work.resolve("reindex.out")).content().contains("would lose its file listing");
     assertThat(work.resolve("small.out")).hasContent("hello");
     assertThat(work.resolve("large.out")).hasContent("hello");
   }

@@ -13,9 +13,11 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -93,6 +95,20 @@ class BackupPagesTest {
           .contains("1 with warnings, 0 succeeded", "href=\"/backups/web\"", ">backup</span> web@1")
           .containsPattern("sudo intarsia --store http\\S+ backup web");
       assertThat(root.page("/images")).contains("VM backup");
+    }
+  }
+
+  @Test
+  void warnsOfABackupWithoutAFileListing() throws Exception {
+    byte[] brokenXfs = Arrays.copyOf("XFSB".getBytes(StandardCharsets.US_ASCII), 1 << 20);
+    Run.good(home, "checkin", Files.write(home.resolve("disk.raw"), brokenXfs).toString(), "web");
+    library.backups().report(new BackupAttempt("web", WEB, "kvm1", "web", 2, null));
+
+    assertThat(Run.json(home, "backups").at("/0/missingListings/0/filesystem").asText()).isEqualTo("xfs");
+    try (PageVisitor root = new PageVisitor(library, ROOT)) {
+      for (String page : List.of("/backups", "/backups/web")) {
+        assertThat(root.page(page)).contains("no file listing for p0", "intarsia reindex web@2");
+      }
     }
   }
 
