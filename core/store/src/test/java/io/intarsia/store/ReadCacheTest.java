@@ -156,6 +156,19 @@ class ReadCacheTest {
   }
 
   @Test
+  void admitsNoFramesDuringTheExpectedPasses() throws IOException {
+    create(false);
+    FrameCache frames = new FrameCache(HEAP_BYTES, 3);
+    frames.useFiles();
+    ChunkReader reader = store.reader(frames);
+    for (int pass = 0; pass < 4; pass++) {
+      assertThat(files(CacheDirectory.NAME)).isEmpty();
+      for (Fingerprint name : chunks.keySet()) { read(reader, name); }
+    }
+    assertThat(files(CacheDirectory.NAME)).isNotEmpty();
+  }
+
+  @Test
   void admitsTheFramesOfAVmAtOnceAndOthersAtTheirSecondLoad() throws IOException {
     create(false);
     readAll(Access.WRITE, false);

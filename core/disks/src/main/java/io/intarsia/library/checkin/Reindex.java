@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -18,15 +19,18 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.progress.ReadProgress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.service.ManifestCopies;
+import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ChunkReader;
 import io.intarsia.store.InsertCounts;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.store.read.FrameCache;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,7 +45,9 @@ import org.jspecify.annotations.Nullable;
  * nothing more, the version is left as it is.
  */
 public final class Reindex {
-  private final Workspace workspace;
+  private static final long CACHE_BYTES = Budget.scaled(64 << 20);
+
+private final Workspace workspace;
   private final VersionFinder.Found found;
   private final Progress progress;
   private final long startNanos = System.nanoTime();
@@ -71,8 +77,7 @@ public final class Reindex {
 
   private CheckInResult reindexIfOutdated() throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
-    Planner planner = storedPlanner();
-    List<PlacePlan> surveyed = planner.survey();
+    Planner planner = storedPlanner(cachingReader()); List<PlacePlan> surveyed = planner.survey();
     ImagePlan plan = planner.plan().withSectorBytes(sectorBytes());
     PlacePlan failed = ReaderCheck.lostListing(image, surveyed, plan.places());
     if (failed != null) {
@@ -102,8 +107,7 @@ public final class Reindex {
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
   public void rebuild() throws IOException {
-    Planner planner = storedPlanner();
-    planner.survey();
+    Planner planner = storedPlanner(workspace.store().reader()); planner.survey();
     store(planner.plan().withSectorBytes(sectorBytes()), attachments(), /* keepIfComplete= */ true);
   }
 
@@ -133,11 +137,18 @@ public final class Reindex {
     }
   }
 
-  private Planner storedPlanner() throws IOException {
+  /** The inodes of a large directory are read in no order, from more frames than the heap holds. */
+  private ChunkReader cachingReader() throws IOException {
+    FrameCache frames = new FrameCache(CACHE_BYTES, DiskSession.TASK_PASSES);
+    frames.useFiles();
+    return workspace.store().reader(frames);
+  }
+
+  private Planner storedPlanner(ChunkReader reader) throws IOException {
     List<ByteSource> disks = new ArrayList<>();
     for (Fingerprint id : ImageManifest.get(workspace.objects(), found.manifest()).disks()) {
       StoredDisk disk = new StoredDisk(disks.size(), id, DiskManifest.get(workspace.objects(), id));
-      disks.add(disk.open(found.name() + " " + disk.name(), workspace.store().reader()));
+      disks.add(disk.open(found.name() + " " + disk.name(), reader));
     }
     return new Planner(disks, PlanOptions.exact());
   }

@@ -29,7 +29,7 @@ public final class FrameCache {
   private final Semaphore loadPermits = new Semaphore(MAX_LOADING);
   private final Map<FrameId, CompletableFuture<Boolean>> loading = new ConcurrentHashMap<>();
   private final ScratchBuffers buffers = new ScratchBuffers();
-  private final Admission admission = new Admission();
+  private final Admission admission;
   private final HeapFrames heap;
   private volatile boolean usesFiles;
   private volatile long loadedNanos = System.nanoTime() - COLD_NANOS;
@@ -38,7 +38,10 @@ public final class FrameCache {
   record Source(PackReader packs, @Nullable FrameFiles files) {}
 
   /** Takes the limit for the heap. */
-  public FrameCache(long maxBytes) {
+  public FrameCache(long maxBytes) { this(maxBytes, 1); }
+
+  /** For readers that pass over their frames several times, which does not justify a file. */
+  public FrameCache(long maxBytes, int expectedPasses) { this.admission = new Admission(expectedPasses);
     this.heap = new HeapFrames(maxBytes);
   }
 

@@ -35,8 +35,14 @@ public final class DiskSession {
   /** For all open disks of the process. The heap has only what the read cache does not take. */
   private static final FrameCache FRAMES = new FrameCache(Budget.baseHeap() / 4);
 
+  /**
+   * A check-in or reindexing returns to the stored metadata in each of its stages. Only frames that
+   * it loads more often are worth their space in the read cache.
+   */
+  public static final int TASK_PASSES = 6;
+
   /** A smaller cache for short tasks, which need the rest of the heap for their own work. */
-  private static final FrameCache TASK_FRAMES = new FrameCache(Budget.baseHeap() / 16);
+  private static final FrameCache TASK_FRAMES = new FrameCache(Budget.baseHeap() / 16, TASK_PASSES);
 
   private static int sessions;
 

@@ -7,16 +7,20 @@ import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Blocks, group descriptors and inodes of a file system by their numbers. */
 final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
+  private static final int MAX_PINNED_BYTES = 16 << 20;
   private static final int MAX_INODE_TABLES = 1 << 16;
 
   private final Superblock superblock;
   private final GroupLayout layout;
   private final PagedSource pages;
+  private final Map<Long, byte[]> pinned = new ConcurrentHashMap<>();
   private final MetadataChecksums checksums;
   private final WrongChecksums wrongChecksums = new WrongChecksums();
 
@@ -153,11 +157,20 @@ final class Volume extends AbstractVolume {
       throw malformed("inode table for inode " + number + " outside the file system");
     }
     byte[] bytes = new byte[superblock.inodeSize()];
-    pages.read(table * blockSize() + offset, bytes, 0, bytes.length);
+    byte[] block = pinned.isEmpty() ? null : pinned.get(table + offset / blockSize());
+ if (block == null) { pages.read(table * blockSize() + offset, bytes, 0, bytes.length); } else { System.arraycopy(block, (int) (offset % blockSize()), bytes, 0, bytes.length); }
     RawInode inode = RawInode.parse(number, bytes, superblock);
     verifyChecksum(inode);
     lastInode = inode;
     return inode;
+  }
+
+  /**
+   * Keeps a copy of a block of inodes that will be needed again, if there is room. On a stored disk,
+   * reading it again may decompress a whole frame.
+   */
+  void pinInodes(long block, byte[] bytes) {
+    if (pinned.size() < MAX_PINNED_BYTES / bytes.length) { pinned.put(block, bytes.clone()); }
   }
 
   private void verifyChecksum(RawInode inode) {

@@ -7,6 +7,8 @@ import static io.intarsia.formats.filesystem.xfs.XfsLayout.INODES_PER_CHUNK;
 
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.BinarySearch;
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
@@ -44,12 +46,29 @@ final class XfsInodeTable implements InodeTable {
     this.before = before;
     this.changed = changed;
     this.chunks = InodeChunk.all(now);
-    this.oldChunks = InodeChunk.all(before);
+    this.oldChunks = InodeChunk.all(earlierTrees());
     this.inodeSize = now.superblock().inodeSize();
     byte[] superblock = now.groupSector(0, 0);
     Arrays.stream(SB_INTERNAL_INODES).forEach(at -> nameless.add(BigEndian.i64(superblock, at)));
     nameless.add(now.superblock().rootInode());
     compare();
+  }
+
+  /**
+   * The earlier state, whose unchanged blocks come from the current one. The B+trees are spread over
+   * all inodes, so on a stored disk each of their blocks would cost the decompression of a frame.
+   */
+  private Volume earlierTrees() {
+    ByteSource source = new ForwardingSource(before.source()) {
+      @Override
+      public void read(long offset, byte[] target, int at, int length) throws IOException {
+        Volume from = changed.overlaps(offset, offset + length) ? before : now;
+        from.source().read(offset, target, at, length);
+      }
+    };
+    Volume volume = new Volume(source, before.superblock());
+    volume.loadOnlyBlocks();
+    return volume;
   }
 
   @Override
