@@ -104,7 +104,8 @@ class BackupPagesTest {
     Run.good(home, "checkin", Files.write(home.resolve("disk.raw"), brokenXfs).toString(), "web");
     library.backups().report(new BackupAttempt("web", WEB, "kvm1", "web", 2, null));
 
-    assertThat(Run.json(home, "backups").at("/0/missingListings/0/filesystem").asText()).isEqualTo("xfs");
+    assertThat(Run.json(home, "backups").at("/0/missingListings/0/filesystem").asString())
+        .isEqualTo("xfs");
     try (PageVisitor root = new PageVisitor(library, ROOT)) {
       for (String page : List.of("/backups", "/backups/web")) {
         assertThat(root.page(page)).contains("no file listing for p0", "intarsia reindex web@2");

@@ -81,6 +81,7 @@ public final class ReindexCommand extends LibraryCommand {
         image.isAbsent()
             ? reindexAll(library, allVersions(library))
             : List.of(library.reindex(image.get(), program.progress()));
+    results.forEach(result -> result.notes().forEach(program::note));
     program
         .output()
         .reportToJob(

@@ -163,7 +163,9 @@ class ReadCacheTest {
     ChunkReader reader = store.reader(frames);
     for (int pass = 0; pass < 4; pass++) {
       assertThat(files(CacheDirectory.NAME)).isEmpty();
-      for (Fingerprint name : chunks.keySet()) { read(reader, name); }
+      for (Fingerprint name : chunks.keySet()) {
+        read(reader, name);
+      }
     }
     assertThat(files(CacheDirectory.NAME)).isNotEmpty();
   }

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reindex {
   private static final long CACHE_BYTES = Budget.scaled(64 << 20);
 
-private final Workspace workspace;
+  private final Workspace workspace;
   private final VersionFinder.Found found;
   private final Progress progress;
   private final long startNanos = System.nanoTime();
@@ -77,7 +77,8 @@ private final Workspace workspace;
 
   private CheckInResult reindexIfOutdated() throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
-    Planner planner = storedPlanner(cachingReader()); List<PlacePlan> surveyed = planner.survey();
+    Planner planner = storedPlanner(cachingReader());
+    List<PlacePlan> surveyed = planner.survey();
     ImagePlan plan = planner.plan().withSectorBytes(sectorBytes());
     PlacePlan failed = ReaderCheck.lostListing(image, surveyed, plan.places());
     if (failed != null) {
@@ -107,7 +108,8 @@ private final Workspace workspace;
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
   public void rebuild() throws IOException {
-    Planner planner = storedPlanner(workspace.store().reader()); planner.survey();
+    Planner planner = storedPlanner(workspace.store().reader());
+    planner.survey();
     store(planner.plan().withSectorBytes(sectorBytes()), attachments(), /* keepIfComplete= */ true);
   }
 

@@ -25,7 +25,9 @@ final class Admission {
   private long missedBytes;
 
   /** Takes the number of times that a frame may be decompressed without being admitted. */
-  Admission(int expectedPasses) { this.expectedPasses = expectedPasses; }
+  Admission(int expectedPasses) {
+    this.expectedPasses = expectedPasses;
+  }
 
   /** Counts a VM until the result is run. */
   Runnable addVm(boolean isPrefetching) {
@@ -35,13 +37,13 @@ final class Admission {
   }
 
   /**
-   * Records a miss, and returns the reason to admit the frame, if any. A further miss counts only if
-   * the cache would have held the frame that long; otherwise a disk that does not fit would keep
+   * Records a miss, and returns the reason to admit the frame, if any. A further miss counts only
+   * if the cache would have held the frame that long; otherwise a disk that does not fit would keep
    * replacing the whole cache.
    */
   synchronized FrameFiles.@Nullable Reason miss(FrameId frame, boolean isAhead, long cacheBytes) {
     int misses = missed.merge(frame, 1, (count, _) -> Math.min(count, expectedPasses) + 1);
- if (misses > expectedPasses) {
+    if (misses > expectedPasses) {
       return FrameFiles.Reason.REPEATED;
     }
     missedBytes += misses == 1 ? frame.plainLength() : 0;

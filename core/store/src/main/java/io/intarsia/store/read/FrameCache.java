@@ -38,10 +38,13 @@ public final class FrameCache {
   record Source(PackReader packs, @Nullable FrameFiles files) {}
 
   /** Takes the limit for the heap. */
-  public FrameCache(long maxBytes) { this(maxBytes, 1); }
+  public FrameCache(long maxBytes) {
+    this(maxBytes, 1);
+  }
 
   /** For readers that pass over their frames several times, which does not justify a file. */
-  public FrameCache(long maxBytes, int expectedPasses) { this.admission = new Admission(expectedPasses);
+  public FrameCache(long maxBytes, int expectedPasses) {
+    this.admission = new Admission(expectedPasses);
     this.heap = new HeapFrames(maxBytes);
   }
 

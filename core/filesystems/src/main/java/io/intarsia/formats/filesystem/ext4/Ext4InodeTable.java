@@ -115,7 +115,8 @@ final class Ext4InodeTable implements InodeTable {
             long block = table + (number - first) * inodeSize - at;
             if (block != loaded[0]) {
               before.source().read(block, old, 0, old.length);
-              before.pinInodes(block / blockSize, old); loaded[0] = block;
+              before.pinInodes(block / blockSize, old);
+              loaded[0] = block;
             }
             if (!Arrays.equals(b, at, at + inodeSize, old, at, at + inodeSize)) {
               visitor.inode(number);

@@ -158,7 +158,11 @@ final class Volume extends AbstractVolume {
     }
     byte[] bytes = new byte[superblock.inodeSize()];
     byte[] block = pinned.isEmpty() ? null : pinned.get(table + offset / blockSize());
- if (block == null) { pages.read(table * blockSize() + offset, bytes, 0, bytes.length); } else { System.arraycopy(block, (int) (offset % blockSize()), bytes, 0, bytes.length); }
+    if (block == null) {
+      pages.read(table * blockSize() + offset, bytes, 0, bytes.length);
+    } else {
+      System.arraycopy(block, (int) (offset % blockSize()), bytes, 0, bytes.length);
+    }
     RawInode inode = RawInode.parse(number, bytes, superblock);
     verifyChecksum(inode);
     lastInode = inode;
@@ -166,11 +170,13 @@ final class Volume extends AbstractVolume {
   }
 
   /**
-   * Keeps a copy of a block of inodes that will be needed again, if there is room. On a stored disk,
-   * reading it again may decompress a whole frame.
+   * Keeps a copy of a block of inodes that will be needed again, if there is room. On a stored
+   * disk, reading it again may decompress a whole frame.
    */
   void pinInodes(long block, byte[] bytes) {
-    if (pinned.size() < MAX_PINNED_BYTES / bytes.length) { pinned.put(block, bytes.clone()); }
+    if (pinned.size() < MAX_PINNED_BYTES / bytes.length) {
+      pinned.put(block, bytes.clone());
+    }
   }
 
   private void verifyChecksum(RawInode inode) {

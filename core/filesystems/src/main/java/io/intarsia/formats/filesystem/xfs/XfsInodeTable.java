@@ -55,17 +55,19 @@ final class XfsInodeTable implements InodeTable {
   }
 
   /**
-   * The earlier state, whose unchanged blocks come from the current one. The B+trees are spread over
-   * all inodes, so on a stored disk each of their blocks would cost the decompression of a frame.
+   * The earlier state, whose unchanged blocks come from the current one. The B+trees are spread
+   * over all inodes, so on a stored disk each of their blocks would cost the decompression of a
+   * frame.
    */
   private Volume earlierTrees() {
-    ByteSource source = new ForwardingSource(before.source()) {
-      @Override
-      public void read(long offset, byte[] target, int at, int length) throws IOException {
-        Volume from = changed.overlaps(offset, offset + length) ? before : now;
-        from.source().read(offset, target, at, length);
-      }
-    };
+    ByteSource source =
+        new ForwardingSource(before.source()) {
+          @Override
+          public void read(long offset, byte[] target, int at, int length) throws IOException {
+            Volume from = changed.overlaps(offset, offset + length) ? before : now;
+            from.source().read(offset, target, at, length);
+          }
+        };
     Volume volume = new Volume(source, before.superblock());
     volume.loadOnlyBlocks();
     return volume;
