@@ -1,5 +1,6 @@
 #!/bin/bash
 # measure.sh DEBIAN.raw PART...: the measurements of mirror.sh, which runs this in its directory on a simulated host.
+# shellcheck disable=SC2317 # row calls the functions
 set -euo pipefail
 disk=$1 images=/var/lib/libvirt/images needed=$(<needed-bytes) status=0
 i() { "$INTARSIA_COMMAND" -q --key-file "$PWD/key" --store "reader:$BUCKET/$1" "${@:2}"; }
@@ -18,7 +19,7 @@ row() {
   millis=$(($(date +%s%3N) - start))
   read -r bytes requests writes < <(awk '/^[0-9]/ { b += $1; next } { r++ } !/^(GET|HEAD) / { w++ } END { printf "%.0f %d %d\n", b, r, w }' traffic)
   printf '| %s | %d ms | %.1f | %d | %.1f |\n' "$1" "$2" "${bytes}e-6" "$requests" "${millis}e-3"
-  require "no attempt to write" "writes == 0"
+  require "no attempt to write" "$writes == 0"
 }
 
 first_file() { i "$1" cat debian:/etc/os-release | grep ID=debian; }
