@@ -26,7 +26,9 @@ final class RequestHead {
         .append(access.proxyHeaders())
         .append("\r\n" + Protocol.VERSION_HEADER + ": " + Protocol.VERSION)
         .append("\r\n" + Protocol.WORKING_HEADER + ": 1");
-    if (operation == Operation.SOFTWARE || operation == Operation.SEARCH_PACKAGES) {
+    if (operation == Operation.SOFTWARE
+        || operation == Operation.QUICK_SOFTWARE
+        || operation == Operation.SEARCH_PACKAGES) {
       head.append("\r\n" + Protocol.MANAGERS_HEADER + ": ").append(Protocol.managers());
     }
     if (access.token() != null) {

@@ -121,7 +121,7 @@ final class Call {
           arguments[0] instanceof Boolean isDryRun && isDryRun
               ? work.run()
               : CommandRuns.record(library, "gc", "", work);
-      case SOFTWARE -> managers.filter((InstalledSoftware) work.run());
+      case SOFTWARE, QUICK_SOFTWARE -> managers.filter((InstalledSoftware) work.run());
       case VERIFY -> CommandRuns.record(library, "verify", "", work);
       case VERIFY_VERSION ->
           CommandRuns.record(library, "verify", String.valueOf(arguments[0]), work);
