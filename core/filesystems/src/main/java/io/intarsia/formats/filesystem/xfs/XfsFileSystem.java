@@ -18,7 +18,6 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Xattr;
-import io.intarsia.library.compare.EntryVisitor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
