@@ -41,8 +41,8 @@ final class CommitSocket implements AutoCloseable {
   static final String NAME = "socket";
   private static final String TEMPORARY_PREFIX = "intarsia-live";
 
-  /** The limit of a Unix socket address. */
-  private static final int MAX_PATH_BYTES = 107;
+  /** The JDK's limit for a Unix socket address, which is one byte below that of Linux. */
+  private static final int MAX_PATH_BYTES = 106;
 
   private static final long PAUSE_NANOS = 100_000_000;
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 public final class SocketFile {
   /** The kernel's limit, excluding the terminating zero. */
-  private static final int MAX_BYTES = 107;
+  private static final int MAX_BYTES = 106;
 
   private SocketFile() {}
 
