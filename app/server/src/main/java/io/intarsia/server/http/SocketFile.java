@@ -10,7 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 public final class SocketFile {
-  /** The kernel's limit, excluding the terminating zero. */
+  /** The JDK's limit, which is one byte below that of Linux. */
   private static final int MAX_BYTES = 106;
 
   private SocketFile() {}
