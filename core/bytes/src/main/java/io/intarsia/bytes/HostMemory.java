@@ -55,10 +55,13 @@ public final class HostMemory {
     for (Path group = Path.of(top.toString(), name);
         group != null && group.startsWith(top);
         group = group.getParent()) {
+      // Above memory.high, the kernel throttles every process in the group.
       long limit =
-          bytes(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED);
+          Math.min(bytes(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED), bytes(group.resolve("memory.high"), "", UNLIMITED));
       if (limit < UNLIMITED) {
-        long used = bytes(group.resolve("memory.stat"), isV2 ? "anon " : "total_rss ", 0);
+        Path usage = group.resolve("memory.stat");
+        // Shared memory, such as tmpfs or a guest's memfd, counts as cache but cannot be dropped.
+        long used = bytes(usage, isV2 ? "anon " : "total_rss ", 0) + bytes(usage, isV2 ? "shmem " : "total_shmem ", 0);
         available = Math.min(available, limit - used);
       }
     }

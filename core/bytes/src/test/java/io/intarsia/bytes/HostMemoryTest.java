@@ -44,6 +44,15 @@ class HostMemoryTest {
   }
 
   @Test
+  void theThrottlingLimitAndSharedMemoryCount() throws IOException {
+    write("proc/self/cgroup", "0::/");
+    write("sys/fs/cgroup/memory.max", "max");
+    write("sys/fs/cgroup/memory.high", "" + 12 * GIB);
+    write("sys/fs/cgroup/memory.stat", "anon " + 2 * GIB + "\nshmem " + 6 * GIB);
+    assertThat(capacity(200, 0)).isEqualTo(2);
+  }
+
+  @Test
   void aContainerWithCgroupV1SeesItsGroupAsTheRoot() throws IOException {
     write("proc/self/cgroup", "4:memory:/docker/abc\n0::/");
     write("sys/fs/cgroup/memory/memory.limit_in_bytes", "" + 10 * GIB);
