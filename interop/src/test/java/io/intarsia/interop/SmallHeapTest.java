@@ -42,6 +42,8 @@ class SmallHeapTest {
             intarsia checkin disk.raw a >checkin.out 2>&1
             intarsia cat a:p2:/greeting >small.out
             intarsia checkout a - | cmp - disk.raw
+            intarsia ls a:p1:/ >ls.out 2>&1 || true
+            intarsia reindex a >failed.out 2>&1 || echo "status $?" >>failed.out
             heap=128m
             intarsia reindex a
             heap=100m
@@ -49,6 +51,8 @@ class SmallHeapTest {
             intarsia cat a:p1:/400/200 >large.out
             """);
     assertThat(work.resolve("checkin.out")).content().contains("too many files");
+    assertThat(work.resolve("ls.out")).content().contains("intarsia reindex a@1");
+    assertThat(work.resolve("failed.out")).content().contains("still has no file listing for p1", "status 1");
     assertThat(work.resolve("reindex.out")).content().contains("would lose its file listing");
     assertThat(work.resolve("small.out")).hasContent("hello");
     assertThat(work.resolve("large.out")).hasContent("hello");

@@ -7,6 +7,8 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.checkin.Understood;
+import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -33,8 +35,9 @@ public final class ReindexCommand extends LibraryCommand {
         program,
         "reindex",
         "Rebuild the file listings of stored versions.",
-        "Run this command after upgrading to a release of Intarsia that can read more file systems. The contents"
-            + " of the disks do not change.");
+        "Run this command after upgrading to a release of Intarsia that can read more file systems, or to add a"
+            + " listing that was left out for lack of memory. The contents of the disks do not change.",
+        "The exit status is 1 if a listing is still missing for lack of memory.");
     modifiesStore();
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");
   }
@@ -82,6 +85,7 @@ public final class ReindexCommand extends LibraryCommand {
             ? reindexAll(library, allVersions(library))
             : List.of(library.reindex(image.get(), program.progress()));
     results.forEach(result -> result.notes().forEach(program::note));
+    boolean isComplete = !warnOfMissingListings(results);
     program
         .output()
         .reportToJob(
@@ -93,7 +97,23 @@ public final class ReindexCommand extends LibraryCommand {
             CheckInReport.text(text, result);
           }
         });
-    return ExitStatus.DONE;
+    return isComplete ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  /** Warns about each listing that did not fit in memory, and returns whether there was one. */
+  private boolean warnOfMissingListings(List<CheckInResult> results) {
+    boolean isMissing = false;
+    for (CheckInResult result : results) {
+      for (Understood place : result.understood()) {
+        if (place.problem() != null && TooLargeException.isReasonIn(place.problem())) {
+          program.note(
+              "%s@%s still has no file listing for %s; free some memory, or raise the limit of the container, service or Java heap"
+                  .formatted(result.image(), result.version(), place.place()));
+          isMissing = true;
+        }
+      }
+    }
+    return isMissing;
   }
 
   /** Skips versions that are removed concurrently. */

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
@@ -109,7 +110,7 @@ public final class UnexaminedParts {
     return List.copyOf(parts);
   }
 
-  /** Prints one warning for each reason, followed by the {@link #suggestGuestfish suggestion}. */
+  /** Prints one warning for each reason, followed by the {@link #suggestRemedy suggestion}. */
   public UnexaminedParts warn() throws IOException {
     Map<String, List<ImageReference>> versions = new LinkedHashMap<>();
     for (Unexamined part : parts) {
@@ -119,17 +120,20 @@ public final class UnexaminedParts {
       all.sort(Comparator.comparingInt(each -> Objects.requireNonNullElse(each.version(), 0)));
       program.note(PackagesReport.images(all) + ": " + message);
     });
-    suggestGuestfish();
+    suggestRemedy();
     return this;
   }
 
-  /** Prints a command that opens the last version with an unread part, if there is one. */
-  public void suggestGuestfish() throws IOException {
+  /** Prints a command that reads the last version with an unread part, if there is one. */
+  public void suggestRemedy() throws IOException {
     List<Unexamined> unread = parts.stream().filter(Unexamined::isUnread).toList();
     if (unread.isEmpty() || program.isRunByServer()) {
       return;
     }
     ImageReference version = unread.getLast().version();
+    if (TooLargeException.isReasonIn(unread.getLast().message())) {
+      program.hint("to add the file listing, run 'intarsia reindex " + version + "' with more memory");
+    }
     List<String> names =
         unread.stream()
             .filter(part -> part.version().equals(version))

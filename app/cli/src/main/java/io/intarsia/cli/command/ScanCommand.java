@@ -169,7 +169,7 @@ final class ScanCommand extends LibraryCommand {
     tally.report(library, "", program::note);
     read.unread().forEach(report::addGap);
     printResult(report::json, text -> report.text(text, versions.size() > 1));
-    unexamined.suggestGuestfish();
+    unexamined.suggestRemedy();
     return status(!report.isEmpty(), report.isComplete());
   }
 

@@ -72,7 +72,7 @@ record JobCheckIn(
       served.add(bytes);
       probedBytes.add(bytes.readBytes());
       bytes.limit(backup.limit());
-      String part = tracking.plan(disk) instanceof DiskPlan.Full ? "all" : "the changes";
+      String part = tracking.plan(disk) instanceof DiskPlan.Full ? "all" : "the changed blocks";
       backup.log().accept(disk.target() + ": reading " + part + " of " + SizeText.of(bytes.size()));
       disks.add(new GivenMachine.Disk(bytes, disk.sectorBytes(), changes(disk, bytes)));
     }

@@ -3,8 +3,16 @@ package io.intarsia.library.checkin.plan;
 import java.io.IOException;
 
 /** A file system has more inodes or extents than planning may hold in memory. */
-final class TooLargeException extends IOException {
+public final class TooLargeException extends IOException {
+  /** Stored versions contain this text, and {@link #isReasonIn} must keep recognizing it. */
+  private static final String REASON = "too many files or extents for the available memory";
+
   TooLargeException(String type) {
-    super(type + ": too many files or extents for the available memory; stored as blocks");
+    super(type + ": " + REASON + "; stored as blocks");
+  }
+
+  /** Whether a message about a partition says that memory was too short to list its files. */
+  public static boolean isReasonIn(String message) {
+    return message.contains(REASON);
   }
 }
