@@ -52,7 +52,9 @@ class SmallHeapTest {
             """);
     assertThat(work.resolve("checkin.out")).content().contains("too many files");
     assertThat(work.resolve("ls.out")).content().contains("intarsia reindex a@1");
-    assertThat(work.resolve("failed.out")).content().contains("still has no file listing for p1", "status 1");
+    assertThat(work.resolve("failed.out"))
+        .content()
+        .contains("still has no file listing for p1", "status 1");
     assertThat(work.resolve("reindex.out")).content().contains("would lose its file listing");
     assertThat(work.resolve("small.out")).hasContent("hello");
     assertThat(work.resolve("large.out")).hasContent("hello");

@@ -132,7 +132,8 @@ public final class UnexaminedParts {
     }
     ImageReference version = unread.getLast().version();
     if (TooLargeException.isReasonIn(unread.getLast().message())) {
-      program.hint("to add the file listing, run 'intarsia reindex " + version + "' with more memory");
+      program.hint(
+          "to add the file listing, run 'intarsia reindex " + version + "' with more memory");
     }
     List<String> names =
         unread.stream()

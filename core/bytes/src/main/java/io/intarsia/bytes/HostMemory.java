@@ -57,11 +57,15 @@ public final class HostMemory {
         group = group.getParent()) {
       // Above memory.high, the kernel throttles every process in the group.
       long limit =
-          Math.min(bytes(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED), bytes(group.resolve("memory.high"), "", UNLIMITED));
+          Math.min(
+              bytes(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED),
+              bytes(group.resolve("memory.high"), "", UNLIMITED));
       if (limit < UNLIMITED) {
         Path usage = group.resolve("memory.stat");
         // Shared memory, such as tmpfs or a guest's memfd, counts as cache but cannot be dropped.
-        long used = bytes(usage, isV2 ? "anon " : "total_rss ", 0) + bytes(usage, isV2 ? "shmem " : "total_shmem ", 0);
+        long used =
+            bytes(usage, isV2 ? "anon " : "total_rss ", 0)
+                + bytes(usage, isV2 ? "shmem " : "total_shmem ", 0);
         available = Math.min(available, limit - used);
       }
     }

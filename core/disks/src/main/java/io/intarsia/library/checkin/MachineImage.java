@@ -28,8 +28,7 @@ final class MachineImage implements DiskImage {
   /** Fewer changes need so little unchanged data that the store can supply it. */
   private static final int MIN_RANGES_TO_REREAD = 32;
 
-  /** For all disks together; enough for the metadata of about 70,000 files. */
-  private static final int CACHE_BYTES = Budget.scaled(48 << 20);
+  private static final int CACHE_BYTES = cacheBytes(Budget.baseHeap());
 
   private static final int PREFETCHERS = 4;
 
@@ -43,6 +42,14 @@ final class MachineImage implements DiskImage {
 
   private MachineImage(GivenMachine machine) {
     this.machine = machine;
+  }
+
+  /**
+   * The cache for all disks together, which at most holds the metadata of about 70,000 files. It
+   * comes out of the heap that the check-in itself does not need.
+   */
+  static int cacheBytes(long heapBytes) {
+    return Math.clamp((heapBytes - Budget.OPERATION_BYTES) / 6, 1 << 20, 48 << 20);
   }
 
   /** Opens the stored disks that the VM needs; fails if it is invalid or its base is forbidden. */
