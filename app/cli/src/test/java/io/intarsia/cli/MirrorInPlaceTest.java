@@ -182,6 +182,22 @@ class MirrorInPlaceTest {
   }
 
   @Test
+  void ignoresVariablesMeantForOtherUsesOfRclone() throws IOException {
+    environment.putAll(
+        Map.of(
+            "RCLONE_CSV", "true",
+            "RCLONE_METADATA_EXCLUDE", "mode=*",
+            "RCLONE_NAME_TRANSFORM", "uppercase",
+            "RCLONE_METRICS_ADDR", "127.0.0.1:-1",
+            "RCLONE_CERT", "/missing",
+            "RCLONE_USER", "someone",
+            "RCLONE_PRIVATE_REPOS", "true"));
+    byte[] disk = checkIn("web", random(1, 8192));
+    run(0, "mirror vault:");
+    assertHolds("vault:", "web", disk);
+  }
+
+  @Test
   void downloadsWhatAVersionNeedsOnce() throws IOException {
     byte[] disk = checkIn("web", random(1, 6 * MIB));
     checkIn("other", random(2, 3 * MIB));
@@ -270,7 +286,8 @@ class MirrorInPlaceTest {
 
     assertThat(assertHolds(remote, "web", disk).err()).contains("damage in the mirror", "parity");
     Files.delete(largest(mirror()));
-    assertThat(run(3, "verify web --store " + remote).text()).contains("packs/", "web@1");
+    assertThat(run(3, "verify web --store " + remote).text())
+        .contains("packs/", "web@1", "from another copy");
   }
 
   @Test

@@ -45,10 +45,17 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   private static final List<String> COUNTERS =
       List.of("bytes", "checks", "transfers", "deletes", "renames", "listed");
 
-  /** The user's settings that would hide the statistics, change the output, or skip files. */
+  /**
+   * The user's settings that would hide the statistics, change the output, skip or rename files, or
+   * configure a server. Several rclone processes run at once, and cannot share a port.
+   */
   private static final String IGNORED_VARIABLES =
       "RCLONE_(LOG_.*|SYSLOG|PROGRESS|QUIET|VERBOSE|INTERACTIVE|DRY_RUN|(MIN|MAX)_(AGE|SIZE)"
           + "|(EXCLUDE|INCLUDE|FILTER|FILES_FROM|IGNORE_EXISTING|UPDATE|BACKUP_DIR).*"
+          + "|HASH_FILTER|METADATA_(EXCLUDE|INCLUDE|FILTER).*|NAME_TRANSFORM|ERROR_ON_NO_TRANSFER"
+          + "|ABSOLUTE|CSV|SEPARATOR|TIME_FORMAT|DIR_SLASH|(DIRS|FILES)_ONLY"
+          + "|RC|(RC|METRICS)_.*|ADDR|BASEURL|CERT|KEY|CLIENT_CA"
+          + "|USER|USER_FROM_HEADER|PASS|HTPASSWD|PRIVATE_REPOS"
           + "|MAX_DEPTH|(COMPARE|COPY)_DEST|SUFFIX|IGNORE_SIZE|BASE64|OUTPUT_FILE|CHECKFILE)";
 
   /** A store is private to its owner, and so are its copies. */

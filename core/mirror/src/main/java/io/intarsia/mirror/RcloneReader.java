@@ -33,20 +33,8 @@ public final class RcloneReader implements MirrorSource {
   /** Stands for the user's path, whose parameters must not appear on command lines. */
   private static final String ALIAS = "intarsiamirror:";
 
-  /** The empty values override the user's variables for other rclone servers. */
   private static final List<String> SERVE =
-      List.of(
-          "serve",
-          "restic",
-          "--stdio",
-          "--append-only",
-          "--stats=0",
-          "--rc=false",
-          "--private-repos=false",
-          "--user=",
-          "--htpasswd=",
-          "--baseurl=",
-          ALIAS);
+      List.of("serve", "restic", "--stdio", "--append-only", "--stats=0", ALIAS);
 
   private static final Pattern ENTRY = Pattern.compile("([^;]*);(\\d{1,18});(.+)");
   private static final int MAX_LISTING_BYTES = 128 << 20;
@@ -219,7 +207,7 @@ public final class RcloneReader implements MirrorSource {
     throw failure(failure, "read " + file + " from", hint);
   }
 
-  /** For some S3 providers, newer versions of rclone report the class only as metadata. */
+  /** Through crypt, the class may be available only as metadata. */
   private boolean isArchived(String file) throws IOException {
     int slash = file.lastIndexOf('/') + 1;
     if (remote.child(file.substring(0, slash)).archived(1).contains(file.substring(slash))) {

@@ -27,10 +27,6 @@ public final class Remote {
   private static final Pattern ENTRY = Pattern.compile("(-?\\d{1,18});(.+)", Pattern.DOTALL);
   private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{32,})  (.+)");
 
-  /** The storage classes of S3, Azure and Oracle whose objects must be thawed to be read. */
-  private static final Pattern ARCHIVED =
-      Pattern.compile("(?i)(GLACIER|DEEP_ARCHIVE|ARCHIVE);(.+)");
-
   /** The parameters of a connection string, which may be credentials. */
   private static final Pattern PARAMETERS =
       Pattern.compile("^(:?[\\w. -]+),(?:[^:'\"]|'[^']*'|\"[^\"]*\")*+:");
@@ -125,13 +121,10 @@ public final class Remote {
 
   /** The files, down to a depth, that are in an archive storage class. */
   Set<String> archived(int depth) throws IOException {
-    return !backend().isBucket()
-        ? Set.of()
-        : checked(list("Tp", depth), "list").stream()
-            .map(ARCHIVED::matcher)
-            .filter(Matcher::matches)
-            .map(entry -> entry.group(2))
-            .collect(Collectors.toSet());
+    if (!backend().isBucket()) {
+      return Set.of();
+    }
+    return ArchivedFiles.find(checked(list("Tp", depth), "list"), rclone, path);
   }
 
   /**

@@ -75,6 +75,22 @@ class RemoteTest {
   }
 
   @Test
+  void findsArchivedFilesWhenListingsOmitTheClass() throws Exception {
+    String script =
+        """
+        case "$*" in
+          *features*) echo '{"Features":{"BucketBased":true}}' ;;
+          *lsf*) echo ';cold'; echo ';warm' ;;
+          *"restore-status s3:"*) echo '[{"Remote":"cold","StorageClass":"GLACIER"},
+            {"Remote":"warm","StorageClass":"STANDARD"}]' ;;
+          *) exit 1 ;;
+        esac
+        """;
+    assertThat(remote("s3:bucket", Rclone.STALL, script).archived(1)).containsExactly("cold");
+    assertThat(remote("b2:bucket", Rclone.STALL, script).archived(1)).isEmpty();
+  }
+
+  @Test
   void anSmbShareIsNotAnObjectStore() throws Exception {
     String share = "echo '{\"Features\":{\"BucketBased\":true,\"DirMove\":true}}'";
     assertThat(remote("smb:share", Rclone.STALL, share).backend().isBucket()).isFalse();

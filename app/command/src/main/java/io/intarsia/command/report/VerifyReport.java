@@ -75,7 +75,10 @@ public final class VerifyReport {
     Set<Kind> kinds = EnumSet.noneOf(Kind.class);
     damaged.stream().filter(damage -> !isHold(damage)).map(Damage::kind).forEach(kinds::add);
     List<String> advice = new ArrayList<>();
-    if (kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
+    // In a mirror, the verification of one version names the pack but not its lost chunks.
+    boolean packLostData =
+        damaged.stream().allMatch(each -> each.kind() == Kind.PACK && !each.versions().isEmpty());
+    if (packLostData || kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
       advice.add(
           "run 'intarsia repair --from STORE|FILE' to restore the lost data from another copy");
     } else if (kinds.contains(Kind.RECORD)) {
