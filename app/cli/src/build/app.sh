@@ -2,7 +2,7 @@
 # app.sh APP JAVA JAR...: assembles the directory APP, from which a launcher runs the program in these jars.
 #
 #   intarsia.jar, bouncycastle.jar  the program with its libraries
-#   native/                         the native libraries of SQLite and zstd, unpacked in advance
+#   native/                         the native libraries of SQLite and zstd, unpacked in advance, and the SHA-256 kernels if they compile
 #   jvm.options, start.sh, demo.sh  start-up options and scripts
 #   intarsia.aot                    the AOT cache (linked classes and method profiles) from a training run with JAVA
 #   cluster.aot                     the same, plus the S3 and PostgreSQL clients
@@ -44,6 +44,9 @@ library() {
 
 library "$sqlite" "org/sqlite/native/Linux/$(uname -m)" libsqlitejdbc.so
 library "$zstd" "linux/$(uname -m | sed 's/x86_64/amd64/')" libzstd-jni.so
+if [ "$(uname -m)" = x86_64 ]; then
+  sh "$home/core/bytes/src/main/c/compile.sh" "$app/native/libintarsia-sha256.so" || echo "no working C compiler: using the JDK's SHA-256"
+fi
 if [ ! -e "$app/intarsia.jar" ]; then
   merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcutil"
   merge "$app/intarsia.jar" "$@"

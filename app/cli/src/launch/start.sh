@@ -26,7 +26,7 @@ export MALLOC_ARENA_MAX=16
 jvm() {
   # SQLite's driver scans its temporary directory on every start, which in /tmp can take 70 ms.
   exec "$java" "@$app/jvm.options" "-Dorg.sqlite.lib.path=$app/native" "-Dorg.sqlite.tmpdir=$app/native" \
-    "-DZstdNativePath=$app/native/libzstd-jni.so" \
+    "-DZstdNativePath=$app/native/libzstd-jni.so" "-Dintarsia.sha256.library=$app/native/libintarsia-sha256.so" \
     -cp "$app/intarsia.jar:$app/bouncycastle.jar" "$@"
 }
 

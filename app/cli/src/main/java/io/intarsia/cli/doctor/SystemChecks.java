@@ -2,6 +2,7 @@ package io.intarsia.cli.doctor;
 
 import io.intarsia.backup.libvirt.Selinux;
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.sha256.Sha256Implementation;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.host.HostSystem;
@@ -20,13 +21,14 @@ final class SystemChecks {
   static Finding program() throws IOException {
     BuildInfo build = BuildInfo.read();
     return Finding.ok(
-        "intarsia %s (%s), Java %s, heap limit %s, %d worker threads"
+        "intarsia %s (%s), Java %s, heap limit %s, %d worker threads, SHA-256: %s"
             .formatted(
                 build.version(),
                 build.commit(),
                 Runtime.version(),
                 Sizes.text(Budget.maxHeap()),
-                Budget.threads()));
+                Budget.threads(),
+                Sha256Implementation.current().description()));
   }
 
   static Finding system() throws IOException {
