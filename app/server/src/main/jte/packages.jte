@@ -1,5 +1,6 @@
 @import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.packages.InstalledPackage
+@import io.intarsia.packages.OtherSystem
 @import io.intarsia.packages.InstalledSoftware
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
@@ -32,7 +33,7 @@
 <tbody>
 @for(InstalledPackage each : packages.items())
 <tr>
-<th scope="row" class="name">${Shown.name(each.name())}</th>
+<th scope="row" class="name">${Shown.name(each.name())}@if(each.otherSystem() != null) <span class="muted">in ${Shown.name(OtherSystem.label(each.otherSystem()))}</span>@endif</th>
 <td class="name">${Shown.name(each.version())}</td>
 <td>${Shown.name(each.architecture())}</td>
 <td>${each.manager()}</td>

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -462,5 +463,26 @@ class EditTest {
     Tool.run("e2fsck", "-fn", flushed);
     assertThat(Tool.run("dumpe2fs", "-h", flushed).text()).doesNotContain("needs_recovery");
     assertThat(cli.good("cat", "flushed@3:/etc/first")).isEqualTo("1".getBytes(UTF_8));
+  }
+
+  @Test
+  void refusesToGuessBetweenTwoSystems() {
+    Tool.script(
+        directory,
+        """
+        mkdir -p slot/etc slot/var; echo NAME=test >slot/etc/os-release
+        truncate -s 7M slots.raw; printf ',2M\\n,2M\\n,2M\\n' | sfdisk -q slots.raw
+        for n in 1 2; do
+          printf '%s\\n' "LABEL=slot$n / ext2" '/dev/disk/by-id/ata-X-part3 /var ext2' >slot/etc/fstab
+          mke2fs -qF -L slot$n -d slot -E offset=$(((2 * n - 1) << 20)) slots.raw 2M
+        done
+        mke2fs -qF -E offset=$((5 << 20)) slots.raw 2M
+        """);
+    cli.good("checkin", directory.resolve("slots.raw"), "slots");
+    assertThat(cli.run("edit", "slots", "--", "touch", "new").err()).contains("p1 or p2", "--part");
+    assertThat(cli.json("versions", "slots")).hasSize(1);
+    cli.good("edit", "slots", "--part", "p2", "--", "touch", "new", "var/new");
+    assertThat(cli.good("cat", "slots:p2:/new")).isEmpty();
+    assertThat(cli.good("cat", "slots:p3:/new")).isEmpty();
   }
 }

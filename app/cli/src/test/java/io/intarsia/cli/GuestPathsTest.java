@@ -13,6 +13,8 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.search.PathRanking;
+import io.intarsia.library.search.SearchQuery;
 import io.intarsia.live.LiveImages;
 import io.intarsia.nbd.LibraryExports;
 import java.io.IOException;
@@ -230,6 +232,29 @@ class GuestPathsTest {
     assertThat(text("cat", "gap:/excluded/vmlinuz")).isEqualTo("kernel");
     checkIn("unnamed", "", "", "vda", "vdc");
     assertThat(text("cat", "unnamed:/excluded/vmlinuz")).isEqualTo("kernel");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/srv/www/index, 1",
+    "/srv/www/*, 2",
+    "/home/an*, 1",
+    "/boot/efi/Loader, 1",
+    "/boot/www/index, 0"
+  })
+  void bothSearchesUseGuestPaths(String pattern, int count) throws IOException {
+    assertThat(
+            text("search", pattern, "--image", "web").lines().filter(line -> line.contains("web@")))
+        .hasSize(count);
+    SearchQuery query = new SearchQuery(pattern.getBytes(UTF_8), null, "web", false);
+    assertThat(library.searchPaths(query, _ -> 0, 9).total()).isEqualTo(count);
+  }
+
+  @Test
+  void ranksFilesByTheirGuestPaths() throws IOException {
+    SearchQuery query = new SearchQuery("index".getBytes(UTF_8), null, "web", false);
+    PathRanking inSrv = path -> new String(path, UTF_8).startsWith("/srv/") ? 0 : PathRanking.NONE;
+    assertThat(library.searchPaths(query, inSrv, 9).total()).isOne();
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param section group of packages, such as {@code database}, or null
  * @param licence as the package states it, or null
  * @param path of the file that says all this, in its file system
+ * @param otherSystem the system that it belongs to; null for {@link InstalledSoftware#system}
  */
 public record InstalledPackage(
     String manager,
@@ -24,7 +25,22 @@ public record InstalledPackage(
     @Nullable String sourceVersion,
     @Nullable String section,
     @Nullable String licence,
-    String path) {
+    String path,
+    @Nullable OtherSystem otherSystem) {
+
+  /** A package of the system that boots. */
+  public InstalledPackage(
+      String manager,
+      String name,
+      String version,
+      String architecture,
+      @Nullable String source,
+      @Nullable String sourceVersion,
+      @Nullable String section,
+      @Nullable String licence,
+      String path) {
+    this(manager, name, version, architecture, source, sourceVersion, section, licence, path, null);
+  }
 
   /** A package of which only the name and version are known. */
   public InstalledPackage(String manager, String name, String version) {
@@ -33,11 +49,39 @@ public record InstalledPackage(
 
   public InstalledPackage withLicence(@Nullable String other) {
     return new InstalledPackage(
-        manager, name, version, architecture, source, sourceVersion, section, other, path);
+        manager,
+        name,
+        version,
+        architecture,
+        source,
+        sourceVersion,
+        section,
+        other,
+        path,
+        otherSystem);
   }
 
   public InstalledPackage withPath(String other) {
     return new InstalledPackage(
-        manager, name, version, architecture, source, sourceVersion, section, licence, other);
+        manager,
+        name,
+        version,
+        architecture,
+        source,
+        sourceVersion,
+        section,
+        licence,
+        other,
+        otherSystem);
+  }
+
+  public InstalledPackage withSystem(OtherSystem other) {
+    return new InstalledPackage(
+        manager, name, version, architecture, source, sourceVersion, section, licence, path, other);
+  }
+
+  /** The path, which for another system begins with that system's partition and a colon. */
+  public String location() {
+    return otherSystem == null ? path : otherSystem.partition() + ":" + path;
   }
 }

@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
+import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.advisory.Advisory;
 import io.intarsia.packages.advisory.AdvisoryFiles;
 import java.io.IOException;
@@ -22,7 +23,8 @@ import java.util.TreeMap;
  */
 final class AdvisoryReport {
   private static final Comparator<Hit> ORDER =
-      Comparator.comparing((Hit hit) -> hit.software.name())
+      Comparator.comparing((Hit hit) -> OtherSystem.label(hit.software.otherSystem()))
+          .thenComparing(hit -> hit.software.name())
           .thenComparing(hit -> hit.software.version())
           .thenComparing(hit -> hit.software.manager())
           .thenComparing(hit -> hit.software.architecture())
@@ -68,20 +70,22 @@ final class AdvisoryReport {
 
   void json(JsonOutput json) {
     json.array();
-    hits.forEach((hit, images) ->
-        json.object()
-            .put("advisory", hit.advisory.id())
-            .put("aliases", hit.advisory.aliases())
-            .put("severity", hit.advisory.severity())
-            .put("summary", hit.advisory.summary())
-            .put("name", hit.software.name())
-            .put("version", hit.software.version())
-            .put("architecture", hit.software.architecture())
-            .put("manager", hit.software.manager())
-            .put("path", hit.software.path())
-            .put("fixed", hit.advisory.fixed())
-            .put("images", images.stream().map(ImageReference::toString).toList())
-            .endObject());
+    hits.forEach((hit, images) -> {
+      json.object()
+          .put("advisory", hit.advisory.id())
+          .put("aliases", hit.advisory.aliases())
+          .put("severity", hit.advisory.severity())
+          .put("summary", hit.advisory.summary())
+          .put("name", hit.software.name())
+          .put("version", hit.software.version())
+          .put("architecture", hit.software.architecture())
+          .put("manager", hit.software.manager())
+          .put("path", hit.software.path())
+          .put("fixed", hit.advisory.fixed())
+          .put("images", images.stream().map(ImageReference::toString).toList());
+      PackagesReport.addOtherSystem(json, hit.software);
+      json.endObject();
+    });
     gaps.forEach((gap, images) ->
         json.object()
             .put("advisory", "")
@@ -126,6 +130,8 @@ final class AdvisoryReport {
         .left("PACKAGE", hit -> hit.software.name())
         .left("INSTALLED", hit -> hit.software.version())
         .left("FIXED", hit -> hit.advisory.fixed())
+        .leftIfAny(
+            "OTHER SYSTEM", hit -> OtherSystem.label(hit.software.otherSystem()), hits.keySet())
         .left(
             withImages ? "IMAGES" : "",
             hit -> withImages ? PackagesReport.images(hits.getOrDefault(hit, List.of())) : "")

@@ -68,7 +68,10 @@ final class EditCommand extends DiskServingCommand {
               + " --OPTION={} is repeated for each disk, with its path. Use this for libguestfs tools, which need no"
               + " root and can edit untrusted, encrypted and Windows images.");
   private final Argument<String> part =
-      option("--part", "PART", "Mount only this partition or volume, such as p1.");
+      option(
+          "--part",
+          "PART",
+          "Mount only this partition or volume, such as p1. If it is unclear which system boots, this chooses one, with the file systems in its fstab.");
   private final Argument<String> target =
       option(
           "--as",

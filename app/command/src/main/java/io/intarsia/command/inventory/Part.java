@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record Part(VersionSummary version, String name) {
   /** Increment this when the rows for a given version change. */
-  static final int FORMAT = 2;
+  static final int FORMAT = 3;
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]+@[0-9]+-[0-9a-f]{16}\\.csv");
 

@@ -112,7 +112,7 @@ record PartWriter(
         each.sourceVersion(),
         each.section(),
         each.licence(),
-        each.path());
+        each.location());
   }
 
   private static void add(CsvTable table, Part part, String partition, ListedFile file)

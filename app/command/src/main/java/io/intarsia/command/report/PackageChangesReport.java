@@ -5,6 +5,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.compare.PackageComparison.Change;
 import io.intarsia.packages.InstalledPackage;
+import io.intarsia.packages.OtherSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +38,9 @@ public record PackageChangesReport(PackageComparison comparison) {
           .put("architecture", software.architecture())
           .put("manager", software.manager())
           .put("from", from == null ? null : from.version())
-          .put("to", to == null ? null : to.version())
-          .endObject();
+          .put("to", to == null ? null : to.version());
+      PackagesReport.addOtherSystem(json, software);
+      json.endObject();
     }
   }
 
@@ -68,6 +70,8 @@ public record PackageChangesReport(PackageComparison comparison) {
   }
 
   private static String[] row(String what, InstalledPackage each, String from, String to) {
-    return new String[] {what, each.manager(), each.name(), from, to};
+    String system =
+        each.otherSystem() == null ? "" : " (" + OtherSystem.label(each.otherSystem()) + ")";
+    return new String[] {what, each.manager(), each.name() + system, from, to};
   }
 }

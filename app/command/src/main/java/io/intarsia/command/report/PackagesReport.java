@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
+import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.VersionOrder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ import java.util.TreeMap;
 /** Lists each package once, with the versions that contain it. */
 public final class PackagesReport {
   private static final Comparator<Key> ORDER =
-      Comparator.comparing(Key::manager)
+      Comparator.comparing(Key::otherSystem)
+          .thenComparing(Key::manager)
           .thenComparing(Key::name)
           .thenComparing((a, b) -> VersionOrder.of(a.manager).compare(a.version, b.version))
           .thenComparing(Key::version)
@@ -26,7 +28,8 @@ public final class PackagesReport {
   private final boolean withImages;
   private final Map<Key, Installed> packages = new TreeMap<>(ORDER);
 
-  private record Key(String manager, String name, String version, String architecture) {}
+  private record Key(
+      String otherSystem, String manager, String name, String version, String architecture) {}
 
   /** The first occurrence of a package, and the versions of each image that contain it. */
   private record Installed(InstalledPackage first, Map<String, List<Integer>> versions) {}
@@ -44,7 +47,12 @@ public final class PackagesReport {
     List<Integer> versions =
         packages
             .computeIfAbsent(
-                new Key(each.manager(), each.name(), each.version(), each.architecture()),
+                new Key(
+                    OtherSystem.label(each.otherSystem()),
+                    each.manager(),
+                    each.name(),
+                    each.version(),
+                    each.architecture()),
                 _ -> new Installed(each, new TreeMap<>()))
             .versions
             .computeIfAbsent(image.name(), _ -> new ArrayList<>());
@@ -83,6 +91,7 @@ public final class PackagesReport {
         .put("section", software.section())
         .put("licence", software.licence())
         .put("path", software.path());
+    addOtherSystem(json, software);
     if (withImages) {
       json.array("images");
       each.versions.forEach(
@@ -92,6 +101,19 @@ public final class PackagesReport {
     return json;
   }
 
+  /** Adds a key to the open object if the package is not part of the system that boots. */
+  public static void addOtherSystem(JsonOutput json, InstalledPackage each) {
+    OtherSystem other = each.otherSystem();
+    if (other != null) {
+      json.object("otherSystem")
+          .put("partition", other.partition())
+          .put("id", other.system().id())
+          .put("name", other.system().name())
+          .put("release", other.system().release())
+          .endObject();
+    }
+  }
+
   public void text(TextOutput text) throws IOException {
     new Columns<Installed>()
         .left("MANAGER", each -> each.first.manager())
@@ -99,6 +121,8 @@ public final class PackagesReport {
         .left("VERSION", each -> each.first.version())
         .left("ARCH", each -> each.first.architecture())
         .left("SECTION", each -> each.first.section())
+        .leftIfAny(
+            "OTHER SYSTEM", each -> OtherSystem.label(each.first.otherSystem()), packages.values())
         .left(withImages ? "IMAGES" : "", each -> withImages ? images(each.versions) : "")
         .print(text, packages.values());
   }

@@ -5,10 +5,12 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.OperatingSystem;
+import io.intarsia.packages.OtherSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,14 @@ final class SoftwareReport {
       pair(text, width, "boot", system.boot());
       pair(text, width, "hostname", system.hostname());
     }
+    List<String> others =
+        software.packages().stream()
+            .map(InstalledPackage::otherSystem)
+            .filter(Objects::nonNull)
+            .map(OtherSystem::label)
+            .distinct()
+            .toList();
+    pair(text, width, "also has", String.join(", ", others));
     List<String> counts = new ArrayList<>();
     count(software).forEach((manager, count) -> counts.add(manager + " " + count));
     pair(text, width, "packages", String.join(", ", counts));

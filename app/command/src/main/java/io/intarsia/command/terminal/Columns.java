@@ -2,6 +2,7 @@ package io.intarsia.command.terminal;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -15,6 +16,11 @@ public final class Columns<T> {
 
   public Columns<T> left(String heading, Function<T, ? extends @Nullable Object> cell) {
     return add('l', heading, cell);
+  }
+
+  /** Adds a column unless it would be empty for all of these items. */
+  public Columns<T> leftIfAny(String heading, Function<T, String> cell, Collection<T> items) {
+    return items.stream().map(cell).allMatch(String::isEmpty) ? this : left(heading, cell);
   }
 
   public Columns<T> right(String heading, Function<T, ? extends @Nullable Object> cell) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * The package differences between two versions, matched by package manager and name. Package
+ * The package differences between two versions, matched by system, manager and name. Package
  * versions that the manager considers equal do not differ.
  *
  * @param added packages only in the second version
@@ -27,9 +27,11 @@ public record PackageComparison(
   /** A package in two versions. */
   public record Change(InstalledPackage from, InstalledPackage to) {}
 
-  private record Name(String manager, String name) implements Comparable<Name> {
+  private record Name(String partition, String manager, String name) implements Comparable<Name> {
     private static final Comparator<Name> ORDER =
-        Comparator.comparing(Name::manager).thenComparing(Name::name);
+        Comparator.comparing(Name::partition)
+            .thenComparing(Name::manager)
+            .thenComparing(Name::name);
 
     @Override
     public int compareTo(Name other) {
@@ -56,7 +58,9 @@ public record PackageComparison(
   }
 
   private static Sides sides(Map<Name, Sides> names, InstalledPackage each) {
-    return names.computeIfAbsent(new Name(each.manager(), each.name()), _ -> new Sides());
+    String partition = each.otherSystem() == null ? "" : each.otherSystem().partition();
+    return names.computeIfAbsent(
+        new Name(partition, each.manager(), each.name()), _ -> new Sides());
   }
 
   /** Node and Java programs often bundle the same library in many places. */

@@ -105,9 +105,13 @@ public final class FileSearch {
     Owners owners = new Owners(workspace.store().reader(), index, query.conditions().owner());
     Map<Long, Matches> byOwner = new HashMap<>();
     DerivedFacts facts = workspace.facts();
+    boolean needsMounts =
+        (glob != null && glob.matchesWholePath()) || query.conditions().owner() != null;
     for (VersionFinder.Found found : versions) {
       IndexedVersion version = index.version(found.manifest());
-      Long owner = version == null ? null : owners.in(version);
+      GuestMounts mounts =
+          needsMounts ? GuestMounts.of(workspace, facts, found.manifest()) : GuestMounts.NONE;
+      Long owner = version == null ? null : owners.in(version, mounts);
       if (version != null && owner != null) {
         Matches matches =
             byOwner.computeIfAbsent(
@@ -115,11 +119,8 @@ public final class FileSearch {
                 _ ->
                     new Matches(
                         index, new Matches.Condition(query, glob, contents, owner, _ -> true)));
-        GuestPaths paths =
-            glob != null && glob.matchesWholePath()
-                ? GuestPaths.of(glob, workspace, facts, found.manifest())
-                : null;
         for (IndexedVersion.Root root : version.roots()) {
+          GuestPaths paths = mounts.paths(root.partition());
           new Walk(found, root.partition(), paths, index, matches, lister).run(root.directory());
         }
       }
@@ -159,7 +160,7 @@ public final class FileSearch {
   private final class Walk {
     private final VersionFinder.Found version;
     private final String partition;
-    private final @Nullable GuestPaths paths;
+    private final GuestPaths paths;
     private final FileIndex index;
     private final Matches matches;
     private final FileLister lister;
@@ -168,7 +169,7 @@ public final class FileSearch {
     Walk(
         VersionFinder.Found version,
         String partition,
-        @Nullable GuestPaths paths,
+        GuestPaths paths,
         FileIndex index,
         Matches matches,
         FileLister lister) {
@@ -196,8 +197,7 @@ public final class FileSearch {
     }
 
     private void enter(byte[] path, int directory) throws IOException {
-      if (!matches.containsMatch(directory)
-          || (paths != null && !paths.mayBeBelow(partition, path))) {
+      if (!matches.containsMatch(directory) || !paths.mayBeBelow(glob, path)) {
         return;
       }
       for (Listing entries = index.list(directory); entries.hasNext(); ) {
@@ -210,7 +210,7 @@ public final class FileSearch {
     }
 
     private void hit(byte[] path, int entry) throws IOException {
-      if (paths == null || paths.matches(partition, path)) {
+      if (paths.matches(glob, path)) {
         int number = version.number();
         DirectoryEntry file = index.entry(entry);
         if (query.sha256() == null || query.sha256().equals(sha256(file))) {

@@ -16,18 +16,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the trees of many versions together, path by path. A directory that many versions share at
- * the same path is listed only once.
+ * the same path, and with the same mounts, is listed only once.
  */
 final class JointWalk {
   private final FileIndex index;
   private final Matches matches;
   private final @Nullable Glob glob;
-  private final Map<Integer, Holders> roots = new HashMap<>();
+  private final PathRanking ranking;
+  private final Map<Directory, Holders> roots = new HashMap<>();
+
+  /** A directory of the index, and the names of its file system in the guest. */
+  private record Directory(int number, GuestPaths paths) {}
 
   /** Receives each matching path once. */
   @FunctionalInterface
   interface Visitor {
-    void found(byte[] path, Holders holders);
+    void found(byte[] path, int rank, Holders holders);
   }
 
   /** The versions that have something at one path. */
@@ -63,27 +67,30 @@ final class JointWalk {
   private static final class Cursor {
     private final Listing listing;
     private final Holders holders;
+    private final GuestPaths paths;
     private int entry;
 
-    Cursor(Listing listing, Holders holders) {
+    Cursor(Listing listing, Holders holders, GuestPaths paths) {
       this.listing = listing;
       this.holders = holders;
+      this.paths = paths;
     }
   }
 
   /** A path, and the cursors of its directories by the name at which they are. */
   private record Level(byte[] path, TreeMap<byte[], List<Cursor>> cursors) {}
 
-  JointWalk(FileIndex index, Matches matches, @Nullable Glob glob) {
+  JointWalk(FileIndex index, Matches matches, @Nullable Glob glob, PathRanking ranking) {
     this.index = index;
     this.matches = matches;
     this.glob = glob;
+    this.ranking = ranking;
   }
 
   /** Adds a file system of a version. The caller numbers versions and roots, from 0. */
-  void addRoot(int version, int root, int directory) throws IOException {
+  void addRoot(int version, int root, int directory, GuestPaths paths) throws IOException {
     if (matches.containsMatch(directory)) {
-      Holders holders = roots.computeIfAbsent(directory, _ -> new Holders());
+      Holders holders = roots.computeIfAbsent(new Directory(directory, paths), _ -> new Holders());
       holders.versions.set(version);
       holders.firstRoot = Math.min(holders.firstRoot, root);
     }
@@ -105,13 +112,16 @@ final class JointWalk {
     }
   }
 
-  private void enter(ArrayDeque<Level> stack, byte[] path, Map<Integer, Holders> directories)
+  private void enter(ArrayDeque<Level> stack, byte[] path, Map<Directory, Holders> directories)
       throws IOException {
-    if (!directories.isEmpty() && (glob == null || glob.mayBeBelow(path))) {
-      List<Cursor> cursors = new ArrayList<>();
-      for (Map.Entry<Integer, Holders> each : directories.entrySet()) {
-        cursors.add(new Cursor(index.list(each.getKey()), each.getValue()));
+    List<Cursor> cursors = new ArrayList<>();
+    for (Map.Entry<Directory, Holders> each : directories.entrySet()) {
+      Directory directory = each.getKey();
+      if (directory.paths.mayBeBelow(glob, path)) {
+        cursors.add(new Cursor(index.list(directory.number), each.getValue(), directory.paths));
       }
+    }
+    if (!cursors.isEmpty()) {
       stack.push(new Level(path, new TreeMap<>(Arrays::compareUnsigned)));
       advance(stack.element(), cursors);
     }
@@ -136,22 +146,32 @@ final class JointWalk {
   }
 
   /** Reports a path if it matches, and returns the directories there that contain matches. */
-  private Map<Integer, Holders> visit(byte[] path, List<Cursor> cursors, Visitor visitor)
+  private Map<Directory, Holders> visit(byte[] path, List<Cursor> cursors, Visitor visitor)
       throws IOException {
     Holders hit = new Holders();
-    Map<Integer, Holders> below = new HashMap<>();
+    int best = Integer.MAX_VALUE;
+    Map<GuestPaths, Integer> ranks = new HashMap<>();
+    Map<Directory, Holders> below = new HashMap<>();
     for (Cursor cursor : cursors) {
       if (matches.has(cursor.entry)) {
-        hit.add(cursor.holders, cursor.entry);
+        int rank =
+            ranks.computeIfAbsent(
+                cursor.paths,
+                paths -> paths.matches(glob, path) ? paths.rank(ranking, path) : PathRanking.NONE);
+        if (rank != PathRanking.NONE) {
+          best = Math.min(best, rank);
+          hit.add(cursor.holders, cursor.entry);
+        }
       }
       if (matches.leadsToMatch(cursor.entry)) {
         below
-            .computeIfAbsent(index.child(cursor.entry), _ -> new Holders())
+            .computeIfAbsent(
+                new Directory(index.child(cursor.entry), cursor.paths), _ -> new Holders())
             .add(cursor.holders, cursor.entry);
       }
     }
-    if (hit.count() > 0 && (glob == null || !glob.matchesWholePath() || glob.matches(path))) {
-      visitor.found(path, hit);
+    if (hit.count() > 0) {
+      visitor.found(path, best, hit);
     }
     return below;
   }

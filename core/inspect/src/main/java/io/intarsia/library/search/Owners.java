@@ -9,7 +9,10 @@ import io.intarsia.store.ChunkReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +37,16 @@ final class Owners {
   }
 
   /** The number of the user, -1 for all; null if the version has no such user. */
-  @Nullable Long in(IndexedVersion version) throws IOException {
+  @Nullable Long in(IndexedVersion version, GuestMounts mounts) throws IOException {
     if (name == null) {
       return ALL;
     }
     if (name.matches("[0-9]{1,10}")) {
       return Long.valueOf(name);
     }
-    for (IndexedVersion.Root root : version.roots()) {
+    List<IndexedVersion.Root> roots = new ArrayList<>(version.roots());
+    roots.sort(Comparator.comparing(root -> !mounts.isRoot(root.partition())));
+    for (IndexedVersion.Root root : roots) {
       int etc = index.find(root.directory(), ETC);
       int file = etc < 0 || index.child(etc) < 0 ? -1 : index.find(index.child(etc), PASSWD);
       DirectoryEntry users = file < 0 ? null : index.entry(file);

@@ -1,5 +1,6 @@
 package io.intarsia.library.search;
 
+import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
@@ -74,29 +75,29 @@ public final class PathSearch {
     FingerprintSet unhashed = FileSearch.unhashedMatches(workspace, query, index, versions);
     Matches matches =
         new Matches(index, new Matches.Condition(query, glob, contents, -1, unhashed::contains));
-    JointWalk walk = new JointWalk(index, matches, glob);
+    JointWalk walk = new JointWalk(index, matches, glob, ranking);
+    DerivedFacts facts = workspace.facts();
     for (int i = 0; i < versions.size(); i++) {
       VersionFinder.Found found = versions.get(i);
       IndexedVersion version = index.version(found.manifest());
       if (version != null) {
+        GuestMounts mounts =
+            glob == null ? GuestMounts.NONE : GuestMounts.of(workspace, facts, found.manifest());
         for (IndexedVersion.Root root : version.roots()) {
-          walk.addRoot(i, roots.size(), root.directory());
+          walk.addRoot(i, roots.size(), root.directory(), mounts.paths(root.partition()));
           roots.add(new Root(found, root.partition()));
         }
       }
     }
+    facts.save();
     walk.run(this::consider);
   }
 
-  private void consider(byte[] path, JointWalk.Holders holders) {
-    int rank = ranking.rank(path);
-    if (rank != PathRanking.NONE) {
-      total++;
-      best.add(
-          new Candidate(rank, holders.count(), path, holders.firstRoot(), holders.firstEntry()));
-      if (best.size() > limit) {
-        best.pollLast();
-      }
+  private void consider(byte[] path, int rank, JointWalk.Holders holders) {
+    total++;
+    best.add(new Candidate(rank, holders.count(), path, holders.firstRoot(), holders.firstEntry()));
+    if (best.size() > limit) {
+      best.pollLast();
     }
   }
 

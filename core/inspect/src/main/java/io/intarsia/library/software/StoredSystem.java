@@ -2,22 +2,28 @@ package io.intarsia.library.software;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.MountedSystem;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
+import io.intarsia.library.view.StoredFileSystems.Named;
+import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.SystemRoot;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
+import io.intarsia.packages.reader.SoftwareReader.Source;
 import io.intarsia.packages.system.BootMethod;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the system in a stored image for the package readers. */
@@ -36,23 +42,44 @@ final class StoredSystem {
   }
 
   /**
-   * The system's files from its root on, where a file system is the root; then those of each other
-   * file system, which may hold another system.
+   * The system that boots, the other systems, and the remaining file systems. A file system that
+   * several systems mount belongs to the first.
    */
-  List<SystemTree> trees() throws IOException {
-    List<SystemTree> trees = new ArrayList<>();
-    MountedSystem system =
-        ContentSource.optional(() -> MountedSystem.of(reader, image, fileSystems, true));
-    if (system != null) {
-      trees.add(path -> file(() -> system.find(path)));
+  List<Source> sources(boolean withLanguages) throws IOException {
+    List<Root> systems = ContentSource.reportingLoss(fileSystems::systems).systems();
+    Set<String> taken = new HashSet<>(Set.of(StoredFileSystems.ATTACHMENTS));
+    systems.forEach(each -> taken.add(each.partition()));
+    List<Source> sources = new ArrayList<>();
+    for (Root root : systems) {
+      boolean boots = sources.isEmpty();
+      MountedSystem mounted =
+          ContentSource.reportingLoss(
+              () -> MountedSystem.of(image, fileSystems, root, boots ? Set.of() : taken));
+      SystemRoot system = root.system();
+      List<SystemFile> tops = new ArrayList<>();
+      tops.add(top(root.named(), system == null ? List.of() : system.inactive()));
+      for (MountedPath mount : mounted.root().mountsBelow()) {
+        if (taken.add(mount.fileSystem().partition())) {
+          tops.add(top(mount.fileSystem(), List.of()));
+        }
+      }
+      sources.add(
+          new Source(
+              root.partition(),
+              path -> file(() -> mounted.find(path)),
+              withLanguages ? tops : List.of()));
     }
-    StoredFileSystems.Named root = ContentSource.optional(fileSystems::root);
-    for (StoredFileSystems.Named each : fileSystems.merged()) {
-      if (!each.equals(root) && !each.partition().equals(StoredFileSystems.ATTACHMENTS)) {
-        trees.add(tree(each.fileSystem()));
+    for (Named each : fileSystems.merged()) {
+      if (!taken.contains(each.partition())) {
+        List<SystemFile> tops = withLanguages ? List.of(top(each, List.of())) : List.of();
+        sources.add(new Source(each.partition(), tree(each.fileSystem()), tops));
       }
     }
-    return trees;
+    return sources;
+  }
+
+  private SystemFile top(Named named, List<String> skipped) {
+    return new StoredFile(reader, named.fileSystem().root(), skipped, null);
   }
 
   private SystemTree tree(FileSystemManifest fs) {
@@ -73,27 +100,12 @@ final class StoredSystem {
         .sum();
   }
 
-  /** The roots of all file systems on the disks. */
-  List<SystemFile> roots() throws IOException {
-    List<SystemFile> roots = new ArrayList<>();
-    StoredFileSystems.Root root = fileSystems.systemRoot();
-    SystemRoot system = root == null ? null : root.system();
-    for (StoredFileSystems.Named each : fileSystems.merged()) {
-      if (!each.partition().equals(StoredFileSystems.ATTACHMENTS)) {
-        boolean isSystem = root != null && each.equals(root.named());
-        List<String> skipped = isSystem && system != null ? system.inactive() : List.of();
-        roots.add(new StoredFile(reader, each.fileSystem().root(), skipped, null));
-      }
-    }
-    return roots;
-  }
-
   /** As in {@link io.intarsia.packages.OperatingSystem#boot}. */
   @Nullable String boot() throws IOException {
     List<String> types = new ArrayList<>();
     image.places().forEach(place -> types.add(place.type().toLowerCase(Locale.ROOT)));
     List<SystemTree> trees = new ArrayList<>();
-    for (StoredFileSystems.Named each : fileSystems.all()) {
+    for (Named each : fileSystems.all()) {
       FileSystemManifest fs = each.fileSystem();
       if (fs.type().equals("vfat")) {
         trees.add(tree(fs));

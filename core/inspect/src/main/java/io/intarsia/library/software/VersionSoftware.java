@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 /** Detects the software in a version and caches the result. */
 public final class VersionSoftware {
   /** Increment the number when the readers find more or change their encoding. */
-  private static final String KIND = "software-3";
+  private static final String KIND = "software-4";
 
   /** The notes alone, which a search needs of every version. */
   private static final String NOTES = KIND + "-notes";
@@ -50,7 +50,7 @@ public final class VersionSoftware {
       return of(found);
     }
     InstalledSoftware some =
-        new SoftwareReader(system.trees(), new CachedFacts(facts)).read(List.of(), system.boot());
+        new SoftwareReader(system.sources(false), new CachedFacts(facts)).read(system.boot());
     facts.save();
     List<String> notes = new ArrayList<>(some.notes());
     notes.add(
@@ -107,8 +107,8 @@ public final class VersionSoftware {
       return SoftwareCodec.decode(known);
     }
     StoredSystem system = new StoredSystem(workspace.store().reader(), manifest);
-    SoftwareReader software = new SoftwareReader(system.trees(), new CachedFacts(facts));
-    InstalledSoftware all = software.read(system.roots(), system.boot());
+    SoftwareReader software = new SoftwareReader(system.sources(true), new CachedFacts(facts));
+    InstalledSoftware all = software.read(system.boot());
     if (software.isWhole()) {
       facts.put(manifest, KIND, SoftwareCodec.encode(all));
     }
@@ -123,7 +123,7 @@ public final class VersionSoftware {
       if (system.entries() > QUICK_ENTRIES) {
         new VersionSoftware(workspace).read(imageManifest);
       } else {
-        new SoftwareReader(system.trees(), new CachedFacts(facts)).prepare(system.roots());
+        new SoftwareReader(system.sources(true), new CachedFacts(facts)).prepare();
       }
       facts.save();
     } catch (IOException | RuntimeException e) {

@@ -226,6 +226,24 @@ class StackedVolumesTest {
     assertThat(second.newSkeletonBytes()).isZero();
   }
 
+  @Test
+  void prefersTheFirstDiskIfVolumeGroupsHaveOneName() throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir -p t/etc; touch t/etc/os-release; echo /dev/mapper/vg0-lv / ext2 >t/etc/fstab
+        mke2fs -q -d t root 1m
+        """);
+    byte[] root = Files.readAllBytes(directory.resolve("root"));
+    VolumeWriter writer = new VolumeWriter(new Random(1)).withOneGroupName();
+    List<byte[]> disks = List.of(writer.origin(root).getFirst(), writer.origin(root).getFirst());
+    for (List<byte[]> order : List.of(disks, disks.reversed())) {
+      checkIn(order, FreeSpace.KEEP);
+      assertThat(library.show(ImageReference.parse("vm")).disks().getFirst().partitions())
+          .anyMatch(place -> place.root() && place.name().equals("vg0/lv"));
+    }
+  }
+
   /** As after a rollback to a snapshot: no chunk of the pool changes. */
   @Test
   void listsOnlyTheFilesWhoseThinChunksHaveMoved() throws IOException {

@@ -24,9 +24,16 @@ final class VolumeWriter {
 
   private final Random random;
   private int containers;
+  private boolean hasOneGroupName;
 
   VolumeWriter(Random random) {
     this.random = random;
+  }
+
+  /** Calls all further volume groups {@code vg0}. */
+  VolumeWriter withOneGroupName() {
+    hasOneGroupName = true;
+    return this;
   }
 
   private static ByteBuffer buffer(int size) {
@@ -247,7 +254,7 @@ final class VolumeWriter {
     byte[] text =
         text(
             "vg%d { id = \"%d\" seqno = 1 extent_size = 128 physical_volumes { %s} logical_volumes { %s} }"
-                .formatted(number, number, physical, volumes));
+                .formatted(hasOneGroupName ? 0 : number, number, physical, volumes));
     List<byte[]> devices = new ArrayList<>();
     for (byte[] data : extents) {
       ByteBuffer pv = buffer(UNIT);

@@ -2,10 +2,13 @@ package io.intarsia.packages.advisory;
 
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OperatingSystem;
+import io.intarsia.packages.OtherSystem;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds language packages that the distribution ships and patches without a new version. */
 final class DistributionPackages {
@@ -19,16 +22,16 @@ final class DistributionPackages {
 
   private static final Pattern PREFIX = Pattern.compile("^node(js)?\\d*-");
 
-  private final boolean isSystem;
-  private final boolean isAlpine;
-  private final Set<String> names = new HashSet<>();
+  private final InstalledSoftware software;
+  private final Set<Name> names = new HashSet<>();
+
+  private record Name(@Nullable OtherSystem system, String name) {}
 
   DistributionPackages(InstalledSoftware software) {
-    this.isSystem = software.system() != null;
-    this.isAlpine = software.system() != null && software.system().id().equals("alpine");
+    this.software = software;
     for (InstalledPackage each : software.packages()) {
       if (isSystemPackage(each)) {
-        names.add(PREFIX.matcher(each.name()).replaceFirst(""));
+        names.add(new Name(each.otherSystem(), PREFIX.matcher(each.name()).replaceFirst("")));
       }
     }
   }
@@ -46,15 +49,16 @@ final class DistributionPackages {
   /** Whether the distribution's advisories cover this language package. */
   boolean isCovered(InstalledPackage each) {
     String path = each.path();
-    if (!isSystem
+    OperatingSystem system = software.systemOf(each);
+    if (system == null
         || isSystemPackage(each)
         || !path.startsWith("/usr/")
         || path.startsWith("/usr/local/")
         // On Alpine, pip and gem install into the system's directories.
-        || (isAlpine && PATCHED_BY_DISTRIBUTION.contains(each.manager()))) {
+        || (system.id().equals("alpine") && PATCHED_BY_DISTRIBUTION.contains(each.manager()))) {
       return false;
     }
     Matcher global = GLOBAL.matcher(path);
-    return !global.matches() || names.contains(global.group(2));
+    return !global.matches() || names.contains(new Name(each.otherSystem(), global.group(2)));
   }
 }

@@ -45,7 +45,7 @@ public final class Findings {
       InstalledSoftware software, DistributionPackages distributed, InstalledPackage each) {
     return distributed.isPatchedByDistribution(each)
         ? List.of()
-        : Subject.of(software.system(), each);
+        : Subject.of(software.systemOf(each), each);
   }
 
   private static String key(String family, String name) {

@@ -2,6 +2,7 @@ package io.intarsia.packages.advisory;
 
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OtherSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,8 @@ final class Gaps {
       return each.manager() + " (no version is recorded)";
     }
     if (DistributionPackages.isSystemPackage(each)) {
-      return (software.system() == null ? "an unknown system" : software.system().name())
+      String booted = software.system() == null ? "an unknown system" : software.system().name();
+      return (each.otherSystem() == null ? booted : OtherSystem.label(each.otherSystem()))
           + " (not covered by the advisories)";
     }
     if (!names.isEmpty()) {
@@ -44,7 +46,9 @@ final class Gaps {
 
   List<String> texts() {
     List<String> texts = new ArrayList<>();
-    if (software.packages().stream().noneMatch(DistributionPackages::isSystemPackage)) {
+    if (software.packages().stream()
+        .filter(each -> each.otherSystem() == null)
+        .noneMatch(DistributionPackages::isSystemPackage)) {
       texts.add("no package database was found");
     }
     packages.forEach((reason, count) ->

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.database.DebianCopyright;
 import io.intarsia.packages.database.OpkgDatabase;
 import io.intarsia.packages.files.InvalidFileException;
@@ -17,12 +18,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects packages from files, cached by content. Unreadable files become notes. */
 final class FoundPackages {
   private static final int MAX_PACKAGES = 300_000;
   private static final int MAX_NOTES = 100;
+  private static final Set<String> DISTRIBUTED = Set.of("dpkg", "rpm", "apk");
   private static final Comparator<InstalledPackage> ORDER =
       Comparator.comparing(InstalledPackage::manager)
           .thenComparing(InstalledPackage::name)
@@ -107,6 +110,16 @@ final class FoundPackages {
 
   int count() {
     return packages.size();
+  }
+
+  /** Whether the packages before index {@code end} include those of a distribution. */
+  boolean hasDatabase(int end) {
+    return packages.subList(0, end).stream().anyMatch(each -> DISTRIBUTED.contains(each.manager()));
+  }
+
+  /** Assigns the packages from index {@code first} on to a system that does not boot. */
+  void assign(OtherSystem system, int first) {
+    packages.subList(first, packages.size()).replaceAll(each -> each.withSystem(system));
   }
 
   /** Adds the readable licence files of the packages from index {@code first} on. */

@@ -3,13 +3,16 @@ package io.intarsia.packages.reader;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.OperatingSystem;
+import io.intarsia.packages.OtherSystem;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ public final class SoftwareCodec {
         write(out, each);
       }
       writeAll(out, software.notes());
+      writeOtherSystems(out, software.packages());
     }
     return bytes.toByteArray();
   }
@@ -44,7 +48,35 @@ public final class SoftwareCodec {
       for (int i = 0; i < count; i++) {
         packages.add(readPackage(in));
       }
-      return new InstalledSoftware(system, packages, readAll(in));
+      List<String> notes = readAll(in);
+      while (in.read() == 1) {
+        OtherSystem other = new OtherSystem(in.readUTF(), readSystem(in));
+        for (int left = in.readInt(); left > 0; left--) {
+          int number = in.readInt();
+          packages.set(number, packages.get(number).withSystem(other));
+        }
+      }
+      return new InstalledSoftware(system, packages, notes);
+    }
+  }
+
+  private static void writeOtherSystems(DataOutputStream out, List<InstalledPackage> packages)
+      throws IOException {
+    Map<OtherSystem, List<Integer>> numbers = new LinkedHashMap<>();
+    for (int i = 0; i < packages.size(); i++) {
+      OtherSystem other = packages.get(i).otherSystem();
+      if (other != null) {
+        numbers.computeIfAbsent(other, _ -> new ArrayList<>()).add(i);
+      }
+    }
+    for (Map.Entry<OtherSystem, List<Integer>> each : numbers.entrySet()) {
+      out.write(1);
+      out.writeUTF(each.getKey().partition());
+      write(out, each.getKey().system());
+      out.writeInt(each.getValue().size());
+      for (int number : each.getValue()) {
+        out.writeInt(number);
+      }
     }
   }
 

@@ -2,23 +2,32 @@ package io.intarsia.packages.reader;
 
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.OperatingSystem;
+import io.intarsia.packages.OtherSystem;
 import io.intarsia.packages.files.LostFileException;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
 import io.intarsia.packages.system.SystemReader;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what software a system has. */
 public final class SoftwareReader {
-  private final List<SystemTree> trees;
+  private final List<Source> sources;
   private final FoundPackages found;
-  private @Nullable OperatingSystem system;
 
-  /** The first tree is the root file system; the others may belong to it. */
-  public SoftwareReader(List<SystemTree> trees, Facts facts) {
-    this.trees = List.copyOf(trees);
+  /**
+   * A tree that may hold a system.
+   *
+   * @param fileSystems the directories to search for its language packages
+   */
+  public record Source(String partition, SystemTree tree, List<SystemFile> fileSystems) {}
+
+  /** The first system in the sources is the one that boots. Sources without one belong to it. */
+  public SoftwareReader(List<Source> sources, Facts facts) {
+    this.sources = List.copyOf(sources);
     this.found = new FoundPackages(facts);
   }
 
@@ -37,11 +46,11 @@ public final class SoftwareReader {
   }
 
   /** Warms the cache for {@link #read}, except for the registry and the scattered licence files. */
-  public void prepare(List<SystemFile> fileSystems) throws IOException {
-    for (SystemTree tree : trees) {
-      read(() -> new Databases(tree, found).readCached());
+  public void prepare() throws IOException {
+    for (Source source : sources) {
+      read(() -> new Databases(source.tree, found).readCached());
+      readLanguages(source.fileSystems);
     }
-    readLanguages(fileSystems);
   }
 
   private void readLanguages(List<SystemFile> fileSystems) throws IOException {
@@ -51,18 +60,31 @@ public final class SoftwareReader {
   }
 
   /** Reads the software in all file systems; {@code boot} is as in {@code OperatingSystem}. */
-  public InstalledSoftware read(List<SystemFile> fileSystems, @Nullable String boot)
-      throws IOException {
-    for (SystemTree tree : trees) {
-      read(() -> new Databases(tree, found).readAll());
-      read(() -> system = system == null ? SystemReader.read(tree, boot) : system);
-      read(() -> {
-        OperatingSystem windows = new WindowsInstallation(tree, found).read(boot);
-        system = system == null ? windows : system;
-      });
+  public InstalledSoftware read(@Nullable String boot) throws IOException {
+    OperatingSystem booted = null;
+    for (Source source : sources) {
+      int first = found.count();
+      OperatingSystem system = readSource(source, booted == null ? boot : null);
+      // Packages of a root without a release file must not get the release of the next system.
+      if (booted == null && !found.hasDatabase(first)) {
+        booted = system;
+      } else if (system != null) {
+        found.assign(new OtherSystem(source.partition, system), first);
+      }
     }
-    readLanguages(fileSystems);
-    return new InstalledSoftware(system, found.packages(), found.notes());
+    return new InstalledSoftware(booted, found.packages(), found.notes());
+  }
+
+  private @Nullable OperatingSystem readSource(Source source, @Nullable String boot)
+      throws IOException {
+    List<OperatingSystem> systems = new ArrayList<>();
+    read(() -> new Databases(source.tree, found).readAll());
+    read(() -> Optional.ofNullable(SystemReader.read(source.tree, boot)).ifPresent(systems::add));
+    read(() ->
+        Optional.ofNullable(new WindowsInstallation(source.tree, found).read(boot))
+            .ifPresent(systems::add));
+    readLanguages(source.fileSystems);
+    return systems.isEmpty() ? null : systems.getFirst();
   }
 
   /** Whether all files were available, so that the result is final. */

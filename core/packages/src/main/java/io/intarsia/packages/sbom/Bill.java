@@ -38,7 +38,7 @@ public record Bill(
     SortedMap<String, List<InstalledPackage>> packages = new TreeMap<>();
     for (InstalledPackage each : software.packages()) {
       packages
-          .computeIfAbsent(PackageUrl.of(each, software.system()), _ -> new ArrayList<>())
+          .computeIfAbsent(PackageUrl.of(each, software.systemOf(each)), _ -> new ArrayList<>())
           .add(each);
     }
     return packages;

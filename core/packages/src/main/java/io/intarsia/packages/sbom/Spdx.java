@@ -105,7 +105,8 @@ public final class Spdx {
     json.writeStringProperty(
         "sourceInfo",
         "found in "
-            + String.join(", ", places.stream().map(each -> each.path()).distinct().toList()));
+            + String.join(
+                ", ", places.stream().map(InstalledPackage::location).distinct().toList()));
     String licence = first.licence();
     json.writeStringProperty("licenseDeclared", licence == null ? UNKNOWN : licence(licence));
     json.writeArrayPropertyStart("externalRefs");

@@ -6,12 +6,25 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads which Linux distribution a tree of files is. */
 public final class SystemReader {
   private static final List<String> OS_RELEASES = List.of("/etc/os-release", "/usr/lib/os-release");
   private static final String RELEASE = " release ";
+  private static final Pattern NUMBER = Pattern.compile("\\d[\\d.]*");
+  private static final List<ReleaseFile> RELEASE_FILES =
+      List.of(
+          new ReleaseFile("/etc/debian_version", "debian", "Debian GNU/Linux "),
+          new ReleaseFile("/etc/SuSE-release", "sles", ""),
+          new ReleaseFile("/etc/alpine-release", "alpine", "Alpine Linux "),
+          new ReleaseFile("/etc/gentoo-release", "gentoo", ""),
+          new ReleaseFile("/etc/slackware-version", "slackware", ""));
+
+  /** The prefix and the file's first line make up the system's name. */
+  private record ReleaseFile(String path, String id, String prefix) {}
 
   private SystemReader() {}
 
@@ -26,6 +39,12 @@ public final class SystemReader {
         return linux(tree, id, name, values.get("VERSION_ID"), boot);
       }
     }
+    return withoutOsRelease(tree, boot);
+  }
+
+  /** Ubuntu has a {@code debian_version} too, so {@code lsb-release} comes first. */
+  private static @Nullable OperatingSystem withoutOsRelease(SystemTree tree, @Nullable String boot)
+      throws IOException {
     for (String line : Settings.lines(tree, "/etc/redhat-release")) {
       int release = line.indexOf(RELEASE);
       if (release > 0) {
@@ -33,7 +52,35 @@ public final class SystemReader {
         return linux(tree, id, line, word(line.substring(release + RELEASE.length())), boot);
       }
     }
+    for (String path : List.of("/etc/lsb-release", "/etc/openwrt_release")) {
+      Map<String, String> values = Settings.assignments(tree, path);
+      String id = values.get("DISTRIB_ID");
+      if (id != null) {
+        String name = values.getOrDefault("DISTRIB_DESCRIPTION", id);
+        return linux(tree, id.toLowerCase(Locale.ROOT), name, values.get("DISTRIB_RELEASE"), boot);
+      }
+    }
+    for (ReleaseFile file : RELEASE_FILES) {
+      List<String> lines = Settings.lines(tree, file.path);
+      if (!lines.isEmpty()) {
+        String name = file.prefix + lines.getFirst();
+        return linux(
+            tree, name.startsWith("openSUSE") ? "opensuse" : file.id, name, release(lines), boot);
+      }
+    }
     return null;
+  }
+
+  /** SUSE has the service pack on a line of its own. */
+  private static @Nullable String release(List<String> lines) {
+    Matcher number = NUMBER.matcher(lines.getFirst());
+    String servicePack =
+        lines.stream()
+            .filter(line -> line.matches("PATCHLEVEL *= *[1-9]"))
+            .map(line -> "." + line.charAt(line.length() - 1))
+            .findFirst()
+            .orElse("");
+    return number.find() ? number.group() + servicePack : null;
   }
 
   private static OperatingSystem linux(

@@ -56,8 +56,11 @@ class SoftwareReaderTest {
   }
 
   private InstalledSoftware read() throws IOException {
-    return new SoftwareReader(List.of(HostFile.tree(root)), new NoFacts())
-        .read(List.of(new HostFile(root)), null);
+    return new SoftwareReader(
+            List.of(
+                new SoftwareReader.Source("p1", HostFile.tree(root), List.of(new HostFile(root)))),
+            new NoFacts())
+        .read(null);
   }
 
   private List<String> packages() throws IOException {

@@ -42,7 +42,9 @@ class WindowsInstallationTest {
   }
 
   private InstalledSoftware read() throws IOException {
-    return new SoftwareReader(List.of(HostFile.tree(root)), new NoFacts()).read(List.of(), null);
+    return new SoftwareReader(
+            List.of(new SoftwareReader.Source("p1", HostFile.tree(root), List.of())), new NoFacts())
+        .read(null);
   }
 
   private OperatingSystem system() throws IOException {

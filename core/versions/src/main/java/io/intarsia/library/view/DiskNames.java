@@ -8,17 +8,11 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,9 +54,9 @@ public final class DiskNames {
     return isValid ? targets : List.of();
   }
 
-  /** The targets of all disks of the VM, including those that were excluded from the backup. */
-  static List<String> defined(ChunkReader reader, StoredImage image) throws IOException {
-    return parse(read(reader, image.attachments(), DEFINITION));
+  /** All disks of the VM, including those that were excluded from the backup. */
+  static List<DefinedDisk> defined(ChunkReader reader, StoredImage image) throws IOException {
+    return disks(read(reader, image.attachments(), DEFINITION));
   }
 
   /** The text of an attachment; empty if it is missing or damaged. */
@@ -85,41 +79,20 @@ public final class DiskNames {
   }
 
   static List<String> parse(String document) {
+    return disks(document).stream().map(DefinedDisk::target).toList();
+  }
+
+  private static List<DefinedDisk> disks(String document) {
     if (document.isEmpty()) {
       return List.of(); // without loading the XML parser
     }
     try {
-      List<String> targets = targets(document);
-      return targets.stream().allMatch(TARGET.asMatchPredicate()) ? targets : List.of();
+      List<DefinedDisk> disks = DefinedDisk.parse(document);
+      return disks.stream().allMatch(each -> TARGET.matcher(each.target()).matches())
+          ? disks
+          : List.of();
     } catch (XMLStreamException e) {
       return List.of();
     }
-  }
-
-  /** Reads both {@code <disk target="vda"/>} and {@code <disk><target dev="vda"/></disk>}. */
-  private static List<String> targets(String document) throws XMLStreamException {
-    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(document));
-    List<String> targets = new ArrayList<>();
-    boolean needsTarget = false;
-    while (xml.hasNext()) {
-      if (xml.next() != XMLStreamConstants.START_ELEMENT) {
-        continue;
-      }
-      String target = null;
-      if (xml.getLocalName().equals("disk")) {
-        String device = Objects.requireNonNullElse(xml.getAttributeValue(null, "device"), "disk");
-        needsTarget = device.equals("disk") || device.equals("lun");
-        target = xml.getAttributeValue(null, "target");
-      } else if (xml.getLocalName().equals("target")) {
-        target = xml.getAttributeValue(null, "dev");
-      }
-      if (needsTarget && target != null) {
-        targets.add(target);
-        needsTarget = false;
-      }
-    }
-    return targets;
   }
 }

@@ -102,13 +102,27 @@ public final class Fstab {
         .limit(MAX_LINES)
         .map(fields ->
             new Line(
-                unescape(fields[SPEC]).replaceFirst(LINK, "$1="),
+                device(fields[SPEC]),
                 unescape(fields[MOUNT_POINT]).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""),
                 fields[TYPE],
                 fields.length > OPTIONS
                     ? List.of(unescape(fields[OPTIONS]).replace("\"", "").split(",", -1))
                     : List.of()))
         .toList();
+  }
+
+  /** A device in the form of {@link Line#device}. */
+  static String device(String field) {
+    return unescape(field).replaceFirst(LINK, "$1=");
+  }
+
+  /** The device of the entry for {@code /}; empty if there is none. */
+  static String rootDevice(List<Line> lines) {
+    return lines.stream()
+        .filter(line -> line.directory.equals("/"))
+        .map(Line::device)
+        .findFirst()
+        .orElse("");
   }
 
   /** Turns {@code LABEL="a b"} at the start of a line into one field without quotes. */

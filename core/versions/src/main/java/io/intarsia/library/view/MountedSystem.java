@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +30,7 @@ public final class MountedSystem {
   private final StoredFileSystems fileSystems;
   private final boolean lenient;
   private final MountTable mounts = new MountTable();
+  private final Set<String> foreign = new HashSet<>();
   private MountedPath root;
   private List<Fstab.Line> fstab = List.of();
 
@@ -58,6 +59,24 @@ public final class MountedSystem {
       return null;
     }
     MountedSystem system = new MountedSystem(reader, fileSystems, found, lenient);
+    system.mountAll(image);
+    return system;
+  }
+
+  /**
+   * Leniently reads the mounts of any system of a version.
+   *
+   * @param foreign the places of other systems, which the fstab of a copy still names
+   */
+  public static MountedSystem of(
+      StoredImage image,
+      StoredFileSystems fileSystems,
+      StoredFileSystems.Root root,
+      Set<String> foreign)
+      throws IOException {
+    MountedSystem system = new MountedSystem(fileSystems.reader(), fileSystems, root, true);
+    system.foreign.addAll(foreign);
+    system.foreign.remove(root.partition());
     system.mountAll(image);
     return system;
   }
@@ -104,10 +123,7 @@ public final class MountedSystem {
         lines.add(other);
       }
     }
-    String rootDevice =
-        lines.stream().filter(MountedSystem::isRoot).map(Fstab.Line::device).findAny().orElse("");
-    StoredPlace rootPlace = Objects.requireNonNull(image.place(root.fileSystem().partition()));
-    FstabDevices devices = new FstabDevices(reader, image, fileSystems, rootPlace, rootDevice);
+    FstabDevices devices = fileSystems.devices(root.fileSystem().partition(), lines);
     lines.removeIf(line -> isRoot(line) || (VIRTUAL.contains(line.type()) && !isBind(line)));
     lines.sort(
         Comparator.comparing(MountedSystem::isBind)
@@ -190,7 +206,8 @@ public final class MountedSystem {
   /** The source of an entry, or null to skip it; throws with the reason if it cannot be mounted. */
   private @Nullable MountedPath source(Fstab.Line line, FstabDevices devices, byte[] point)
       throws IOException {
-    List<StoredPlace> places = devices.find(line);
+    List<StoredPlace> places =
+        devices.find(line).stream().filter(place -> !foreign.contains(place.name())).toList();
     boolean isMounted = mounts.source(point) != null;
     if (places.isEmpty()) {
       // without disk names, a subvolume on an unknown device path is taken to be the root's

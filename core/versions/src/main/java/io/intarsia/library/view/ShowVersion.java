@@ -11,7 +11,6 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -95,7 +94,6 @@ public record ShowVersion(Workspace workspace) {
 
   private static VersionDetails.PartitionDetails describe(
       StoredPlace place, StoredFileSystems.@Nullable Root root) {
-    SystemRoot system = root == null ? null : root.system();
     return new VersionDetails.PartitionDetails(
         place.name(),
         place.kind(),
@@ -108,9 +106,7 @@ public record ShowVersion(Workspace workspace) {
         describe(place.fileSystem(), place.signature()),
         root != null,
         NoteText.of(place.problem()),
-        system == null || !system.isInside()
-            ? null
-            : new String(system.directory().path(), StandardCharsets.UTF_8));
+        root == null ? null : root.directory());
   }
 
   private static VersionDetails.@Nullable FileSystemDetails describe(

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -21,30 +20,17 @@ public final class StoredFileSystems {
   /** The partition name under which the attachments appear in paths. */
   public static final String ATTACHMENTS = "attachments";
 
-  /** Where the composefs backend of bootc keeps its systems. */
-  private static final byte[] COMPOSEFS = "/composefs/images".getBytes(StandardCharsets.UTF_8);
-
   private final ObjectSource objects;
   private final @Nullable ChunkReader reader;
   private final StoredImage image;
   private final List<Named> named = new ArrayList<>();
 
-  /** File systems of partitions and volumes, except overlays and the disks of nested VMs. */
-  private final List<Named> onDisks = new ArrayList<>();
-
-  /** The file systems that are not in boot or recovery partitions. */
-  private final List<Named> ordinary = new ArrayList<>();
-
-  /** File systems on a partitioned disk inside a logical volume. */
-  private final List<Named> nested = new ArrayList<>();
-
   /** Why other places have no indexed files, as a message suffix. */
   private final StringBuilder problems = new StringBuilder();
 
-  private @Nullable Root root;
-  private boolean searched;
+  private final @Nullable GuestDisks disks;
+  private @Nullable SystemChoice choice;
   private @Nullable List<UnreadPlace> unreadPlaces;
-  private volatile @Nullable List<String> targets;
 
   /** A file system and the name of its place in paths. */
   public record Named(String partition, FileSystemManifest fileSystem) {}
@@ -58,6 +44,17 @@ public final class StoredFileSystems {
 
     Root(Named named, @Nullable SystemRoot system) {
       this(named, system, null);
+    }
+
+    public String partition() {
+      return named.partition;
+    }
+
+    /** The directory that the guest mounts as {@code /}; null for the top of the file system. */
+    public @Nullable String directory() {
+      return system == null || !system.isInside()
+          ? null
+          : new String(system.directory().path(), StandardCharsets.UTF_8);
     }
   }
 
@@ -79,18 +76,10 @@ public final class StoredFileSystems {
     this.objects = objects != null ? objects : Objects.requireNonNull(reader)::readObject;
     this.reader = reader;
     this.image = image;
+    this.disks = reader == null ? null : new GuestDisks(reader, image);
     for (StoredPlace place : image.places()) {
       if (place.fileSystem() != null) {
-        Named each = new Named(place.name(), place.fileSystem());
-        named.add(each);
-        if (place.type().matches(".*partition on (linear|striped|thin).*")) {
-          nested.add(each);
-        } else if (place.kind() != StoredPlace.Kind.FILE && !RootOverlay.isOverlay(place)) {
-          onDisks.add(each);
-          if (!UnreadPlaces.isBootPartition(place)) {
-            ordinary.add(each);
-          }
-        }
+        named.add(new Named(place.name(), place.fileSystem()));
       } else if (place.problem() != null) {
         problems
             .append("; ")
@@ -135,14 +124,9 @@ public final class StoredFileSystems {
   public List<UnreadPlace> unread() throws IOException {
     List<UnreadPlace> all = new ArrayList<>(unreadPlaces());
     Root found = systemRoot();
-    String doubt = found == null || found.system == null ? null : found.system.doubt();
+    String doubt = systems().doubt();
     if (found != null && doubt != null) {
-      String name = found.named.partition;
-      all.add(
-          new UnreadPlace(
-              name,
-              UnreadPlace.Kind.UNCERTAIN_SYSTEM,
-              name + " may not show the system that boots: " + doubt));
+      all.add(new UnreadPlace(found.partition(), UnreadPlace.Kind.UNCERTAIN_SYSTEM, doubt));
     }
     return all;
   }
@@ -155,7 +139,7 @@ public final class StoredFileSystems {
   }
 
   /** The unread places that could be the root file system. */
-  private List<String> possibleRoots() throws IOException {
+  List<String> possibleRoots() throws IOException {
     return unreadPlaces().stream()
         .filter(place -> place.kind() == UnreadPlace.Kind.POSSIBLE_ROOT)
         .map(UnreadPlace::name)
@@ -164,119 +148,40 @@ public final class StoredFileSystems {
 
   /** The libvirt targets of the disks, in their order; empty if the version is not a VM backup. */
   public List<String> diskTargets() throws IOException {
-    List<String> known = targets;
-    if (known == null) {
-      known = reader == null ? List.of() : DiskNames.stored(reader, image);
-      targets = known;
-    }
-    return known;
+    return disks == null ? List.of() : disks.targets();
   }
 
-  /**
-   * The first that exists of these; a file system in a file is none of them:
-   *
-   * <ol>
-   *   <li>one with Linux, but not a rescue system or copied files beside Windows;
-   *   <li>the one with Windows;
-   *   <li>the only one, or the only one in a partition that does more than start or rescue a
-   *       system.
-   * </ol>
-   *
-   * <p>Beside an unread place that could be the root, only a system in an ordinary partition or
-   * volume counts.
-   */
+  GuestDisks disks() {
+    return Objects.requireNonNull(disks);
+  }
+
+  /** Resolves the entries of the system whose root is in a given partition or volume. */
+  public FstabDevices devices(String root, List<Fstab.Line> fstab) {
+    return new FstabDevices(image, disks(), Objects.requireNonNull(image.place(root)), fstab);
+  }
+
+  /** The root file system of the system that boots; never a file system in a file. */
   public @Nullable Named root() throws IOException {
     Root found = systemRoot();
     return found == null ? null : found.named();
   }
 
   /** The root file system, with the directory that holds the system. */
-  public synchronized @Nullable Root systemRoot() throws IOException {
-    if (!searched) {
-      root = findRoot();
-      if (root != null && reader instanceof MergedTree tree) {
-        root = new RootOverlay(tree, image).apply(root);
+  public @Nullable Root systemRoot() throws IOException {
+    return systems().root();
+  }
+
+  /** All systems, and which of them boots. */
+  public synchronized SystemChoice systems() throws IOException {
+    if (choice == null) {
+      SystemChoice found = new SystemFinder(objects, reader, image, this).find();
+      List<Root> systems = new ArrayList<>(found.systems());
+      if (!systems.isEmpty() && reader instanceof MergedTree tree) {
+        systems.set(0, new RootOverlay(tree, image).apply(systems.getFirst()));
       }
-      searched = true;
+      choice = new SystemChoice(List.copyOf(systems), found.candidates());
     }
-    return root;
-  }
-
-  private @Nullable Root findRoot() throws IOException {
-    Named windows = windows(ordinary);
-    Root linux =
-        linux(
-            windows == null
-                ? onDisks
-                : ordinary.stream().filter(each -> !isWindowsType(each)).toList());
-    if (linux != null && !ordinary.contains(linux.named) && !possibleRoots().isEmpty()) {
-      linux = linux(ordinary);
-    }
-    if (linux != null) {
-      return linux;
-    }
-    if (windows != null) {
-      return new Root(windows, null);
-    }
-    return possibleRoots().isEmpty() ? guessRoot() : null;
-  }
-
-  private @Nullable Root guessRoot() throws IOException {
-    Named windows = windows(onDisks);
-    if (windows != null) {
-      return new Root(windows, null);
-    }
-    List<Named> candidates = ordinary.isEmpty() ? onDisks : ordinary;
-    if (candidates.size() != 1) {
-      return linux(nested);
-    }
-    Named only = candidates.getFirst();
-    if (TreePath.find(objects, only.fileSystem, COMPOSEFS, false) == null) {
-      return new Root(only, null);
-    }
-    SystemRoot top = new SystemRoot(TreePath.top(only.fileSystem), Map.of());
-    return new Root(
-        only, top.withDoubt("that system is in a composefs image, which is not supported"));
-  }
-
-  private static boolean isWindowsType(Named candidate) {
-    return MountedPath.ignoresCase(candidate.fileSystem());
-  }
-
-  /** The first candidate with the highest {@link WindowsScore} score. */
-  private @Nullable Named windows(List<Named> candidates) throws IOException {
-    Named best = null;
-    int bestScore = 0;
-    for (Named candidate : candidates) {
-      int score =
-          isWindowsType(candidate) ? WindowsScore.count(objects, candidate.fileSystem()) : 0;
-      if (score > bestScore) {
-        best = candidate;
-        bestScore = score;
-      }
-    }
-    return best;
-  }
-
-  /** The first with {@code /etc/os-release}, else the first with a system in a directory. */
-  private @Nullable Root linux(List<Named> candidates) throws IOException {
-    Root inside = null;
-    for (Named candidate : candidates) {
-      List<FileSystemManifest> others =
-          onDisks.stream()
-              .filter(each -> !each.partition.equals(candidate.partition))
-              .map(Named::fileSystem)
-              .toList();
-      SystemRoot system =
-          new SystemRootFinder(objects, reader, candidate.fileSystem(), others).find();
-      if (system != null && !system.isInside()) {
-        return new Root(candidate, system);
-      }
-      if (system != null && inside == null) {
-        inside = new Root(candidate, system);
-      }
-    }
-    return inside;
+    return choice;
   }
 
   /** The file system of a partition, or the root one for null; errors list the available ones. */

@@ -36,7 +36,7 @@ public record StoredImage(
       StoredDisk disk = new StoredDisk(disks.size(), id, DiskManifest.get(objects, id));
       disks.add(disk);
       for (DiskManifest.PartitionEntry entry : disk.manifest().partitions()) {
-        places.add(partition(objects, disk.number(), entry));
+        places.add(ofPartition(objects, disk.number(), entry));
       }
     }
     for (PlaceEntry.Volume volume : image.volumes()) {
@@ -57,6 +57,11 @@ public record StoredImage(
     return places.stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
   }
 
+  /** A partition of a disk; number 0 is a disk without a partition table. */
+  @Nullable StoredPlace partition(int disk, int number) {
+    return place((disk == 0 ? "p" : "d" + disk + "/p") + number);
+  }
+
   /** A disk, numbered from 0; throws {@link LibraryException} if the image has no such disk. */
   public StoredDisk disk(String imageName, int number) throws LibraryException {
     if (number < 0 || number >= disks.size()) {
@@ -71,7 +76,7 @@ public record StoredImage(
     return disks.get(number);
   }
 
-  private static StoredPlace partition(
+  private static StoredPlace ofPartition(
       ObjectSource objects, int disk, DiskManifest.PartitionEntry entry) throws IOException {
     Partition partition = entry.partition();
     String name = (disk == 0 ? "" : "d" + disk + "/") + partition.name();

@@ -35,6 +35,11 @@ public record StoredPlace(
     @Nullable String problem,
     @Nullable FileSystemManifest fileSystem) {
 
+  /** Whether it is an LVM snapshot, which has the UUID and label of its origin. */
+  boolean isSnapshot() {
+    return type.startsWith("thin-snapshot") || type.startsWith("snapshot");
+  }
+
   /** What a place is. */
   public enum Kind {
     PARTITION,

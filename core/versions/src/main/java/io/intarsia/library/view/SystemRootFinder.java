@@ -29,7 +29,19 @@ record SystemRootFinder(
     @Nullable ChunkReader reader,
     FileSystemManifest fs,
     List<FileSystemManifest> others) {
-  private static final String OS_RELEASE = "/etc/os-release";
+  /** Each of these files marks a system. Those from before 2012 have no os-release. */
+  private static final List<String> RELEASE_FILES =
+      List.of(
+          "/etc/os-release",
+          "/usr/lib/os-release",
+          "/etc/redhat-release",
+          "/etc/debian_version",
+          "/etc/lsb-release",
+          "/etc/SuSE-release",
+          "/etc/alpine-release",
+          "/etc/gentoo-release",
+          "/etc/slackware-version",
+          "/etc/openwrt_release");
 
   /**
    * Subvolumes of btrfs that distributions mount as {@code /}: Ubuntu and Arch; Debian; Fedora;
@@ -80,7 +92,17 @@ record SystemRootFinder(
   }
 
   private boolean holdsSystem(String path) throws IOException {
-    return find((path.equals("/") ? "" : path) + OS_RELEASE, false) != null;
+    String top = path.equals("/") ? "" : path;
+    if (find(top + "/etc", false) == null) {
+      return false;
+    }
+    for (String file : RELEASE_FILES) {
+      if (find(top + file, false) != null) {
+        return true;
+      }
+    }
+    return find(top + "/etc/fstab", false) != null
+        && (find(top + "/sbin/init", false) != null || find(top + "/bin/sh", false) != null);
   }
 
   private @Nullable TreePath find(String path, boolean follow) throws IOException {

@@ -21,6 +21,16 @@ final class WindowsScore {
 
   private WindowsScore() {}
 
+  /** Whether it has enough of the kernel and the registry to be more than copied directories. */
+  static boolean isInstalled(ObjectSource objects, FileSystemManifest fs) throws IOException {
+    for (String directory : DIRECTORIES) {
+      if (count(objects, fs, directory, IN_DIRECTORY) > 1) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** A score that grows with the number of Windows components found; 0 if there is no Windows. */
   static int count(ObjectSource objects, FileSystemManifest fs) throws IOException {
     for (String directory : DIRECTORIES) {

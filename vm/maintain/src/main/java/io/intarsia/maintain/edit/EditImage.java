@@ -7,10 +7,14 @@ import io.intarsia.library.defaults.Succession;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.mount.DiskGrowth;
+import io.intarsia.maintain.mount.EditedSystem;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -67,7 +71,7 @@ public final class EditImage {
 
   private @Nullable CheckInResult editMounted(
       ImageReference image, EditRequest request, Progress progress) throws IOException {
-    DiskGrowth growth = growth(image, request.size());
+    DiskGrowth growth = growth(image, request.size(), request.part());
     Long diskBytes = growth == null ? null : growth.diskBytes();
     try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image, diskBytes)) {
       DiskDetails grown = null;
@@ -85,13 +89,20 @@ public final class EditImage {
   }
 
   /** Returns null if there is nothing to grow. */
-  private @Nullable DiskGrowth growth(ImageReference image, @Nullable NewSize size)
-      throws IOException {
+  private @Nullable DiskGrowth growth(
+      ImageReference image, @Nullable NewSize size, @Nullable String part) throws IOException {
     if (size == null) {
       return null;
     }
     DiskDetails disk = library.show(image).disks().getFirst();
-    DiskGrowth growth = new DiskGrowth(disk, size.of(disk.virtualBytes()));
+    String root;
+    try (OpenTrees trees = library.openTrees()) {
+      StoredVersion stored = trees.version(image);
+      boolean isChosen = part != null && stored.systems().doubt() != null;
+      StoredFileSystems.Root system = isChosen ? null : EditedSystem.select(stored, null);
+      root = isChosen ? part : system == null ? null : system.partition();
+    }
+    DiskGrowth growth = new DiskGrowth(disk, root, size.of(disk.virtualBytes()));
     if (growth.isDone()) {
       notes.accept("the disk of " + image + " already has the size given with --grow");
       return null;

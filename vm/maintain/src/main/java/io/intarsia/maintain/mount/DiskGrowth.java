@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Grows the last partition of a disk to the end of the disk, and then its file system, or a logical
@@ -34,6 +35,7 @@ public final class DiskGrowth {
   private static final HostTool BTRFS = new HostTool("btrfs", HostPackage.BTRFS, 0);
 
   private final DiskDetails disk;
+  private final @Nullable String root;
   private final long diskBytes;
   private final PartitionDetails last;
   private final long offsetBytes;
@@ -46,9 +48,10 @@ public final class DiskGrowth {
   /**
    * Plans the growth of a disk to {@code diskBytes}, which may be its present size.
    *
+   * @param root the partition or volume with the root file system, or null
    * @throws LibraryException if this disk cannot be grown, or a program is missing
    */
-  public DiskGrowth(DiskDetails disk, long diskBytes) throws IOException {
+  public DiskGrowth(DiskDetails disk, @Nullable String root, long diskBytes) throws IOException {
     if (diskBytes < disk.virtualBytes()) {
       throw new LibraryException(
           "the disk is already "
@@ -59,6 +62,7 @@ public final class DiskGrowth {
       throw new LibraryException("a disk with an MBR partition table cannot grow beyond 2 TiB");
     }
     this.disk = disk;
+    this.root = root;
     this.diskBytes = diskBytes;
     this.last =
         disk.partitions().stream()
@@ -66,7 +70,7 @@ public final class DiskGrowth {
             .max(Comparator.comparingLong(DiskGrowth::offset))
             .orElseThrow(() -> new LibraryException("the disk has no partition to grow"));
     this.offsetBytes = offset(last);
-    this.target = isLvm() ? VolumeGrowth.choose(disk) : last;
+    this.target = isLvm() ? VolumeGrowth.choose(disk, root) : last;
     this.tool = tool(target);
     tool.require();
     if (isLvm()) {
@@ -146,7 +150,7 @@ public final class DiskGrowth {
     } else {
       withFile(images, live, part(grown), file -> growUnmounted(file.toString()));
     }
-    if (!target.root() && disk.partitions().stream().anyMatch(PartitionDetails::root)) {
+    if (root != null && !target.name().equals(root)) {
       notes.accept(
           "the new space went to " + describe(target) + ", which is not the root file system");
     }

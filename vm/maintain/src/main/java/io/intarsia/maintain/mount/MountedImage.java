@@ -10,6 +10,8 @@ import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
@@ -71,10 +73,13 @@ public final class MountedImage implements AutoCloseable {
   /** Mounts one {@code part}, or the system if it is null. On failure nothing stays mounted. */
   public static MountedImage open(
       Library library, LiveImages images, String live, @Nullable String part) throws IOException {
-    return open(library, images, live, part, null);
+    return open(library, images, live, part, part != null, null, null, mounter(false));
   }
 
-  /** Like {@code open}, with the disk's {@code layout} if it differs from the backing version's. */
+  /**
+   * Mounts what {@link EditedSystem#select} selects. The {@code layout} is the disk's, if it
+   * differs from the backing version's.
+   */
   public static MountedImage open(
       Library library,
       LiveImages images,
@@ -82,14 +87,14 @@ public final class MountedImage implements AutoCloseable {
       @Nullable String part,
       @Nullable DiskDetails layout)
       throws IOException {
-    return open(library, images, live, part, layout, null, mounter(false));
+    return open(library, images, live, part, false, layout, null, mounter(false));
   }
 
   /** Like {@code open}, but mounts at a given directory, for all users who can access it. */
   public static MountedImage openAt(
       Path directory, Library library, LiveImages images, String live, @Nullable String part)
       throws IOException {
-    return open(library, images, live, part, null, directory, mounter(true));
+    return open(library, images, live, part, false, null, directory, mounter(true));
   }
 
   private static PartMounter mounter(boolean isPublic) throws IOException {
@@ -101,6 +106,7 @@ public final class MountedImage implements AutoCloseable {
       LiveImages images,
       String live,
       @Nullable String part,
+      boolean isAlone,
       @Nullable DiskDetails layout,
       @Nullable Path directory,
       PartMounter mounter)
@@ -131,8 +137,10 @@ public final class MountedImage implements AutoCloseable {
               all,
               mounter);
       MountedImage mounted = new MountedImage(library, version, work, parts, system, usage);
-      try {
-        system.mount(part == null ? null : details.partitionName(part));
+      try (OpenTrees trees = library.openTrees()) {
+        StoredVersion stored = trees.version(version);
+        String name = part == null ? null : details.partitionName(part);
+        system.mount(stored, isAlone ? null : EditedSystem.select(stored, name), name);
         system.sync();
         mounted.initialWrites = usage.writes();
         mounted.unexamined =

@@ -3,7 +3,9 @@ package io.intarsia.maintain.mount;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.view.Fstab;
+import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import io.intarsia.maintain.mount.HostMounts.Mounted;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +53,12 @@ final class MountedSystem {
     return root;
   }
 
-  /** Mounts the named part, or the whole system if the name is null. */
-  void mount(@Nullable String name) throws IOException {
+  /** Mounts a whole system, or else the named part. */
+  void mount(StoredVersion version, @Nullable Root system, @Nullable String name)
+      throws IOException {
     try {
-      if (name == null) {
-        mountSystem();
+      if (system != null || name == null) {
+        mountSystem(version, system);
       } else {
         mount(find(name), root, null);
       }
@@ -76,18 +80,17 @@ final class MountedSystem {
                 places.stream().filter(place -> place.name().equals(name)).toList()));
   }
 
-  private void mountSystem() throws IOException {
+  private void mountSystem(StoredVersion version, @Nullable Root selected) throws IOException {
     Part system =
         parts.stream()
-            .filter(part -> part.details().root())
+            .filter(part -> selected != null && part.name().equals(selected.partition()))
             .findAny()
             .orElseThrow(() ->
                 Part.error(
                     "no mountable root file system was found: specify a partition or volume as listed by"
                         + " 'intarsia show'",
                     places));
-    PartitionDetails details = system.details();
-    String directory = details.rootDirectory();
+    String directory = Objects.requireNonNull(selected).directory();
     boolean isBtrfs = system.fileSystem().type().equals(BTRFS);
     if (directory != null && !isBtrfs) {
       throw new LibraryException(
@@ -99,7 +102,7 @@ final class MountedSystem {
     }
     mount(system, root, isBtrfs && directory != null ? directory : null);
     if (mounter instanceof KernelMounter) {
-      mountOtherFileSystems();
+      mountOtherFileSystems(version, system);
     } else if (!system.fileSystem().type().equals("ntfs")) {
       notes.add(
           "without root privileges, only "
@@ -108,14 +111,15 @@ final class MountedSystem {
     }
   }
 
-  private void mountOtherFileSystems() throws IOException {
+  private void mountOtherFileSystems(StoredVersion version, Part system) throws IOException {
     Path fstab = GuestPath.file(root, "/etc/fstab");
     String text =
         fstab == null || Files.size(fstab) > MAX_FSTAB_BYTES
             ? ""
             : new String(Files.readAllBytes(fstab), StandardCharsets.UTF_8);
     List<Fstab.Line> lines = Fstab.read(text);
-    List<SystemParts.Mount> mounts = SystemParts.mounts(lines, parts);
+    List<SystemParts.Mount> mounts =
+        SystemParts.mounts(version.devices(system.name(), lines), lines, parts);
     List<Part> others = new ArrayList<>(parts);
     mounts.forEach(mount -> others.remove(mount.part()));
     mounts.addAll(DiscoverablePartitions.of(files.resolve(Part.DISK), root, lines, others));

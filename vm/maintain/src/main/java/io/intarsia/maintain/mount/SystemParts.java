@@ -1,26 +1,21 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.view.Fstab;
+import io.intarsia.library.view.FstabDevices;
+import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions and volumes that a guest mounts besides its root, such as {@code /boot}. */
 public final class SystemParts {
-  /** A partition's device path; the groups are the disk and the partition number. */
-  private static final Pattern DEVICE =
-      Pattern.compile("(/dev/(?:[hsv]d[a-z]+|xvd[a-z]+|nvme\\d+n\\d+p|mmcblk\\d+p))(\\d+)");
-
-  private static final Pattern FIRST_DISK =
-      Pattern.compile("/dev/(?:[hsv]da|xvda|nvme0n1p|mmcblk0p)");
-
   static final Comparator<Mount> OUTER_FIRST =
       Comparator.comparingInt(mount -> mount.line().directory().split("/+", -1).length);
 
@@ -28,8 +23,9 @@ public final class SystemParts {
 
   record Mount(Part part, Fstab.Line line) {}
 
-  /** Maps mount points to the names of indexed parts, given the text of {@code /etc/fstab}. */
-  public static Map<String, String> byDirectory(VersionDetails version, String fstab) {
+  /** Maps mount points to the names of indexed parts. */
+  public static Map<String, String> byDirectory(
+      VersionDetails version, FstabDevices devices, List<Fstab.Line> fstab) throws IOException {
     List<Part> parts = new ArrayList<>();
     for (PartitionDetails each : version.disks().getFirst().partitions()) {
       Part part = Part.of(each, 0);
@@ -38,7 +34,7 @@ public final class SystemParts {
       }
     }
     Map<String, String> names = new LinkedHashMap<>();
-    for (Mount mount : mounts(Fstab.read(fstab), parts)) {
+    for (Mount mount : mounts(devices, fstab, parts)) {
       var fileSystem = mount.part().details().filesystem();
       if (fileSystem != null && fileSystem.understood() && mount.line().subvolume() == null) {
         names.put(mount.line().directory(), mount.part().name());
@@ -48,15 +44,13 @@ public final class SystemParts {
   }
 
   /** The fstab mounts of the available parts, except {@code /}; outer directories first. */
-  static List<Mount> mounts(List<Fstab.Line> fstab, List<Part> parts) {
+  static List<Mount> mounts(FstabDevices devices, List<Fstab.Line> fstab, List<Part> parts)
+      throws IOException {
     List<Mount> mounts = new ArrayList<>();
-    Pattern disk = disk(fstab);
     for (Fstab.Line line : fstab) {
-      Part part = find(line, disk, parts);
-      if (part != null
-          && part.details().filesystem() != null
-          && !line.directory().equals("/")
-          && line.isAutomatic()) {
+      Part part =
+          line.directory().equals("/") || !line.isAutomatic() ? null : find(devices, line, parts);
+      if (part != null && part.details().filesystem() != null) {
         mounts.add(new Mount(part, line));
       }
     }
@@ -64,31 +58,15 @@ public final class SystemParts {
     return mounts;
   }
 
-  /** The disk's name in fstab: that in the entry for {@code /}, else that of the first disk. */
-  private static Pattern disk(List<Fstab.Line> fstab) {
-    return fstab.stream()
-        .filter(line -> line.directory().equals("/"))
-        .map(line -> DEVICE.matcher(line.device()))
-        .filter(Matcher::matches)
-        .map(device -> Pattern.compile(device.group(1)))
-        .findFirst()
-        .orElse(FIRST_DISK);
-  }
-
-  private static @Nullable Part find(Fstab.Line line, Pattern disk, List<Part> parts) {
-    Matcher device = DEVICE.matcher(line.device());
-    boolean isOnThisDisk = device.matches() && disk.matcher(device.group(1)).matches();
-    String partition = isOnThisDisk ? "p" + device.group(2) : "";
-    for (Part part : parts) {
-      var details = part.details();
-      var fileSystem = details.filesystem();
-      String uuid = fileSystem == null ? null : fileSystem.uuid();
-      String label = fileSystem == null ? null : fileSystem.label();
-      if (part.name().equals(partition)
-          || line.isOn(part.name(), details.uuid(), details.label(), uuid, label)) {
-        return part;
-      }
+  private static @Nullable Part find(FstabDevices devices, Fstab.Line line, List<Part> parts)
+      throws IOException {
+    List<String> names = devices.find(line).stream().map(StoredPlace::name).toList();
+    List<Part> found = parts.stream().filter(part -> names.contains(part.name())).toList();
+    if (found.size() > 1) {
+      throw new LibraryException(
+          "the image's /etc/fstab mounts %s at %s, which could be %s; make that device unique, for example with 'edit --no-mount'"
+              .formatted(line.device(), line.directory(), String.join(" or ", names)));
     }
-    return null;
+    return found.isEmpty() ? null : found.getFirst();
   }
 }

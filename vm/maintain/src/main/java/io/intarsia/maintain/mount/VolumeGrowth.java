@@ -15,6 +15,7 @@ import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Extends a logical volume into the new space of its physical volume, with LVM's own tools. */
 final class VolumeGrowth {
@@ -27,13 +28,14 @@ final class VolumeGrowth {
   }
 
   /** Chooses the root volume, or else the only one that does not hold swap space. */
-  static PartitionDetails choose(DiskDetails disk) throws LibraryException {
+  static PartitionDetails choose(DiskDetails disk, @Nullable String root) throws LibraryException {
     List<PartitionDetails> volumes =
         disk.partitions().stream()
             .filter(each -> each.kind() == StoredPlace.Kind.VOLUME)
             .filter(each -> each.filesystem() == null || !each.filesystem().type().equals("swap"))
             .toList();
-    List<PartitionDetails> roots = volumes.stream().filter(PartitionDetails::root).toList();
+    List<PartitionDetails> roots =
+        volumes.stream().filter(each -> each.name().equals(root)).toList();
     List<PartitionDetails> candidates = roots.isEmpty() ? volumes : roots;
     if (disk.partitions().stream().filter(VolumeGrowth::isPhysicalVolume).count() != 1) {
       throw unsupported("the disk has several LVM physical volumes");

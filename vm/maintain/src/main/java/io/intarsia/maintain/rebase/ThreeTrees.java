@@ -5,11 +5,14 @@ import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.view.Fstab;
+import io.intarsia.maintain.mount.EditedSystem;
 import io.intarsia.maintain.mount.SystemParts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). */
@@ -47,9 +50,13 @@ record ThreeTrees(
   private static SystemFiles files(Library library, OpenTrees open, ImageReference version)
       throws IOException {
     StoredVersion stored = open.version(version);
+    EditedSystem.requireCertain(
+        stored, "to rebase it, first make one system the boot loader's default");
     SystemFiles files = new SystemFiles(stored.tree(null));
+    List<Fstab.Line> fstab = Fstab.read(files.read("/etc/fstab"));
+    String root = Objects.requireNonNull(stored.systems().root()).partition();
     Map<String, String> parts =
-        SystemParts.byDirectory(library.show(version), files.read("/etc/fstab"));
+        SystemParts.byDirectory(library.show(version), stored.devices(root, fstab), fstab);
     for (Map.Entry<String, String> part : parts.entrySet()) {
       files.mount(part.getKey(), stored.tree(part.getValue()));
     }

@@ -8,6 +8,8 @@ import io.intarsia.formats.partition.Member;
 import io.intarsia.formats.partition.Volume;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the volume groups that physical volumes of one image make up. */
 public final class LvmReader {
   private final Devices devices;
-  private final Map<String, Text> newest = new TreeMap<>();
+  private final Map<String, Text> newest = new LinkedHashMap<>();
 
   /** The newest metadata of a volume group, and the physical volume that has it. */
   private record Text(String name, long number, Section section, Member member) {}
@@ -42,7 +44,7 @@ public final class LvmReader {
       }
     }
     List<Volume> volumes = new ArrayList<>();
-    for (Text text : newest.values()) {
+    for (Text text : groups()) {
       try {
         volumes.addAll(
             new VolumeGroup(text.name, text.section, text.member.name(), devices).volumes());
@@ -51,6 +53,16 @@ public final class LvmReader {
       }
     }
     return devices.assembly(volumes);
+  }
+
+  /**
+   * By UUID, on which the IDs of stored versions depend. If names are not unique, by disk instead,
+   * so that attaching another machine's disk does not rename the volumes of the first.
+   */
+  private Collection<Text> groups() {
+    boolean areUnique =
+        newest.values().stream().map(Text::name).distinct().count() == newest.size();
+    return (areUnique ? new TreeMap<>(newest) : newest).values();
   }
 
   private @Nullable String readMember(Member member) throws IOException {

@@ -1,0 +1,42 @@
+package io.intarsia.library.view;
+
+import io.intarsia.library.view.StoredFileSystems.Root;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operating systems of a version, and the one that paths without a partition refer to.
+ *
+ * @param systems the most likely to boot first; empty if there is no root file system
+ * @param candidates the places that may boot, which need not be readable; empty unless in doubt
+ */
+public record SystemChoice(List<Root> systems, List<String> candidates) {
+
+  static SystemChoice of(@Nullable Root only) {
+    return new SystemChoice(only == null ? List.of() : List.of(only), List.of());
+  }
+
+  public @Nullable Root root() {
+    return systems.isEmpty() ? null : systems.getFirst();
+  }
+
+  /** Why the guest may boot another system than {@link #root}, as a clause; null if it does not. */
+  public @Nullable String doubt() {
+    Root root = root();
+    if (root == null) {
+      return null;
+    }
+    List<String> reasons = new ArrayList<>();
+    if (!candidates.isEmpty()) {
+      reasons.add("the root file system could be " + String.join(" or ", candidates));
+    }
+    SystemRoot system = root.system();
+    if (system != null && system.doubt() != null) {
+      reasons.add(system.doubt());
+    }
+    return reasons.isEmpty()
+        ? null
+        : root.partition() + " may not show the system that boots: " + String.join("; ", reasons);
+  }
+}
