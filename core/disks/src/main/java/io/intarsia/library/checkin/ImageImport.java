@@ -8,6 +8,8 @@ import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.cut.BatchPlanner;
 import io.intarsia.library.checkin.cut.Cutter;
+import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.cut.WholeFiles;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.DenseSource;
 import io.intarsia.library.checkin.plan.ImagePlan;
@@ -70,18 +72,23 @@ final class ImageImport {
       @Nullable Fingerprint before,
       Guides guides,
       @Nullable BaseDisk base,
+      FileHashing hashing,
       Inserter inserter,
       int chunkSize,
       ExecutorService threads,
       ReadProgress progress)
       throws IOException {
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
-    ImageAssembler assembler = new ImageAssembler(inserter, plan, guides, base, chunkSize, threads);
+    ImageAssembler assembler =
+        new ImageAssembler(inserter, plan, guides, base, hashing, chunkSize, threads);
     ByteSource disk = base == null ? plan.bytes() : new DenseSource(plan.bytes());
     Cutter cutter =
-        new Cutter(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints());
-    try (Pipeline pipeline = new Pipeline(cutter, assembler, threads, batchBytes)) {
-      new BatchPlanner(plan, guides.blocks(), base, chunkSize, batchBytes, pipeline::submit).run();
+        new Cutter(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints(), hashing);
+    WholeFiles wholeFiles = new WholeFiles(plan.contents(), inserter::known);
+    try (Pipeline pipeline = new Pipeline(cutter, wholeFiles, assembler, threads, batchBytes)) {
+      new BatchPlanner(
+              plan, guides.blocks(), base, hashing, chunkSize, batchBytes, pipeline::submit)
+          .run();
       pipeline.drain();
     }
     assembler.attach(attachments);

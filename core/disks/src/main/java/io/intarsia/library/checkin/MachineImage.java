@@ -139,6 +139,11 @@ final class MachineImage implements DiskImage {
     return pos < diskBytes;
   }
 
+  /** Whether the disks come with a VM's configuration, unlike those of an edited image. */
+  boolean isBackup() {
+    return !machine.files().isEmpty();
+  }
+
   /** Whether a disk leaves reading ahead to its callers; see {@link NearDisk#direct}. */
   boolean isDirect() {
     return isDirect;

@@ -5,6 +5,7 @@ import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.cut.Batch;
 import io.intarsia.library.checkin.cut.CutBatch;
 import io.intarsia.library.checkin.cut.Cutter;
+import io.intarsia.library.checkin.cut.WholeFiles;
 import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
  */
 final class Pipeline implements AutoCloseable {
   private final Cutter cutter;
+  private final WholeFiles wholeFiles;
   private final ImageAssembler assembler;
   private final int batchBytes;
   private final OrderedWork<CutBatch> ahead;
@@ -37,8 +39,14 @@ final class Pipeline implements AutoCloseable {
     }
   }
 
-  Pipeline(Cutter cutter, ImageAssembler assembler, ExecutorService threads, int batchBytes) {
+  Pipeline(
+      Cutter cutter,
+      WholeFiles wholeFiles,
+      ImageAssembler assembler,
+      ExecutorService threads,
+      int batchBytes) {
     this.cutter = cutter;
+    this.wholeFiles = wholeFiles;
     this.assembler = assembler;
     this.batchBytes = batchBytes;
     this.ahead =
@@ -54,7 +62,7 @@ final class Pipeline implements AutoCloseable {
   void submit(Batch batch) throws IOException {
     ahead.awaitCapacity();
     byte[] buffer = freeBuffers.isEmpty() ? new byte[batchBytes] : freeBuffers.pop();
-    ahead.submit(() -> cutter.cut(batch, buffer));
+    ahead.submit(() -> wholeFiles.hash(cutter.cut(batch, buffer)));
   }
 
   void drain() throws IOException {
@@ -86,6 +94,7 @@ final class Pipeline implements AutoCloseable {
   @Override
   public void close() {
     ahead.close();
+    assembler.cancel();
     hashing.forEach(batch -> batch.work.forEach(each -> each.cancel(false)));
   }
 }

@@ -6,6 +6,7 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.base.BaseDisk;
+import io.intarsia.library.checkin.cut.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.plan.ImagePlan;
@@ -17,6 +18,7 @@ import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.progress.ReadProgress;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
@@ -158,6 +160,7 @@ final class PlannedCheckIn {
               null,
               guides,
               baseDisk(plan, guides, inserter),
+              fileHashing(),
               inserter,
               chunkSize,
               readers == null ? threads : readers,
@@ -176,6 +179,15 @@ final class PlannedCheckIn {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  private FileHashing fileHashing() {
+    if (image instanceof MachineImage machine && machine.isBackup()) {
+      return FileHashing.EXCEPT_LARGE;
+    }
+    boolean isLocalFile = request.file() != null && !context.file().isRemote();
+    boolean mayLag = isLocalFile && base == null && !request.ignoreWriters();
+    return new FileHashing(Long.MAX_VALUE, mayLag, new ContentDigests(workspace));
   }
 
   /** Threads that keep several requests in flight; null if the disks read ahead themselves. */

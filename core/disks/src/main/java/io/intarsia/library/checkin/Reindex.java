@@ -7,6 +7,7 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.checkin.cut.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlacePlan;
@@ -217,6 +218,7 @@ public final class Reindex {
         found.manifest(),
         guides(plan),
         null,
+        FileHashing.ALL,
         inserter,
         workspace.store().header().chunkSize(),
         threads,

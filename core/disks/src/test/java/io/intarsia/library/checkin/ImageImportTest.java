@@ -9,6 +9,7 @@ import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
+import io.intarsia.library.checkin.cut.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Place;
@@ -92,7 +93,17 @@ class ImageImportTest {
       ReadProgress reads = ReadProgress.begin(Progress.none(), "test", bytes.length);
       ImageImport.Result result =
           ImageImport.run(
-              plan, List.of(), null, null, Guides.none(), null, inserter, CHUNK, threads, reads);
+              plan,
+              List.of(),
+              null,
+              null,
+              Guides.none(),
+              null,
+              FileHashing.ALL,
+              inserter,
+              CHUNK,
+              threads,
+              reads);
       inserter.seal();
       image = ImageManifest.get(store.reader()::readObject, result.manifest());
       return result;

@@ -114,10 +114,12 @@ public final class FileTree {
     }
     ContentId content = file.stored().content();
     String known = new FileLister(reader::readObject).sha256(content);
-    if (known != null
-        || content.kind() != ContentId.Kind.LIST
-        || file.size() > ContentDigests.QUICK_BYTES) {
+    if (known != null || content.kind() != ContentId.Kind.LIST) {
       return known;
+    }
+    String cached = version.trees().cachedSha256(content).orElse(null);
+    if (cached != null || file.size() > ContentDigests.QUICK_BYTES) {
+      return cached;
     }
     return computed.get(
         content, () -> HexFormat.of().formatHex(ContentDigests.sha256(reader, content)));

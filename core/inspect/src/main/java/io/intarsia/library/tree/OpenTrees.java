@@ -1,9 +1,11 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
@@ -11,6 +13,7 @@ import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Access to the file trees of all versions. Directories are readable as long as their version
@@ -52,6 +55,12 @@ public final class OpenTrees implements AutoCloseable {
 
   ChunkReader reader() {
     return use.reader();
+  }
+
+  /** The SHA-256 of a content that was stored without it, if it was computed since. */
+  Optional<String> cachedSha256(ContentId content) throws IOException {
+    return library.call(
+        workspace -> Optional.ofNullable(new ContentDigests(workspace).cached(content)));
   }
 
   TreeCache cache() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
+import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.fixture.Shell;
@@ -26,9 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The SHA-256 of files that an incremental check-in does not read in full. */
+/** The SHA-256 of files that a backup or an incremental check-in does not hash. */
 @Tag("slow")
 class PartlyChangedFilesTest {
+  private static final CheckInRequest WITHOUT_FILE =
+      new CheckInRequest(
+          null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+
   @TempDir private Path directory;
 
   @ParameterizedTest
@@ -100,6 +105,37 @@ class PartlyChangedFilesTest {
     }
   }
 
+  @Test
+  void aCheckInAddsTheSha256ThatABackupOmitted() throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir tree; seq 1 100000 | tee tree/large > tree/smaller
+        truncate -s 33554432 tree/large; truncate -s 33554431 tree/smaller
+        truncate -s 8M disk; mke2fs -q -t ext4 -b 4096 -d tree disk
+        for name in large smaller; do openssl sha256 -r < tree/$name | cut -c 1-64 > $name.sum; done
+        """);
+    Path file = directory.resolve("disk");
+    Path store = directory.resolve("store");
+    try (Library library = Libraries.create(store, 64 << 10);
+        ByteSource disk = FileSource.open(file)) {
+      List<Attachment> files = List.of(new Attachment("domain.xml", new byte[1]));
+      library.checkIn(
+          new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, null)), files, null),
+          WITHOUT_FILE,
+          Progress.none());
+      assertThat(listedSha256(library, "large")).isNull();
+      assertThat(listedSha256(library, "smaller"))
+          .isEqualTo(Files.readString(directory.resolve("smaller.sum")).strip());
+
+      library.checkIn(CheckInRequest.of(file, "copy"), Progress.none());
+    }
+    try (Library library = Libraries.open(store)) {
+      assertThat(listedSha256(library, "large"))
+          .isEqualTo(Files.readString(directory.resolve("large.sum")).strip());
+    }
+  }
+
   private void checkInBoth(Library library) throws IOException {
     Path before = directory.resolve("before");
     Path after = directory.resolve("after");
@@ -107,8 +143,7 @@ class PartlyChangedFilesTest {
     try (ByteSource disk = FileSource.open(after)) {
       library.checkIn(
           new ChangedDisk(disk, base, 0, DifferentBlocks.of(before, after)),
-          new CheckInRequest(
-              null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          WITHOUT_FILE,
           Progress.none());
     }
   }

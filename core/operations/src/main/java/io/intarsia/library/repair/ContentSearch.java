@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkin.cut.BatchPlanner;
 import io.intarsia.library.checkin.cut.CutBatch;
 import io.intarsia.library.checkin.cut.Cutter;
+import io.intarsia.library.checkin.cut.FileHashing;
 import io.intarsia.library.checkin.cut.Piece;
 import io.intarsia.library.checkin.guide.Guide;
 import io.intarsia.library.checkin.plan.ImagePlan;
@@ -19,7 +20,9 @@ record ContentSearch(MissingChunks wanted, int chunkSize) {
   /** Reads all of an image's disks. */
   void search(List<ByteSource> disks) throws IOException {
     ImagePlan plan = Planner.plan(disks, PlanOptions.exact());
-    Cutter cutter = new Cutter(plan.bytes(), plan.contents(), chunkSize, wanted.fingerprints());
+    Cutter cutter =
+        new Cutter(
+            plan.bytes(), plan.contents(), chunkSize, wanted.fingerprints(), FileHashing.NONE);
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
     byte[] buffer = new byte[batchBytes];
     new BatchPlanner(

@@ -1,6 +1,9 @@
 package io.intarsia.store.frame;
 
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.store.chunk.Fingerprint;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * How a store names chunks and objects: by plain hashes or, in an encrypted store, by keyed ones.
@@ -20,6 +23,16 @@ public interface Fingerprints {
   /** The fingerprint of the chunk {@code bytes[offset, offset + length)}. */
   default Fingerprint ofChunk(byte[] bytes, int offset, int length) {
     return ofSha256(Fingerprint.ofChunk(bytes, offset, length));
+  }
+
+  /** The fingerprints of a batch of chunks, in their order. */
+  default List<Fingerprint> ofChunks(Sha256Batch chunks) {
+    byte[] digests = chunks.digests();
+    List<Fingerprint> fingerprints = new ArrayList<>(digests.length / Fingerprint.LENGTH);
+    for (int at = 0; at < digests.length; at += Fingerprint.LENGTH) {
+      fingerprints.add(ofSha256(Fingerprint.read(digests, at)));
+    }
+    return fingerprints;
   }
 
   /** The fingerprint of the object whose identity is {@code identity[offset, offset + length)}. */

@@ -1,6 +1,7 @@
 package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.Bases;
 import io.intarsia.store.frame.Fingerprints;
@@ -189,15 +190,16 @@ final class FrameJob {
 
   /** Verifies that the prefix is what later readers will get. */
   private boolean matchesBases(byte[] prefix, Fingerprints fingerprinting) {
+    if (prefix.length != 1 + baseBytes) {
+      return false;
+    }
+    Sha256Batch chunks = new Sha256Batch(prefix);
     int at = 1;
     for (Base base : bases.values()) {
-      if (at + base.length() > prefix.length
-          || !fingerprinting.ofChunk(prefix, at, base.length()).equals(base.fingerprint())) {
-        return false;
-      }
+      chunks.add(at, base.length());
       at += base.length();
     }
-    return at == prefix.length;
+    return fingerprinting.ofChunks(chunks).equals(List.copyOf(bases.keySet()));
   }
 
   private long[] anchors(Fingerprints fingerprinting) {

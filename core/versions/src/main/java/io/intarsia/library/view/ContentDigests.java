@@ -5,6 +5,7 @@ import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
@@ -38,7 +39,21 @@ public final class ContentDigests {
 
   /** Reads the whole content, and caches and returns its hexadecimal SHA-256. */
   public String compute(ContentId content) throws IOException {
-    byte[] sha256 = sha256(workspace.store().reader(), content);
+    return put(content, sha256(workspace.store().reader(), content));
+  }
+
+  /** Whether a content object is readable in the store, and has no stored or cached SHA-256. */
+  public boolean isMissing(ContentId content) throws IOException {
+    try {
+      return workspace.store().reader().locate(content.requireFingerprint()) != null
+          && new FileLister(workspace.objects(), this).sha256(content) == null;
+    } catch (StoreException e) {
+      return false; // verify reports the damage
+    }
+  }
+
+  /** Caches the SHA-256 of a content, and returns it in hexadecimal. */
+  public String put(ContentId content, byte[] sha256) throws IOException {
     DerivedFacts facts = workspace.facts();
     facts.put(content.requireFingerprint(), KIND, sha256);
     facts.save();

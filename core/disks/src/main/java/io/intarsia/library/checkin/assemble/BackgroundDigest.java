@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class BackgroundDigest {
   private final Executor threads;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final AtomicLong backlogBytes = new AtomicLong();
   private Future<MessageDigest> state;
   private boolean isRunning;
 
@@ -35,12 +37,19 @@ final class BackgroundDigest {
     return state;
   }
 
-  void add(Update update) {
+  /** The bytes of the updates that have not finished. */
+  long backlogBytes() {
+    return backlogBytes.get();
+  }
+
+  void add(long bytes, Update update) {
+    backlogBytes.addAndGet(bytes);
     Future<MessageDigest> before = state;
     FutureTask<MessageDigest> after =
         new FutureTask<>(() -> {
           MessageDigest digest = Threads.await(before); // already done, but it may have failed
           update.apply(digest);
+          backlogBytes.addAndGet(-bytes);
           return digest;
         });
     state = after;

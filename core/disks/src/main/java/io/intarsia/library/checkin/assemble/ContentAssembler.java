@@ -93,15 +93,19 @@ final class ContentAssembler {
                   || !first.isRead()
                   || SmallFrames.suitStart(buffer, first.bufferOffset()));
     }
+    Fingerprint sha256 = pieces.getFirst().sha256();
     if (size <= chunkSize && firstChunk != null) {
       put(content, firstChunk, pieces.getFirst(), buffer);
-      ids.set(content, ContentId.ofChunk(firstChunk, pieces.getFirst().sha256()));
+      ids.set(content, ContentId.ofChunk(firstChunk, sha256));
       return;
     }
     ContentWriter current = writer;
     if (current == null) {
       current = new ContentWriter(objects::put, chunkSize, size);
       digest.begin(content);
+      if (sha256 != null) {
+        digest.abandon();
+      }
     }
     for (Piece piece : pieces) {
       Fingerprint chunk = piece.fingerprint();
@@ -110,7 +114,7 @@ final class ContentAssembler {
         digest.hole(piece.offset(), piece.length());
       } else if (!piece.isRead()) {
         current.chunk(chunk);
-        digest.skipped();
+        digest.abandon();
       } else {
         boolean isNew = put(content, chunk, piece, buffer);
         current.chunk(chunk);
@@ -119,7 +123,7 @@ final class ContentAssembler {
     }
     boolean complete = current.position() == size;
     if (complete) {
-      ids.set(content, finish(current, size));
+      ids.set(content, finish(current, sha256));
     }
     writer = complete ? null : current;
   }
@@ -153,12 +157,17 @@ final class ContentAssembler {
     return similar == null ? null : new SimilarChunk(similar, contents.size(content) - offset);
   }
 
-  private ContentId finish(ContentWriter content, long size) throws IOException {
+  private ContentId finish(ContentWriter content, @Nullable Fingerprint sha256) throws IOException {
     StoredObject object = content.finish();
     Fingerprint fingerprint = inserter.fingerprint(object);
-    if (!objects.reference(fingerprint)) {
-      objects.add(fingerprint, object, digest.finish(size));
+    ContentId id = ContentId.ofList(fingerprint);
+    if (objects.reference(fingerprint)) {
+      digest.finishStored(id);
+    } else if (sha256 != null) {
+      objects.add(fingerprint, object.withAttributes(sha256.toBytes()), null);
+    } else {
+      objects.add(fingerprint, object, digest.finish());
     }
-    return ContentId.ofList(fingerprint);
+    return id;
   }
 }

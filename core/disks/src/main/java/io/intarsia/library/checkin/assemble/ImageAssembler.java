@@ -3,6 +3,7 @@ package io.intarsia.library.checkin.assemble;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.cut.CutBatch;
+import io.intarsia.library.checkin.cut.FileHashing;
 import io.intarsia.library.checkin.cut.Piece;
 import io.intarsia.library.checkin.cut.Run;
 import io.intarsia.library.checkin.guide.Guides;
@@ -52,13 +53,15 @@ public final class ImageAssembler {
       ImagePlan plan,
       Guides guides,
       @Nullable BaseDisk base,
+      FileHashing hashing,
       int chunkSize,
       Executor threads) {
     this.base = base;
     this.inserter = inserter;
     this.plan = plan;
     this.objects = new ObjectQueue(inserter);
-    this.digest = new ContentDigest(plan.contents(), base != null && base.rereads(), threads);
+    this.digest =
+        new ContentDigest(plan.contents(), hashing, base != null && base.rereads(), threads);
     this.contents =
         new ContentAssembler(inserter, objects, plan.contents(), guides.files(), chunkSize, digest);
     this.map = new BlockMapAssembler(inserter, objects, plan, guides.blocks(), contents.ids());
@@ -89,6 +92,12 @@ public final class ImageAssembler {
   /** Stores the objects that were waiting for a digest. Must follow the last batch. */
   public void flush() throws IOException {
     objects.flush();
+    digest.flush();
+  }
+
+  /** Stops any hashing that still reads the source. */
+  public void cancel() {
+    digest.cancel();
   }
 
   public void attach(List<Attachment> files) throws IOException {

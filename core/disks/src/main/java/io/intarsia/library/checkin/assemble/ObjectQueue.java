@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the fingerprint is known at once. Later objects may reference the content, and queue behind it.
  */
 final class ObjectQueue {
-  private static final int MAX_BYTES = 2 << 20;
+  private static final int MAX_BYTES = Budget.scaled(8 << 20);
 
   private final Inserter inserter;
   private final SequencedMap<Fingerprint, Queued> queue = new LinkedHashMap<>();

@@ -39,6 +39,7 @@ public final class BatchPlanner {
   private final ImagePlan plan;
   private final Guide guide;
   private final @Nullable BaseDisk base;
+  private final FileHashing hashing;
   private final int chunkSize;
   private final int batchBytes;
   private final Grids grids;
@@ -51,7 +52,7 @@ public final class BatchPlanner {
   /** Plans to read everything. */
   public BatchPlanner(
       ImagePlan plan, Guide guide, int chunkSize, int batchBytes, BatchConsumer consumer) {
-    this(plan, guide, null, chunkSize, batchBytes, consumer);
+    this(plan, guide, null, FileHashing.ALL, chunkSize, batchBytes, consumer);
   }
 
   /** The base, if any, holds stored disks that differ only in parts. */
@@ -59,12 +60,14 @@ public final class BatchPlanner {
       ImagePlan plan,
       Guide guide,
       @Nullable BaseDisk base,
+      FileHashing hashing,
       int chunkSize,
       int batchBytes,
       BatchConsumer consumer) {
     this.plan = plan;
     this.guide = guide;
     this.base = base;
+    this.hashing = hashing;
     this.chunkSize = chunkSize;
     this.batchBytes = batchBytes;
     this.grids = new Grids(plan, chunkSize);
@@ -100,7 +103,7 @@ public final class BatchPlanner {
     if (base == null
         || size <= chunkSize
         || plan.contents().isIndirect(content)
-        || base.isWorthHashing(content)) {
+        || (hashing.covers(size) && base.isWorthHashing(content))) {
       read(content, 0, size);
       return;
     }

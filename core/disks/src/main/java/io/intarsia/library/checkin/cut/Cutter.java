@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.library.checkin.plan.Contents;
@@ -13,31 +14,40 @@ import io.intarsia.store.frame.Fingerprints;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /** Reads runs and splits them into chunks. Thread-safe. */
-public record Cutter(ByteSource disk, Contents contents, int chunkSize, Fingerprints fingerprints) {
+public record Cutter(
+    ByteSource disk,
+    Contents contents,
+    int chunkSize,
+    Fingerprints fingerprints,
+    FileHashing hashing) {
   /**
    * Chunks a batch into a buffer of at least the runs' total {@link Run#bufferBytes}. An unreadable
    * content run yields no pieces.
    */
   public CutBatch cut(Batch batch, byte[] buffer) throws IOException {
     readDisk(batch, buffer);
+    Iterator<Fingerprint> found = fingerprintGuided(batch, buffer).iterator();
+    PendingPieces pending = new PendingPieces(buffer);
     List<List<Piece>> pieces = new ArrayList<>(batch.runs().size());
     int at = 0;
     for (Run run : batch.runs()) {
       pieces.add(
           switch (run) {
-            case Run.ContentRun content -> cutContent(content, buffer, at);
+            case Run.ContentRun content -> cutContent(content, buffer, at, pending);
             case Run.ContentHole hole -> List.of(Piece.zeros(hole.offset(), hole.length()));
-            case Run.GapRun gap -> cutOnGrid(gap.disk(), gap.length(), gap.grid(), buffer, at);
+            case Run.GapRun gap -> cutOnGrid(gap, buffer, at, new ArrayList<>(1), pending);
             case Run.GapHole hole -> List.of(Piece.zeros(hole.disk(), hole.length()));
-            case Run.GuidedRun guided -> cutGuided(guided, buffer, at);
+            case Run.GuidedRun guided -> cutGuided(guided, found.next(), buffer, at, pending);
             case Run.KnownChunks known -> known(known);
             case Run.KnownContent _, Run.KnownGap _, Run.KeptSegments _ -> List.of();
           });
       at += run.bufferBytes();
     }
+    pending.finish(fingerprints);
     return new CutBatch(batch, pieces, buffer);
   }
 
@@ -78,18 +88,23 @@ public record Cutter(ByteSource disk, Contents contents, int chunkSize, Fingerpr
     return pieces;
   }
 
-  private List<Piece> cutContent(Run.ContentRun run, byte[] buffer, int at) throws IOException {
+  private List<Piece> cutContent(Run.ContentRun run, byte[] buffer, int at, PendingPieces pending)
+      throws IOException {
     if (contents.isIndirect(run.content()) && !readIndirect(run, buffer, at)) {
       return List.of();
     }
     List<Piece> pieces = new ArrayList<>(run.length() / chunkSize + 1);
+    long size = contents.size(run.content());
     for (int done = 0; done < run.length(); done += chunkSize) {
       int length = Math.min(chunkSize, run.length() - done);
-      boolean isFirst = run.offset() + done == 0;
-      pieces.add(
-          isFirst
-              ? firstPiece(contents.size(run.content()), length, buffer, at)
-              : piece(run.offset() + done, length, buffer, at + done));
+      long offset = run.offset() + done;
+      if (Zeros.isZero(buffer, at + done, length)) {
+        pieces.add(Piece.zeros(offset, length));
+      } else if (offset == 0 && length < size && hashing.covers(size) && !Sha256Batch.usesLanes()) {
+        pieces.add(firstPiece(length, buffer, at));
+      } else {
+        pending.add(pieces, offset, length, at + done, length == size);
+      }
     }
     return pieces;
   }
@@ -108,76 +123,65 @@ public record Cutter(ByteSource disk, Contents contents, int chunkSize, Fingerpr
     }
   }
 
-  private Piece piece(long offset, int length, byte[] buffer, int at) {
-    return Zeros.isZero(buffer, at, length)
-        ? Piece.zeros(offset, length)
-        : Piece.chunk(offset, length, fingerprints.ofChunk(buffer, at, length), at);
-  }
-
-  /**
-   * A single-chunk content is identified by its SHA-256, which a keyed fingerprint does not reveal.
-   * For a longer content, the SHA-256 is started here to avoid hashing the same bytes twice.
-   */
-  private Piece firstPiece(long size, int length, byte[] buffer, int at) {
-    boolean isOnly = length == size;
-    if (Zeros.isZero(buffer, at, length) || (isOnly && !fingerprints.isKeyed())) {
-      return piece(0, length, buffer, at);
-    }
-    if (isOnly) {
-      Fingerprint sha256 = Fingerprint.ofChunk(buffer, at, length);
-      return Piece.chunk(0, length, fingerprints.ofSha256(sha256), at).withSha256(sha256);
-    }
+  /** Starts the content's SHA-256 with its first chunk, which is then hashed only once. */
+  private Piece firstPiece(int length, byte[] buffer, int at) {
     MessageDigest whole = MessageDigests.sha256();
     whole.update(buffer, at, length);
     return Piece.chunk(0, length, fingerprints.ofSha256(digestSoFar(whole)), at)
         .withPartialDigest(whole);
   }
 
-  private List<Piece> cutGuided(Run.GuidedRun run, byte[] buffer, int at) {
-    long start = run.chunk().disk();
-    int chunkLength = run.chunk().length();
-    Fingerprint found = fingerprints.ofChunk(buffer, at, chunkLength);
-    int from = (int) (run.from() - start);
-    if (!found.equals(run.chunk().fingerprint())) {
-      int length = (int) (run.to() - run.from());
-      return cutOnGrid(run.from(), length, run.grid(), buffer, at + from);
+  /** The fingerprints of the data that now lies where the guide had its chunks, in run order. */
+  private List<Fingerprint> fingerprintGuided(Batch batch, byte[] buffer) {
+    Sha256Batch hashes = new Sha256Batch(buffer);
+    int at = 0;
+    for (Run run : batch.runs()) {
+      if (run instanceof Run.GuidedRun guided) {
+        hashes.add(at, guided.chunk().length());
+      }
+      at += run.bufferBytes();
     }
-    long chunkEnd = start + chunkLength;
-    long matched = Math.min(run.to(), chunkEnd) - run.from();
-    List<Piece> pieces = new ArrayList<>();
-    pieces.add(
-        Zeros.isZero(buffer, at + from, (int) matched)
-            ? Piece.zeros(run.from(), matched)
-            : new Piece(run.from(), matched, found, from, at, chunkLength, null, null));
-    if (run.to() > chunkEnd) {
-      int rest = (int) (run.to() - chunkEnd);
-      pieces.addAll(cutOnGrid(chunkEnd, rest, run.grid(), buffer, at + chunkLength));
-    }
-    return pieces;
+    return fingerprints.ofChunks(hashes);
   }
 
-  private List<Piece> cutOnGrid(long disk, int length, Run.Grid grid, byte[] buffer, int at) {
+  private List<Piece> cutGuided(
+      Run.GuidedRun run, Fingerprint found, byte[] buffer, int at, PendingPieces pending) {
+    long start = run.chunk().disk();
+    int chunkLength = run.chunk().length();
     List<Piece> pieces = new ArrayList<>();
-    long zerosFrom = -1;
-    int done = 0;
-    while (done < length) {
-      long offset = disk + done;
-      int toBoundary = (int) (grid.boundaryAtOrAfter(offset + 1) - offset);
-      int step = Math.min(toBoundary, length - done);
-      Piece piece = piece(offset, step, buffer, at + done);
-      if (piece.fingerprint() == null) {
-        zerosFrom = zerosFrom < 0 ? offset : zerosFrom;
-      } else {
-        if (zerosFrom >= 0) {
-          pieces.add(Piece.zeros(zerosFrom, offset - zerosFrom));
-          zerosFrom = -1;
-        }
-        pieces.add(piece);
-      }
-      done += step;
+    long pos = run.from();
+    if (found.equals(run.chunk().fingerprint()) || run.isOneCell()) {
+      int from = (int) (pos - start);
+      long length = Math.min(run.to(), start + chunkLength) - pos;
+      pieces.add(
+          Zeros.isZero(buffer, at + from, (int) length)
+              ? Piece.zeros(pos, length)
+              : new Piece(pos, length, found, from, at, chunkLength, null, null));
+      pos += length;
     }
-    if (zerosFrom >= 0) {
-      pieces.add(Piece.zeros(zerosFrom, disk + length - zerosFrom));
+    Run.GapRun rest = new Run.GapRun(pos, (int) (run.to() - pos), run.grid());
+    return cutOnGrid(rest, buffer, at + (int) (pos - start), pieces, pending);
+  }
+
+  /** Appends the run's cells to {@code pieces}, and returns that list. */
+  private static List<Piece> cutOnGrid(
+      Run.GapRun run, byte[] buffer, int at, List<Piece> pieces, PendingPieces pending) {
+    long end = run.disk() + run.length();
+    long zerosFrom = run.disk();
+    for (long offset = run.disk(); offset < end; ) {
+      int length = (int) (Math.min(end, run.grid().boundaryAtOrAfter(offset + 1)) - offset);
+      int cellAt = at + (int) (offset - run.disk());
+      if (!Zeros.isZero(buffer, cellAt, length)) {
+        if (zerosFrom < offset) {
+          pieces.add(Piece.zeros(zerosFrom, offset - zerosFrom));
+        }
+        pending.add(pieces, offset, length, cellAt, false);
+        zerosFrom = offset + length;
+      }
+      offset += length;
+    }
+    if (zerosFrom < end) {
+      pieces.add(Piece.zeros(zerosFrom, end - zerosFrom));
     }
     return pieces;
   }

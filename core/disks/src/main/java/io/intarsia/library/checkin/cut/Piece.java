@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param from its offset in the chunk
  * @param bufferOffset the chunk's offset in the batch's buffer
  * @param chunkLength the length of the whole chunk
- * @param sha256 the SHA-256 of a content's first chunk, in stores where that differs from its
- *     fingerprint
+ * @param sha256 in a content's first piece, the SHA-256 of the whole content if it is known and
+ *     differs from the fingerprint
  * @param partialDigest the content's SHA-256 state after its first chunk, if more chunks follow
  */
 public record Piece(

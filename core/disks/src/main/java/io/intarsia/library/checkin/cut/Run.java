@@ -49,6 +49,13 @@ public sealed interface Run {
     public int bufferBytes() {
       return (int) (Math.max(to, chunk.disk() + chunk.length()) - chunk.disk());
     }
+
+    /** Whether splitting on the grid yields exactly the chunk's range. */
+    boolean isOneCell() {
+      return from == chunk.disk()
+          && to == from + chunk.length()
+          && to <= grid.boundaryAtOrAfter(from + 1);
+    }
   }
 
   /** An unchanged content that is already stored. */

@@ -3,14 +3,17 @@ package io.intarsia.library.checkin.match;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.checkin.plan.DiskReads;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -142,54 +145,42 @@ public final class DiskMatch {
    */
   private List<Stretch> differences(List<Stretch> stretches, byte[] buffer, boolean readsChunks)
       throws IOException {
+    Iterator<Fingerprint> found = readRuns(stretches, buffer).iterator();
     List<Stretch> different = new ArrayList<>();
-    int next = 0;
-    while (next < stretches.size()) {
-      if (stretches.get(next) instanceof Stretch.Parts parts) {
-        next++;
-        if (!matches(parts, readsChunks)) {
-          different.add(parts);
-        }
-        continue;
+    int at = 0;
+    for (Stretch stretch : stretches) {
+      int length = (int) stretch.length();
+      boolean same =
+          switch (stretch) {
+            case Stretch.Hashed hashed -> found.next().equals(hashed.fingerprint());
+            case Stretch.Zeros _ -> Zeros.isZero(buffer, at, length);
+            case Stretch.Parts parts -> matches(parts, readsChunks);
+          };
+      if (!same) {
+        different.add(stretch);
       }
-      int first = next;
-      next = endOfRuns(stretches, first);
-      compareRuns(stretches.subList(first, next), buffer, different);
+      at += length;
     }
     return different;
   }
 
-  /** The index of the first stretch that is not contiguous with its predecessor. */
-  private static int endOfRuns(List<Stretch> stretches, int first) {
-    int next = first + 1;
-    long end = ((Stretch.Run) stretches.get(first)).end();
-    while (next < stretches.size()
-        && stretches.get(next) instanceof Stretch.Run run
-        && run.disk() == end) {
-      end = run.end();
-      next++;
-    }
-    return next;
-  }
-
-  /** Compares runs that are contiguous on the disk. */
-  private void compareRuns(List<Stretch> runs, byte[] buffer, List<Stretch> different)
-      throws IOException {
-    Stretch.Run first = (Stretch.Run) runs.getFirst();
-    Stretch.Run last = (Stretch.Run) runs.getLast();
-    DiskReads.read(disk, first.disk(), buffer, 0, (int) (last.end() - first.disk()));
+  /** Reads the runs into the buffer, and returns the fingerprints found for the hashed ones. */
+  private List<Fingerprint> readRuns(List<Stretch> stretches, byte[] buffer) throws IOException {
+    DiskReads reads = new DiskReads(disk, buffer);
+    Sha256Batch chunks = new Sha256Batch(buffer);
     int at = 0;
-    for (Stretch run : runs) {
-      int length = (int) run.length();
-      boolean same =
-          run instanceof Stretch.Hashed hashed
-              ? reader.fingerprints().ofChunk(buffer, at, length).equals(hashed.fingerprint())
-              : Zeros.isZero(buffer, at, length);
-      if (!same) {
-        different.add(run);
+    for (Stretch stretch : stretches) {
+      int length = (int) stretch.length();
+      if (stretch instanceof Stretch.Run run) {
+        reads.add(run.disk(), at, length);
+      }
+      if (stretch instanceof Stretch.Hashed) {
+        chunks.add(at, length);
       }
       at += length;
     }
+    reads.finish();
+    return reader.fingerprints().ofChunks(chunks);
   }
 
   /**

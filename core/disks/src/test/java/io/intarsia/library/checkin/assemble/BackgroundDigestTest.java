@@ -15,11 +15,11 @@ class BackgroundDigestTest {
 
   @Test
   void runsPendingUpdatesInOrderInOneTask() throws IOException {
-    digest.add(sha256 -> sha256.update((byte) 1));
-    digest.add(sha256 -> sha256.update((byte) 2));
+    digest.add(1, sha256 -> sha256.update((byte) 1));
+    digest.add(1, sha256 -> sha256.update((byte) 2));
     assertThat(tasks).hasSize(1);
     tasks.remove().run();
-    digest.add(sha256 -> sha256.update((byte) 3));
+    digest.add(1, sha256 -> sha256.update((byte) 3));
     tasks.remove().run();
 
     assertThat(Threads.await(digest.state()).digest())
@@ -29,10 +29,12 @@ class BackgroundDigestTest {
   @Test
   void propagatesTheFailureOfAnUpdate() {
     IOException failure = new IOException("unreadable");
-    digest.add(_ -> {
-      throw failure;
-    });
-    digest.add(sha256 -> sha256.update((byte) 2));
+    digest.add(
+        1,
+        _ -> {
+          throw failure;
+        });
+    digest.add(1, sha256 -> sha256.update((byte) 2));
     tasks.remove().run();
 
     assertThatThrownBy(() -> Threads.await(digest.state())).isSameAs(failure);

@@ -28,7 +28,8 @@ final class Cuts {
 
   static Cuts of(ImagePlan plan, Guide guide, int chunkSize, int batchBytes) throws IOException {
     Cuts cuts = new Cuts();
-    Cutter cutter = new Cutter(plan.bytes(), plan.contents(), chunkSize, Fingerprints.plain());
+    Cutter cutter =
+        new Cutter(plan.bytes(), plan.contents(), chunkSize, Fingerprints.plain(), FileHashing.ALL);
     new BatchPlanner(
             plan,
             guide,
