@@ -62,6 +62,10 @@ class ReiserListingTest {
     Path out = directory.resolve("dropped.img");
     cli.good("checkout", "dropped", out);
     Tool.run("reiserfsck", "--check", "--yes", "--quiet", out);
+    cli.good("checkin", out, "restored");
+    Map<String, Entry> listed = Entry.ofListing(cli.json("ls", "-R", "restored:/"));
+    listed.remove("/");
+    assertThat(Entry.differences(listed, listedByLinux("blocks-1024"))).isEmpty();
   }
 
   private static Path unpacked(String name) throws IOException {

@@ -56,6 +56,29 @@ public abstract class AbstractFileSystem implements FileSystem {
     return List.of();
   }
 
+  /** Throws {@link io.intarsia.formats.UnsupportedException} if the reader offers no free space. */
+  protected abstract SpaceMap spaceMap() throws IOException;
+
+  @Override
+  public final void freeSpace(RangeVisitor visitor) throws IOException {
+    SpaceMap map = spaceMap();
+    map.requireClean();
+    SafeFeatures.require(map.where(), type, map.features());
+    map.visitFree(visitor);
+  }
+
+  @Override
+  public final void requireDroppable(Inode file) throws IOException {
+    SpaceMap map = spaceMap();
+    SafeFeatures.require(
+        map.where(), type, map.features().addIf(hasDataChecksums(file), "data checksums"));
+  }
+
+  /** Whether the guest verifies the file's contents when it reads them. */
+  protected boolean hasDataChecksums(Inode file) throws IOException {
+    return false;
+  }
+
   /** Rejects a caller's inode whose type, as {@code found} on disk, does not suit the operation. */
   protected static void requireType(Inode inode, @Nullable FileType found, FileType wanted) {
     if (found != wanted) {

@@ -77,8 +77,12 @@ public interface FileSystem {
    *
    * @throws io.intarsia.formats.MalformedException if the allocation map is inconsistent, in which
    *     case nothing may be dropped
+   * @throws io.intarsia.formats.UnsupportedException if a feature is not known to be safe
    */
   void freeSpace(RangeVisitor visitor) throws IOException;
+
+  /** Throws like {@link #freeSpace} if a snapshot or checksum may depend on a file's blocks. */
+  void requireDroppable(Inode file) throws IOException;
 
   /**
    * Gives access to the inodes of this and an earlier state; returns null if the two cannot be

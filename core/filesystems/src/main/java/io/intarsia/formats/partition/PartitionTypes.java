@@ -30,9 +30,6 @@ public final class PartitionTypes {
           entry("381cfccc-7288-11e0-92ee-000c2911d0b2", "vsan_member"),
           entry("37affc90-ef7d-4e96-91c3-2d7ae055b174", "gpfs_member"));
 
-  private static final Set<String> LINUX_RAID =
-      Set.of("0xfd", "a19d880f-05fc-4d3b-a006-743f0f84911e");
-
   private static final Set<String> WITHOUT_FILES =
       Set.of(
           "0x41", // PReP boot
@@ -67,11 +64,6 @@ public final class PartitionTypes {
    */
   public static @Nullable String container(String type) {
     return CONTAINERS.get(type);
-  }
-
-  /** Whether the type announces an md member. Nothing enforces that it is one. */
-  public static boolean isLinuxRaid(String type) {
-    return LINUX_RAID.contains(type);
   }
 
   /** Whether the type is meant for a boot loader, swap space or the like, instead of files. */

@@ -7,26 +7,32 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.library.record.Dropped;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
 
 /**
  * Collects the ranges that may be stored as zeros: swap space, disposable files and free blocks.
  * Free blocks qualify only if the file system was read without problems and its allocation map is
  * consistent with the files found. Ranges shared with another file are kept, and so are places
- * whose {@link Ownership} is in doubt.
- *
- * @param places receives the reason why any data cannot be dropped
- * @param dropped receives what is dropped
+ * whose {@link Ownership} is in doubt, or that a {@link Hibernation} image depends on.
  */
-record Drops(
-    ByteSource disk,
-    List<PlacePlan> places,
-    Contents contents,
-    OwnedRanges owned,
-    HiddenRanges hidden,
-    List<Dropped> dropped) {
+final class Drops {
   private static final String FREE_SPACE = "free space";
+  private static final String NOT_PLAIN = "it is not stored as plain disk blocks";
+
+  private final ByteSource disk;
+  private final List<PlacePlan> places;
+
+  /** The places as they were read, without the reasons that this class adds. */
+  private final List<PlacePlan> found;
+
+  private final Contents contents;
+  private final OwnedRanges owned;
+  private final HiddenRanges hidden;
+  private final Hibernation hibernation = new Hibernation();
+  private final List<Dropped> dropped = new ArrayList<>();
 
   /** Hides ranges, or throws with the reason why it cannot. */
   @FunctionalInterface
@@ -34,96 +40,145 @@ record Drops(
     void hide() throws IOException;
   }
 
+  /** The {@code places} receive the reason why any data cannot be dropped. */
+  Drops(
+      ByteSource disk,
+      List<PlacePlan> places,
+      Contents contents,
+      OwnedRanges owned,
+      HiddenRanges hidden) {
+    this.disk = disk;
+    this.places = places;
+    this.found = List.copyOf(places);
+    this.contents = contents;
+    this.owned = owned;
+    this.hidden = hidden;
+  }
+
+  List<Dropped> dropped() {
+    return dropped;
+  }
+
+  /** Drops the wanted junk. Call it first, since it finds the hibernation images that remain. */
+  void junk(PlaceReader reader, Set<Junk> wanted) throws IOException {
+    for (int i = 0; i < found.size(); i++) {
+      hibernationImages(i, reader, wanted.contains(Junk.HIBERNATION));
+    }
+    for (int i = 0; i < found.size(); i++) {
+      SwapSpace swap = reader.swapSpace(found.get(i).place());
+      if (swap != null && swap.kind() == Junk.SWAP && wanted.contains(Junk.SWAP)) {
+        swapSpace(i, swap);
+      }
+      for (SpecialFiles.JunkFile file : reader.junkOf(found.get(i).place())) {
+        if (file.kind() != Junk.HIBERNATION && wanted.contains(file.kind())) {
+          file(i, file);
+        }
+      }
+    }
+  }
+
+  private void hibernationImages(int number, PlaceReader reader, boolean drop) throws IOException {
+    Place place = found.get(number).place();
+    SwapSpace swap = reader.swapSpace(place);
+    if ("swsuspend".equals(found.get(number).signature())
+        && !(drop && swap != null && swapSpace(number, swap))) {
+      hibernation.addSwapArea(place);
+    }
+    for (SpecialFiles.JunkFile file : reader.junkOf(place)) {
+      if (file.kind() == Junk.HIBERNATION && !(drop && file(number, file))) {
+        hibernation.addFile(file);
+      }
+    }
+  }
+
   /** Drops what the file systems' allocation maps call free. */
   void freeSpace() throws IOException {
-    for (int i = 0; i < places.size(); i++) {
-      PlacePlan plan = places.get(i);
-      PlacePlan.FilePlan files = plan.files();
-      VolumeMap map = plan.place().map();
+    NavigableSet<Long> bootCode = BootCode.find(disk, found);
+    for (int i = 0; i < found.size(); i++) {
+      Place place = found.get(i).place();
+      PlacePlan.FilePlan files = found.get(i).files();
+      VolumeMap map = place.map();
       if (files != null && map != null) {
-        FreeRanges free = new FreeRanges(plan.place(), map, owned, hidden);
-        drop(
-            i,
-            FREE_SPACE,
-            plan.place().name(),
-            () -> {
-              if (plan.problem() != null) {
-                throw new MalformedException(
-                    plan.place().name(), "parts of the file system could not be read");
-              }
-              requireOwnership(plan, map);
-              files.fileSystem().freeSpace(free);
-            });
+        FreeRanges free = new FreeRanges(place, map, owned, hidden, bootCode);
+        drop(i, FREE_SPACE, place.name(), () -> files.fileSystem().freeSpace(free));
       }
     }
   }
 
   /** Drops all pages of a swap area except the first. Data after its last page is kept. */
-  void swapSpace(int number, SwapSpace swap) throws IOException {
-    Place place = places.get(number).place();
+  private boolean swapSpace(int number, SwapSpace swap) throws IOException {
+    Place place = found.get(number).place();
     VolumeMap map = place.map();
     if (map == null) {
-      return;
+      return false;
     }
-    drop(
+    return drop(
         number,
         swap.kind().label(),
         place.name(),
-        () -> {
-          if (swap.lastPage() == 0) {
-            throw new MalformedException(place.name(), "its header has an invalid size");
+        () ->
+            map.visit(
+                swap.pageBytes(),
+                swap.end(place.name()) - swap.pageBytes(),
+                (_, at, length) -> hidden.add(at, at + length)));
+  }
+
+  private boolean file(int number, SpecialFiles.JunkFile file) throws IOException {
+    return drop(number, file.kind().label(), file.where(), () -> hide(file));
+  }
+
+  private void hide(SpecialFiles.JunkFile file) throws IOException {
+    if (contents.isIndirect(file.content())) {
+      throw new UnsupportedException(file.where(), NOT_PLAIN);
+    }
+    if (owned.hasOverlap(file.content())) {
+      throw new MalformedException(file.where(), "it shares blocks with another file");
+    }
+    file.fileSystem().requireDroppable(file.inode());
+    SwapSpace swap = file.swap();
+    long start = swap == null ? 0 : swap.pageBytes();
+    long end = swap == null ? Long.MAX_VALUE : swap.end(file.where());
+    contents.visitClaims(
+        file.content(),
+        (offset, at, length) -> {
+          long from = Math.clamp(start - offset, 0, length);
+          long to = Math.clamp(end - offset, 0, length);
+          if (from < to) {
+            hidden.add(at + from, at + to);
           }
-          requireOwnership(places.get(number), map);
-          map.visit(
-              swap.pageBytes(),
-              swap.lastPage() * swap.pageBytes(),
-              (_, at, length) -> hidden.add(at, at + length));
         });
   }
 
-  /** Drops a file's bytes. */
-  void file(int number, SpecialFiles.JunkFile file) throws IOException {
-    Place place = file.place();
-    VolumeMap map = place.map();
-    String where = place.name() + ":" + new String(file.path(), StandardCharsets.UTF_8);
-    drop(
-        number,
-        file.kind().label(),
-        where,
-        () -> {
-          if (map == null || contents.isIndirect(file.content())) {
-            throw new UnsupportedException(where, "it is not stored as plain disk blocks");
-          }
-          requireOwnership(places.get(number), map);
-          if (owned.hasOverlap(file.content())) {
-            throw new MalformedException(where, "it shares blocks with another file");
-          }
-          contents.visitClaims(
-              file.content(),
-              (from, at, length) -> {
-                long kept = Math.clamp(file.kept() - from, 0, length);
-                if (kept < length) {
-                  hidden.add(at + kept, at + length);
-                }
-              });
-        });
-  }
-
-  private void drop(int number, String what, String where, Hiding hiding) throws IOException {
+  /** Everything is dropped through this method. Returns false if the data was kept. */
+  private boolean drop(int number, String what, String where, Hiding hiding) throws IOException {
     int before = hidden.size();
     try {
+      requireSafe(found.get(number), where);
+      if (!what.equals(Junk.HIBERNATION.label())) {
+        hibernation.requireUnused(found.get(number));
+      }
       hiding.hide();
       long bytes = hidden.dataBytes(disk, before);
       if (bytes > 0) {
         dropped.add(new Dropped(what, where, bytes));
       }
+      return true;
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       hidden.truncate(before);
       places.set(number, places.get(number).withProblem(what + " kept: " + e.getMessage()));
+      return false;
     }
   }
 
-  private void requireOwnership(PlacePlan plan, VolumeMap map) throws IOException {
-    new Ownership(disk, places).require(plan, map);
+  private void requireSafe(PlacePlan plan, String where) throws IOException {
+    VolumeMap map = plan.place().map();
+    if (map == null) {
+      throw new UnsupportedException(where, NOT_PLAIN);
+    }
+    new Ownership(disk, found).require(plan, map);
+    if (plan.problem() != null) {
+      throw new MalformedException(
+          plan.place().name(), "parts of the file system could not be read");
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.partition.VolumeMap;
 import java.io.IOException;
+import java.util.NavigableSet;
 
 /** Hides the free ranges of one file system, mapping them to disk offsets. */
 final class FreeRanges implements FileSystem.RangeVisitor {
@@ -12,13 +13,20 @@ final class FreeRanges implements FileSystem.RangeVisitor {
   private final VolumeMap map;
   private final OwnedRanges owned;
   private final HiddenRanges hidden;
+  private final NavigableSet<Long> bootCode;
   private long end;
 
-  FreeRanges(Place place, VolumeMap map, OwnedRanges owned, HiddenRanges hidden) {
+  FreeRanges(
+      Place place,
+      VolumeMap map,
+      OwnedRanges owned,
+      HiddenRanges hidden,
+      NavigableSet<Long> bootCode) {
     this.place = place;
     this.map = map;
     this.owned = owned;
     this.hidden = hidden;
+    this.bootCode = bootCode;
   }
 
   @Override
@@ -34,6 +42,9 @@ final class FreeRanges implements FileSystem.RangeVisitor {
     int next = owned.firstEndingAfter(disk);
     if (next < owned.size() && owned.disk(next) < disk + bytes) {
       throw new MalformedException(place.name(), "its allocation map marks used blocks as free");
+    }
+    if (!bootCode.subSet(disk, disk + bytes).isEmpty()) {
+      throw new MalformedException(place.name(), "GRUB boots from a block that is marked free");
     }
     hidden.add(disk, disk + bytes);
   }

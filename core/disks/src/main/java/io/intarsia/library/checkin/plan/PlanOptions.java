@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /** Whether to look for file systems, and which free space and junk to store as zeros. */
@@ -15,5 +16,10 @@ public record PlanOptions(boolean index, boolean dropFreeSpace, Set<Junk> dropJu
 
   boolean drops() {
     return dropFreeSpace || !dropJunk.isEmpty();
+  }
+
+  /** The junk to look for. Whatever is dropped, a hibernated system may depend on it. */
+  Set<Junk> junkToFind() {
+    return drops() ? EnumSet.allOf(Junk.class) : Set.of();
   }
 }

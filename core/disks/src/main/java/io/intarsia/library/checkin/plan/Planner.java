@@ -49,7 +49,7 @@ public final class Planner {
     boolean isRemote = disks.stream().anyMatch(ByteSource::isRemote);
     this.reader =
         new PlaceReader(
-            new PlanState(contents, claims, totals, memory, isRemote), options.dropJunk());
+            new PlanState(contents, claims, totals, memory, isRemote), options.junkToFind());
   }
 
   /** Plans an image's disks; throws only if a disk cannot be read. */
@@ -200,16 +200,8 @@ public final class Planner {
   }
 
   private List<Dropped> drop(OwnedRanges owned) throws IOException {
-    Drops drops = new Drops(space, places, contents, owned, hidden, new ArrayList<>());
-    for (int i = 0; i < places.size(); i++) {
-      SwapSpace swap = reader.swapSpace(places.get(i).place());
-      if (swap != null && options.dropJunk().contains(swap.kind())) {
-        drops.swapSpace(i, swap);
-      }
-      for (SpecialFiles.JunkFile file : reader.junkOf(places.get(i).place())) {
-        drops.file(i, file);
-      }
-    }
+    Drops drops = new Drops(space, places, contents, owned, hidden);
+    drops.junk(reader, options.dropJunk());
     if (options.dropFreeSpace()) {
       drops.freeSpace();
     }

@@ -40,8 +40,19 @@ final class SpecialFiles {
   /** A file that holds a file system, which is listed unless it is {@code kept}. */
   record Nested(FileSystem around, Inode inode, Place.OfFile place, @Nullable KeptFiles kept) {}
 
-  /** A file that may be dropped, except for its first {@code kept} bytes. */
-  record JunkFile(Junk kind, Place place, byte[] path, int content, int kept) {}
+  /** A file that may be dropped; {@code swap} is null for the files of Windows. */
+  record JunkFile(
+      Junk kind,
+      Place place,
+      byte[] path,
+      FileSystem fileSystem,
+      Inode inode,
+      int content,
+      @Nullable SwapSpace swap) {
+    String where() {
+      return place.name() + ":" + new String(path, StandardCharsets.UTF_8);
+    }
+  }
 
   /** Looks for the {@code wanted} junk and, with {@code nest}, for file systems in files. */
   SpecialFiles(Place place, Set<Junk> wanted, boolean nest) {
@@ -84,18 +95,17 @@ final class SpecialFiles {
   private void junk(FileSystem fs, Directory directory, byte[] name, Inode inode, int content)
       throws IOException {
     Junk kind = null;
-    int kept = 0;
+    SwapSpace swap = null;
     if (fs.type().equals("ntfs")) {
       kind = directory.isRoot() ? windows(name) : null;
     } else if (mayBeSwap(name, inode)) {
       try (ByteSource file = fs.open(inode)) {
-        SwapSpace swap = SwapSpace.find(file);
+        swap = SwapSpace.find(file);
         kind = swap == null ? null : swap.kind();
-        kept = swap == null ? 0 : swap.pageBytes();
       }
     }
     if (kind != null && wanted.contains(kind)) {
-      junk.add(new JunkFile(kind, place, directory.path(name), content, kept));
+      junk.add(new JunkFile(kind, place, directory.path(name), fs, inode, content, swap));
     }
   }
 

@@ -3,8 +3,10 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 record SwapSpace(Junk kind, int pageBytes, long lastPage) {
   private static final int[] PAGE_SIZES = {4096, 8192, 16384, 65536};
   private static final int MAGIC_BYTES = 10;
+  private static final List<String> HIBERNATION_MAGICS =
+      List.of("S1SUSPEND", "S2SUSPEND", "ULSUSPEND", "LINHIB0001");
 
   /** The header follows the space reserved for a boot loader. */
   private static final int HEADER = 1024;
@@ -36,11 +40,19 @@ record SwapSpace(Junk kind, int pageBytes, long lastPage) {
       if (text.equals("SWAPSPACE2") || text.equals("SWAP-SPACE")) {
         return new SwapSpace(Junk.SWAP, page, lastPage(source, page));
       }
-      if (text.startsWith("S1SUSPEND") || text.startsWith("S2SUSPEND")) {
+      if (HIBERNATION_MAGICS.stream().anyMatch(text::startsWith)) {
         return new SwapSpace(Junk.HIBERNATION, page, lastPage(source, page));
       }
     }
     return null;
+  }
+
+  /** The end of the last page; malformed if the header does not tell. */
+  long end(String where) throws MalformedException {
+    if (lastPage == 0) {
+      throw new MalformedException(where, "its header has an invalid size");
+    }
+    return (lastPage + 1) * pageBytes;
   }
 
   /** The header is in the byte order of the machine that created it. */

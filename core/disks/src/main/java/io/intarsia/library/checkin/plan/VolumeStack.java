@@ -12,6 +12,7 @@ import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.formats.partition.PartitionTypes;
+import io.intarsia.formats.partition.SafeLayouts;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeManager;
 import io.intarsia.formats.partition.VolumeMap;
@@ -308,7 +309,15 @@ final class VolumeStack {
           String name = disk.name() + "/" + partition.name();
           String uuid = Objects.requireNonNullElse(partition.uuid(), "");
           addVolume(
-              new Volume(name, uuid, "partition", map.size(), map, null, Set.of(disk.name()), null),
+              new Volume(
+                  name,
+                  uuid,
+                  "partition",
+                  map.size(),
+                  map,
+                  null,
+                  Set.of(disk.name()),
+                  SafeLayouts.doubt(partition)),
               List.of(outer),
               partition);
         }

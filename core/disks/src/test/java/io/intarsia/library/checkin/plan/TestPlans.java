@@ -19,7 +19,7 @@ public final class TestPlans {
   private TestPlans() {}
 
   public static Partition partition(int number, long offset, long length) {
-    return new Partition(number, offset, length, "test", null, null);
+    return new Partition(number, offset, length, "0x83", null, null);
   }
 
   /** Plans a disk that is covered by a single file system. */
@@ -66,7 +66,7 @@ public final class TestPlans {
     }
     OwnedRanges owned = OwnedRanges.settle(claims);
     if (drop) {
-      new Drops(disk, places, contents, owned, hidden, new ArrayList<>()).freeSpace();
+      new Drops(disk, places, contents, owned, hidden).freeSpace();
       hidden.settle();
     }
     PartitionTable table = new PartitionTable("gpt", partitions, List.of(), 512);

@@ -3,15 +3,17 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import io.intarsia.formats.filesystem.FreeRanges;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 
 /**
  * The used space, trusted only if the extent, block group and device trees, the chunks and the
  * superblock all agree.
  */
-final class AllocationMap {
+final class AllocationMap implements SpaceMap {
   private final Volume volume;
   private final Superblock superblock;
   private final ChunkMap chunks;
@@ -22,9 +24,22 @@ final class AllocationMap {
     this.chunks = volume.chunks();
   }
 
-  /** Verifies the map, then visits the device's free byte ranges. */
-  void freeSpace(RangeVisitor visitor) throws IOException {
-    requireValid();
+  @Override
+  public String where() {
+    return volume.source().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    return Features.describe(primary());
+  }
+
+  private byte[] primary() throws IOException {
+    return volume.source().read(SUPERBLOCK_OFFSET, SUPERBLOCK_SIZE);
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
     TreeRoot extents = tree(EXTENT_TREE);
     boolean hasGroupTree = (superblock.compatRo() & COMPAT_RO_BLOCK_GROUP_TREE) != 0;
     TreeRoot groups = hasGroupTree ? tree(BLOCK_GROUP_TREE) : extents;
@@ -33,10 +48,13 @@ final class AllocationMap {
     sweepDevice(extents, visitor);
   }
 
-  private void requireValid() throws IOException {
-    if ((superblock.compatRo() & ~COMPAT_RO_KNOWN) != 0) {
-      throw volume.unsupported("unknown btrfs features prevent free space detection");
-    }
+  @Override
+  public void requireClean() throws IOException {
+    // Linux mounts from the primary superblock, whose trees are free space to a newer mirror.
+    volume.checkMap(
+        Superblock.parse(where(), primary(), SUPERBLOCK_OFFSET).generation()
+            == superblock.generation(),
+        "the primary superblock is older than its mirror");
     volume.checkMap(superblock.logRoot() == 0, "the log was not replayed");
     volume.checkMap(superblock.checksum().verified(), "checksums were not verified");
     volume.checkMap(

@@ -7,6 +7,7 @@ import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -134,8 +135,13 @@ public final class BtrfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    new AllocationMap(volume).freeSpace(visitor);
+  protected SpaceMap spaceMap() {
+    return new AllocationMap(volume);
+  }
+
+  @Override
+  protected boolean hasDataChecksums(Inode file) throws IOException {
+    return inodes.hasDataChecksums(file.number());
   }
 
   private static InodeNumber require(Inode inode, FileType type) {

@@ -30,6 +30,7 @@ final class BtrfsLayout {
   static final int S_NODESIZE = 0x94;
   static final int S_SYS_CHUNK_ARRAY_SIZE = 0xA0;
   static final int S_CHUNK_ROOT_GENERATION = 0xA4;
+  static final int S_COMPAT_FLAGS = 0xAC;
   static final int S_COMPAT_RO_FLAGS = 0xB4;
   static final int S_INCOMPAT_FLAGS = 0xBC;
   static final int S_CSUM_TYPE = 0xC4;
@@ -63,9 +64,6 @@ final class BtrfsLayout {
   // Incompatible features
   static final long INCOMPAT_METADATA_UUID = 0x400;
   static final long COMPAT_RO_BLOCK_GROUP_TREE = 0x8;
-
-  /** FREE_SPACE_TREE, FREE_SPACE_TREE_VALID, VERITY, BLOCK_GROUP_TREE. */
-  static final long COMPAT_RO_KNOWN = 0xF;
 
   // Device item: struct btrfs_dev_item
   static final int DI_DEVID = 0;
@@ -126,6 +124,8 @@ final class BtrfsLayout {
   static final int INODE_GID = 48;
   static final int INODE_MODE = 52;
   static final int INODE_RDEV = 56;
+  static final int INODE_FLAGS = 64;
+  static final int INODE_NODATASUM = 1;
   static final int INODE_MTIME = 136;
   static final int INODE_ITEM_SIZE = 160;
   static final int RDEV_MINOR_BITS = 20;

@@ -2,7 +2,9 @@ package io.intarsia.formats.filesystem.btrfs;
 
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
+import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FeatureSet;
 
 /** The supported incompatible features and flags, and feature names for messages. */
 final class Features {
@@ -23,7 +25,7 @@ final class Features {
     "zoned",
     "extent-tree-v2",
     "raid-stripe-tree",
-    "feature bit 15",
+    "-",
     "simple-quota",
     "remap-tree"
   };
@@ -40,7 +42,10 @@ final class Features {
     long unknown = incompat & ~SUPPORTED;
     if (unknown != 0) {
       int bit = Long.numberOfTrailingZeros(unknown);
-      String name = bit < INCOMPAT.length ? INCOMPAT[bit] : "feature bit " + bit;
+      String name =
+          bit < INCOMPAT.length && !INCOMPAT[bit].equals("-")
+              ? INCOMPAT[bit]
+              : "feature bit " + bit;
       throw new UnsupportedException(where, "unsupported btrfs feature " + name);
     }
     if ((flags & (FLAG_METADUMP | FLAG_METADUMP_V2)) != 0) {
@@ -53,5 +58,19 @@ final class Features {
       throw new UnsupportedException(
           where, "unsupported superblock flags 0x" + Long.toHexString(flags & ~HARMLESS_FLAGS));
     }
+  }
+
+  static FeatureSet describe(byte[] superblock) {
+    long flags = LittleEndian.i64(superblock, S_FLAGS);
+    return new FeatureSet()
+        .addIf((flags & FLAG_SEEDING) != 0, "seeding")
+        .addBits("flags", flags & ~(FLAG_WRITTEN | FLAG_SEEDING), "-")
+        .addBits("compat", LittleEndian.i64(superblock, S_COMPAT_FLAGS), "-")
+        .addBits(
+            "compat_ro",
+            LittleEndian.i64(superblock, S_COMPAT_RO_FLAGS),
+            "free-space-tree free-space-tree-valid verity block-group-tree")
+        .addBits(
+            "incompat", LittleEndian.i64(superblock, S_INCOMPAT_FLAGS), String.join(" ", INCOMPAT));
   }
 }

@@ -64,11 +64,21 @@ final class Inodes {
         0);
   }
 
-  private Inode stored(long number, InodeNumber name) throws IOException {
+  boolean hasDataChecksums(long number) throws IOException {
+    Cursor cursor = item(number, InodeNumber.of(number));
+    return (LittleEndian.i64(cursor.bytes(), cursor.dataAt() + INODE_FLAGS) & INODE_NODATASUM) == 0;
+  }
+
+  private Cursor item(long number, InodeNumber name) throws IOException {
     Key key = new Key(name.objectId(), INODE_ITEM, 0);
     Cursor cursor = subvolumes.cursor(name.subvolume());
     boolean found = number >= 0 && cursor.seekBack(key) && cursor.key().equals(key);
     check(found && cursor.dataSize() >= INODE_ITEM_SIZE, name, "item");
+    return cursor;
+  }
+
+  private Inode stored(long number, InodeNumber name) throws IOException {
+    Cursor cursor = item(number, name);
     byte[] b = cursor.bytes();
     int at = cursor.dataAt();
     int mode = LittleEndian.i32(b, at + INODE_MODE);

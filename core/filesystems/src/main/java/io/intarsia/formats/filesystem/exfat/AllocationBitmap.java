@@ -7,14 +7,17 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.ExtentSource;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import io.intarsia.formats.filesystem.FreeRanges;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** One bit per cluster, starting at cluster 2, set if the cluster is in use. */
-record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable String damage) {
+record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable String damage)
+    implements SpaceMap {
   private static final int PIECE_BYTES = 1 << 16;
   private static final int MAX_CACHE_BYTES = 1 << 20;
 
@@ -51,8 +54,39 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
     return (held[0] >> (bit % Byte.SIZE) & 1) != 0;
   }
 
-  /** Visits free ranges in bytes. */
-  void freeSpace(RangeVisitor visitor) throws IOException {
+  @Override
+  public String where() {
+    return volume.source().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    BootRegion boot = volume.boot();
+    byte[] sector = volume.source().read(0, BOOT_SECTOR_BYTES);
+    FeatureSet features =
+        new FeatureSet()
+            .add("v" + sector[REVISION_MAJOR] + "." + sector[REVISION_MINOR])
+            .addIf(boot.fats() != 1, "TexFAT")
+            .addBits(
+                "flags", boot.flags() & ~FLAG_DIRTY, "second-fat - media-failure clear-to-zero");
+    // Extensions announce themselves with primary entries in the root directory.
+    Entries entries = new Entries(volume, boot.rootCluster(), false, 0, MAX_DIRECTORY_BYTES);
+    while (entries.next()) {
+      int type = entries.type();
+      switch (type) {
+        case TYPE_BITMAP, TYPE_UPCASE, TYPE_LABEL, TYPE_FILE -> {}
+        case TYPE_GUID -> features.add("volume-guid");
+        default ->
+            features.addIf(
+                (type & (TYPE_IN_USE | TYPE_SECONDARY)) == TYPE_IN_USE,
+                "entry type 0x" + Integer.toHexString(type));
+      }
+    }
+    return features;
+  }
+
+  @Override
+  public void requireClean() throws IOException {
     BootRegion boot = volume.boot();
     volume.checkMap(bits != null && damage == null, damage == null ? "unknown" : damage);
     volume.checkMap(volume.isWhole(), "the file system is truncated");
@@ -60,6 +94,11 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
     volume.checkMap(!boot.has(FLAG_DIRTY), "the file system was not unmounted cleanly");
     volume.checkMap(!boot.has(FLAG_MEDIA_FAILURE), "the media failure flag is set");
     volume.checkMap(boot.fats() == 1, "it has two FATs (TexFAT)");
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
+    BootRegion boot = volume.boot();
     volume.checkMap(isAllocated(boot.rootCluster()), "the root directory is marked free");
     ByteSource source = bits == null ? new MemorySource("none", new byte[0]) : bits;
     FreeRanges free = new FreeRanges(visitor);

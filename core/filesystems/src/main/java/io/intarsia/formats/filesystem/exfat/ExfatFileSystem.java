@@ -9,6 +9,7 @@ import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.fat.DosInodes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,8 +98,8 @@ public final class ExfatFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    bitmap.freeSpace(visitor);
+  protected SpaceMap spaceMap() {
+    return bitmap;
   }
 
   private EntrySet set(Inode inode, FileType type) throws IOException {

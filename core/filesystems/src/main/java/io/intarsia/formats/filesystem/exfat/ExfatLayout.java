@@ -13,6 +13,7 @@ final class ExfatLayout {
   static final int CLUSTER_COUNT = 92;
   static final int ROOT_CLUSTER = 96;
   static final int VOLUME_SERIAL = 100;
+  static final int REVISION_MINOR = 104;
   static final int REVISION_MAJOR = 105;
   static final int VOLUME_FLAGS = 106;
   static final int BYTES_PER_SECTOR_SHIFT = 108;
@@ -46,6 +47,7 @@ final class ExfatLayout {
   static final int TYPE_UPCASE = 0x82;
   static final int TYPE_LABEL = 0x83;
   static final int TYPE_FILE = 0x85;
+  static final int TYPE_GUID = 0xA0;
   static final int TYPE_STREAM = 0xC0;
   static final int TYPE_NAME = 0xC1;
 

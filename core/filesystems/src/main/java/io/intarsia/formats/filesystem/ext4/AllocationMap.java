@@ -3,36 +3,69 @@ package io.intarsia.formats.filesystem.ext4;
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.Ranges;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import io.intarsia.formats.filesystem.FreeRanges;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /** The block bitmaps of all groups, trusted only if fully consistent. */
-final class AllocationMap {
+final class AllocationMap implements SpaceMap {
+  private static final byte[] DM_VERITY = "verity\0\0".getBytes(StandardCharsets.US_ASCII);
+
   private final Volume volume;
+  private final Volume stored;
+  private final JournalReplay replay;
   private final Superblock superblock;
   private final GroupChecksum checksum;
   private final int ratio;
 
-  AllocationMap(Volume volume) {
+  /** Takes the file system after the replay, and as it is {@code stored} on the disk. */
+  AllocationMap(Volume volume, Volume stored, JournalReplay replay) {
     this.volume = volume;
+    this.stored = stored;
+    this.replay = replay;
     this.superblock = volume.superblock();
     this.checksum = new GroupChecksum(superblock);
     this.ratio = superblock.clusterRatio();
   }
 
-  /** Verifies all bitmaps, then visits the free byte ranges. */
-  void freeSpace(RangeVisitor visitor) throws IOException {
-    requireValid();
+  @Override
+  public String where() {
+    return volume.source().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    return superblock
+        .features()
+        .describe()
+        .addBits("state", superblock.state() & ~(STATE_VALID | STATE_ERRORS), "-")
+        .addIf(hasHashTree(), "dm-verity");
+  }
+
+  /** Whether a hash tree, which covers the free blocks too, follows the file system. */
+  private boolean hasHashTree() throws IOException {
+    long end = superblock.blocksCount() * volume.blockSize();
+    return Ranges.fits(end, DM_VERITY.length, volume.source().size())
+        && Arrays.equals(volume.source().read(end, DM_VERITY.length), DM_VERITY);
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
     RangeList metadata = volume.metadata().ranges();
     sweep(metadata, new FreeRanges((offset, length) -> {}));
     sweep(metadata, new FreeRanges(visitor));
   }
 
-  private void requireValid() throws IOException {
-    if (!superblock.features().onlyKnownRoCompat()) {
-      throw volume.unsupported("unknown ext4 features prevent free space detection");
+  @Override
+  public void requireClean() throws IOException {
+    if (replay.freeSpaceProblem() != null) {
+      throw volume.freeSpaceUnknown(replay.freeSpaceProblem());
     }
     if (superblock.groups() > MetadataScan.MAX_GROUPS) {
       throw volume.unsupported("cannot scan more than " + MetadataScan.MAX_GROUPS + " groups");
@@ -42,6 +75,7 @@ final class AllocationMap {
     volume.checkMap(clean, "the file system was not unmounted cleanly or has errors");
     volume.checkMap(volume.holds(0, superblock.blocksCount()), "the file system is truncated");
     volume.metadata().requireAll();
+    JournalReplay.requireNothingIgnored(stored);
   }
 
   private void sweep(RangeList metadata, FreeRanges free) throws IOException {
@@ -64,10 +98,16 @@ final class AllocationMap {
             uninitialised);
       }
       long size = volume.blockSize();
-      long count =
-          free.addClear(
-              BitSet.valueOf(bitmap), start * size, (start + blocks) * size, ratio * size);
+      BitSet used = BitSet.valueOf(bitmap);
+      int clusters = (int) Math.ceilDiv(blocks, ratio);
+      int count = clusters - used.get(0, clusters).cardinality();
       volume.checkMap(count == descriptor.freeClusters(), "wrong free count in group " + group);
+      if (replay.overlay() != null && !uninitialised) {
+        // Boot loaders ignore the journal, and so read the files that it deletes or replaces.
+        used.or(
+            BitSet.valueOf(stored.source().read(descriptor.blockBitmap() * size, bitmap.length)));
+      }
+      free.addClear(used, start * size, (start + blocks) * size, ratio * size);
     }
     free.finish();
   }

@@ -17,6 +17,7 @@ import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.InodeTable;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,10 +33,11 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   private static final int MAX_PREFETCHED_BLOCKS = 8;
 
   private final Volume volume;
+  private final Volume stored;
   private final JournalReplay replay;
   private volatile boolean encryptedNames;
 
-  private Ext4FileSystem(Volume volume, JournalReplay replay, List<String> notes) {
+  private Ext4FileSystem(Volume volume, Volume stored, JournalReplay replay, List<String> notes) {
     super(
         volume.superblock().features().type(),
         volume.superblock().uuidText(),
@@ -43,6 +45,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
         volume.blockSize(),
         notes);
     this.volume = volume;
+    this.stored = stored;
     this.replay = replay;
   }
 
@@ -56,7 +59,7 @@ public final class Ext4FileSystem extends AbstractFileSystem {
       volume = new Volume(replay.overlay(), replayedSuperblock(replay.overlay(), stored, notes));
     }
     describe(volume, notes);
-    return new Ext4FileSystem(volume, replay, List.copyOf(notes));
+    return new Ext4FileSystem(volume, stored, replay, List.copyOf(notes));
   }
 
   /** Linux also keeps using the superblock that it read first. */
@@ -221,11 +224,13 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    if (replay.freeSpaceProblem() != null) {
-      throw volume.freeSpaceUnknown(replay.freeSpaceProblem());
-    }
-    new AllocationMap(volume).freeSpace(visitor);
+  protected SpaceMap spaceMap() {
+    return new AllocationMap(volume, stored, replay);
+  }
+
+  @Override
+  protected boolean hasDataChecksums(Inode file) throws IOException {
+    return raw(file, FileType.FILE).has(FLAG_VERITY);
   }
 
   @Override

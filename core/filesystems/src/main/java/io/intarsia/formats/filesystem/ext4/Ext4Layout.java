@@ -126,6 +126,7 @@ final class Ext4Layout {
   static final int FLAG_ENCRYPT = 0x800;
   static final int FLAG_INDEX = 0x1000;
   static final int FLAG_EXTENTS = 0x80000;
+  static final int FLAG_VERITY = 0x100000;
   static final int FLAG_EA_INODE = 0x200000;
   static final int FLAG_INLINE_DATA = 0x10000000;
 

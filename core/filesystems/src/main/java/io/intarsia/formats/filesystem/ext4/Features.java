@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.ext4;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FeatureSet;
 import org.jspecify.annotations.Nullable;
 
 /** The three feature words of a superblock (s_feature_compat, _incompat, _ro_compat). */
@@ -39,6 +40,29 @@ record Features(int compat, int incompat, int roCompat) {
 
   boolean onlyKnownRoCompat() {
     return (roCompat & ~KNOWN_RO_COMPAT) == 0;
+  }
+
+  /** With the names that e2fsprogs uses. */
+  FeatureSet describe() {
+    return new FeatureSet()
+        .addBits(
+            "compat",
+            Integer.toUnsignedLong(compat),
+            "dir_prealloc imagic_inodes has_journal ext_attr resize_inode dir_index"
+                + " lazy_bg - snapshot_bitmap sparse_super2 fast_commit stable_inodes"
+                + " orphan_file")
+        .addBits(
+            "incompat",
+            Integer.toUnsignedLong(incompat),
+            "compression filetype needs_recovery journal_dev meta_bg - extent 64bit mmp"
+                + " flex_bg ea_inode - dirdata metadata_csum_seed large_dir inline_data encrypt"
+                + " casefold")
+        .addBits(
+            "ro_compat",
+            Integer.toUnsignedLong(roCompat),
+            "sparse_super large_file - huge_file uninit_bg dir_nlink extra_isize snapshot"
+                + " quota bigalloc metadata_csum replica read-only project shared_blocks verity"
+                + " orphan_present");
   }
 
   /** As blkid decides it. */

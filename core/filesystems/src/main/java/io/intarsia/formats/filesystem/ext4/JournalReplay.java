@@ -92,4 +92,15 @@ record JournalReplay(
     return LittleEndian.u16(head, JournalLayout.FC_TAG) == JournalLayout.FC_TAG_HEAD
         && LittleEndian.i32(head, JournalLayout.FC_HEAD_TID) == next;
   }
+
+  /** Throws if the journal may hold transactions without needs_recovery, which e2fsck replays. */
+  static void requireNothingIgnored(Volume volume) throws IOException {
+    Features features = volume.superblock().features();
+    if (features.hasCompat(COMPAT_HAS_JOURNAL) && !features.hasIncompat(INCOMPAT_RECOVER)) {
+      volume.checkMap(volume.superblock().journalInode() != 0, "the journal is on another device");
+      volume.checkMap(
+          JournalSuperblock.read(journal(volume), volume.blockSize()).isEmpty(),
+          "the journal has transactions, but needs_recovery is not set");
+    }
+  }
 }

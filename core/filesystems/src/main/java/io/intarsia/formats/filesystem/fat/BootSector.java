@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FeatureSet;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -134,6 +135,18 @@ record BootSector(
     return b[ebr + EBR_SIGNATURE] == SIGNATURE_SERIAL_AND_LABEL
         ? Arrays.copyOfRange(b, ebr + EBR_LABEL, ebr + EBR_LABEL + SHORT_NAME_BYTES)
         : new byte[0];
+  }
+
+  /** Takes this sector's bytes. Without the extended signature, the state is part of the code. */
+  FeatureSet features(byte[] b) {
+    int ebr = width == 32 ? EBR_32 : EBR_16;
+    int signature = b[ebr + EBR_SIGNATURE];
+    boolean hasState = signature == SIGNATURE_SERIAL || signature == SIGNATURE_SERIAL_AND_LABEL;
+    int flags = width == 32 ? LittleEndian.u16(b, BPB_EXT_FLAGS) : 0;
+    return new FeatureSet()
+        .add("FAT" + width)
+        .addBits("state", hasState ? b[ebr + EBR_STATE] & 0xFF & ~STATE_DIRTY : 0, "-")
+        .addBits("flags", flags & ~EXT_FLAGS_ACTIVE, "-");
   }
 
   boolean isCluster(long number) {

@@ -1,5 +1,7 @@
 package io.intarsia.formats.filesystem.fat;
 
+import java.util.Arrays;
+
 /**
  * Maps clusters to the directories that own them, so that cross-linked directories cannot make
  * listing unbounded. Also used for exFAT and ISO 9660. At most 24 MiB. Thread-safe.
@@ -32,6 +34,10 @@ public final class DirectoryClusters {
       grow();
     }
     return true;
+  }
+
+  synchronized int[] claimed() {
+    return Arrays.stream(clusters).filter(cluster -> cluster != 0).toArray();
   }
 
   /** The slot that holds a cluster, or the empty one in which it belongs. */

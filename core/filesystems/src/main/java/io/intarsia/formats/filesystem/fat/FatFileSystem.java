@@ -7,6 +7,7 @@ import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,8 +112,8 @@ public final class FatFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    new FreeClusters(volume).visit(visitor);
+  protected SpaceMap spaceMap() {
+    return new FreeClusters(volume);
   }
 
   private DirectoryEntry entry(Inode inode, FileType type) throws IOException {

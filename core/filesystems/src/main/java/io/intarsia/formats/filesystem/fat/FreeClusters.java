@@ -3,12 +3,14 @@ package io.intarsia.formats.filesystem.fat;
 import static io.intarsia.formats.filesystem.fat.FatLayout.*;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 import java.util.Arrays;
 
 /** The free clusters according to the FAT, trusted only if all its copies agree. */
-final class FreeClusters {
+final class FreeClusters implements SpaceMap {
   private static final int PIECE_BYTES = 1 << 16;
 
   /** The flags in entry 1 of FAT16 and FAT32, cleared while mounted or after an I/O error. */
@@ -26,16 +28,34 @@ final class FreeClusters {
     this.table = new FatTable(volume.source(), boot, 0);
   }
 
-  /** Verifies the whole table, then visits the free byte ranges. */
-  void visit(RangeVisitor visitor) throws IOException {
+  @Override
+  public String where() {
+    return volume.source().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    return boot.features(volume.source().read(0, BOOT_SECTOR_BYTES));
+  }
+
+  @Override
+  public void requireClean() throws IOException {
     volume.checkMap(volume.isWhole(), "the file system is truncated");
     volume.checkMap(!boot.dirty(), "the file system was not unmounted cleanly");
     volume.checkMap(boot.mirrored(), "FAT mirroring is disabled");
     volume.checkMap(table.value(0) == Links.mediaEntry(boot), "the first FAT is damaged");
     int clean = boot.width() == 32 ? CLEAN_32 : boot.width() == 16 ? CLEAN_16 : 0;
     volume.checkMap((table.value(1) & clean) == clean, "the file system was not unmounted cleanly");
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
     for (int copy = 1; copy < boot.fats(); copy++) {
       requireEqual(copy);
+    }
+    // A listing stops at a directory's end mark, without looking at the FAT entry of that cluster.
+    for (int cluster : volume.directoryClusters().claimed()) {
+      volume.checkMap(table.value(cluster) != 0, "a directory is in a free cluster");
     }
     sweep((offset, length) -> {});
     sweep(visitor);

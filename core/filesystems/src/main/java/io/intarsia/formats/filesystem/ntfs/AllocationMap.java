@@ -3,34 +3,64 @@ package io.intarsia.formats.filesystem.ntfs;
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 
 /** The free clusters, trusted only if $MFT is intact and each mapped cluster is allocated once. */
-final class AllocationMap {
+final class AllocationMap implements SpaceMap {
   private final Mft mft;
+  private final VolumeState state;
   private final Volume volume;
   private final ClusterBitmap bitmap;
   private long used;
 
-  private AllocationMap(Mft mft) throws IOException {
+  AllocationMap(Mft mft, VolumeState state) throws IOException {
     this.mft = mft;
+    this.state = state;
     this.volume = mft.volume();
     this.bitmap = ClusterBitmap.read(mft);
   }
 
-  static void freeSpace(Mft mft, VolumeState state, RangeVisitor visitor) throws IOException {
-    Volume volume = mft.volume();
+  @Override
+  public String where() {
+    return volume.source().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    byte[] information = FileRecord.read(mft, RECORD_VOLUME).value(TYPE_VOLUME_INFORMATION);
+    if (information == null || information.length < VOLUME_INFORMATION_SIZE) {
+      throw volume.freeSpaceUnknown("the volume's flags cannot be read");
+    }
+    return new FeatureSet()
+        .add("v" + information[VOLUME_VERSION] + "." + information[VOLUME_VERSION + 1])
+        .addBits(
+            "flags",
+            LittleEndian.u16(information, VOLUME_FLAGS) & ~VOLUME_IS_DIRTY,
+            "- resize-log upgrade-on-mount mounted-on-nt4 deleting-usn-journal"
+                + " repair-object-ids corrupt no-short-names needs-chkdsk needs-scan no-txf"
+                + " no-scrub no-corruption-log no-heat-gathering chkdsk-underway"
+                + " modified-by-chkdsk")
+        .addIf(ShadowCopies.mayExist(volume.source()), "shadow copies");
+  }
+
+  @Override
+  public void requireClean() throws IOException {
     if (!state.problems().isEmpty()) {
       throw volume.freeSpaceUnknown(state.problems().getFirst());
     }
     if (!volume.isWhole() || volume.boot().offset() != 0 || mft.mirrorUsed()) {
       throw volume.freeSpaceUnknown("the volume is truncated or damaged");
     }
-    AllocationMap map = new AllocationMap(mft);
-    map.checkBootSectors();
-    map.checkRecords();
-    map.bitmap.visitFree(visitor);
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
+    checkBootSectors();
+    checkRecords();
+    bitmap.visitFree(visitor);
   }
 
   /** The copy usually lies past the last cluster. */

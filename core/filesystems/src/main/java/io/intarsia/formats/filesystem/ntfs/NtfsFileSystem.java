@@ -16,6 +16,7 @@ import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.InodeTable;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
@@ -213,8 +214,8 @@ public final class NtfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    AllocationMap.freeSpace(mft, state, visitor);
+  protected SpaceMap spaceMap() throws IOException {
+    return new AllocationMap(mft, state);
   }
 
   @Override

@@ -146,6 +146,8 @@ final class NtfsLayout {
   static final int ENTRY_IS_LAST = 2;
 
   /** $VOLUME_INFORMATION. */
+  static final int VOLUME_VERSION = 0x08;
+
   static final int VOLUME_FLAGS = 0x0A;
 
   static final int VOLUME_INFORMATION_SIZE = 0x0C;

@@ -22,8 +22,8 @@
  *   shows them for a volume mounted at the root; other reparse points appear as regular files and
  *   directories with whatever data NTFS holds</td></tr>
  * <tr><td>special files</td><td>WSL and Interix devices, pipes and sockets</td></tr>
- * <tr><td>free space</td><td>from $Bitmap, if the volume and its log are clean and every mapped
- *   cluster is allocated once</td></tr>
+ * <tr><td>free space</td><td>from $Bitmap, if the volume and its log are clean, it has no shadow
+ *   copies, and every mapped cluster is allocated once</td></tr>
  * </table>
  *
  * <table>

@@ -3,13 +3,15 @@ package io.intarsia.formats.filesystem.reiserfs;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import io.intarsia.formats.filesystem.FreeRanges;
+import io.intarsia.formats.filesystem.SpaceMap;
 import java.io.IOException;
 import java.util.BitSet;
 
 /** The block bitmaps. They have no checksums, so they are cross-checked with everything else. */
-final class AllocationMap implements Tree.Visitor {
+final class AllocationMap implements SpaceMap, Tree.Visitor {
   private static final int CACHE_BYTES = 16 << 20;
 
   /** The directory of save links, whose indirect items hold no block numbers. */
@@ -29,8 +31,18 @@ final class AllocationMap implements Tree.Visitor {
     this.bitmaps = new RecentlyUsed<>(CACHE_BYTES / volume.blockSize());
   }
 
-  /** Verifies the whole map, then visits the free byte ranges. */
-  void freeSpace(RangeVisitor visitor) throws IOException {
+  @Override
+  public String where() {
+    return volume.disk().description();
+  }
+
+  @Override
+  public FeatureSet features() throws IOException {
+    return superblock.features(volume.disk());
+  }
+
+  @Override
+  public void requireClean() throws IOException {
     if (!volume.clean()) {
       throw freeSpaceUnknown("the journal needs recovery or could not be read");
     }
@@ -40,15 +52,19 @@ final class AllocationMap implements Tree.Visitor {
     if (superblock.blocks() > volume.disk().size() / volume.blockSize()) {
       throw freeSpaceUnknown("the file system is truncated");
     }
+  }
+
+  @Override
+  public void visitFree(RangeVisitor visitor) throws IOException {
     requireUsed(0, superblock.block());
     requireUsed(superblock.journalStart(), superblock.journalStart() + superblock.journalBlocks());
     tree.visitAll(this);
     long[] freeBytes = {0};
-    visitFree((_, length) -> freeBytes[0] += length);
+    sweep((_, length) -> freeBytes[0] += length);
     if (freeBytes[0] != superblock.freeBlocks() * volume.blockSize()) {
       throw freeSpaceUnknown("the free block count in the superblock is wrong");
     }
-    visitFree(visitor);
+    sweep(visitor);
   }
 
   @Override
@@ -68,7 +84,7 @@ final class AllocationMap implements Tree.Visitor {
     }
   }
 
-  private void visitFree(RangeVisitor visitor) throws IOException {
+  private void sweep(RangeVisitor visitor) throws IOException {
     FreeRanges free = new FreeRanges(visitor);
     long size = volume.blockSize();
     for (long first = 0; first < superblock.blocks(); first += blocksPerBitmap) {

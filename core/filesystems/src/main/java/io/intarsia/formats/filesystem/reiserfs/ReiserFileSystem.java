@@ -5,6 +5,7 @@ import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
@@ -101,8 +102,8 @@ public final class ReiserFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    new AllocationMap(tree).freeSpace(visitor);
+  protected SpaceMap spaceMap() {
+    return new AllocationMap(tree);
   }
 
   private static Inode require(Inode inode, FileType type) {

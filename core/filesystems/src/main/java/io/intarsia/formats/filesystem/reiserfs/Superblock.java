@@ -6,6 +6,7 @@ import static io.intarsia.bytes.LittleEndian.u32;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FeatureSet;
 import io.intarsia.formats.filesystem.VolumeIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,11 @@ record Superblock(
       throw new UnsupportedException(source.description(), "unknown ReiserFS format " + version);
     }
     return version == VERSION_3_6;
+  }
+
+  /** The format has no feature bits. A conversion from 3.5 leaves arbitrary values in s_flags. */
+  FeatureSet features(ByteSource source) throws IOException {
+    return new FeatureSet().add(isFormat36(source, source.read(offset, SIZE)) ? "v3.6" : "v3.5");
   }
 
   /** The superblock's block number. */

@@ -159,6 +159,22 @@ public final class Signatures {
     return List.copyOf(names);
   }
 
+  /** Like {@link #fileSystems}, with swap and the rare types whose magic is too long for chance. */
+  public static List<String> all(ByteSource source) throws IOException {
+    Pages pages = new Pages(source);
+    Set<String> names = new TreeSet<>(fileSystems(source));
+    for (Magic each : RARE) {
+      if (each.values().getFirst().length() >= Integer.BYTES && each.isOn(pages)) {
+        names.add(each.name());
+      }
+    }
+    String swap = swap(pages);
+    if (swap != null) {
+      names.add(swap);
+    }
+    return List.copyOf(names);
+  }
+
   /** Whether places of this type never hold a user's files. */
   public static boolean holdsNoFiles(String name) {
     return WITHOUT_FILES.contains(name);

@@ -7,6 +7,7 @@ import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class SquashfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
+  protected SpaceMap spaceMap() throws IOException {
     throw volume.unsupported("this file system has no allocation map");
   }
 

@@ -8,6 +8,7 @@ import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.iso9660.IsoFileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ public final class UdfFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
+  protected SpaceMap spaceMap() throws IOException {
     throw volume.unsupported("free space detection is not supported for UDF");
   }
 

@@ -17,6 +17,7 @@ import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.InodeTable;
+import io.intarsia.formats.filesystem.SpaceMap;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -157,11 +158,8 @@ public final class XfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
-  public void freeSpace(RangeVisitor visitor) throws IOException {
-    if (!log.clean()) {
-      throw volume.freeSpaceUnknown("the log has pending changes");
-    }
-    new AllocationMap(volume).freeSpace(visitor);
+  protected SpaceMap spaceMap() {
+    return new AllocationMap(volume, log);
   }
 
   @Override

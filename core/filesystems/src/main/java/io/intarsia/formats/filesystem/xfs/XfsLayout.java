@@ -36,6 +36,7 @@ final class XfsLayout {
   static final int SB_DIRBLKLOG = 192;
   static final int SB_FEATURES2 = 200;
   static final int SB_BAD_FEATURES2 = 204;
+  static final int SB_FEATURES_COMPAT = 208;
   static final int SB_FEATURES_RO_COMPAT = 212;
   static final int SB_FEATURES_INCOMPAT = 216;
   static final int SB_FEATURES_LOG_INCOMPAT = 220;
@@ -48,7 +49,6 @@ final class XfsLayout {
   static final int VERSION_MOREBITS = 0x8000;
   static final int VERSION2_FTYPE = 0x200;
 
-  static final int RO_COMPAT_KNOWN = 0xF;
   static final int RO_COMPAT_FINOBT = 0x1;
   static final int RO_COMPAT_RMAPBT = 0x2;
   static final int RO_COMPAT_REFLINK = 0x4;

@@ -26,12 +26,10 @@ final class VolumeGroup {
   private final String member;
   private final Devices devices;
   private final VolumeLayouts layouts;
+  private final VolumeSharing sharing;
 
   /** The copy-on-write volumes of snapshots, whose names LVM's tools show for the snapshots. */
   private final Set<String> snapshots = new HashSet<>();
-
-  /** Volumes whose blocks, even if free, hold the data of another volume. */
-  private final Set<String> shared = new HashSet<>();
 
   /** Origins whose contents are being replaced by a snapshot's. */
   private final Set<String> merging = new HashSet<>();
@@ -48,6 +46,7 @@ final class VolumeGroup {
     this.member = member;
     this.devices = devices;
     this.layouts = new VolumeLayouts(name, text, devices);
+    this.sharing = new VolumeSharing(text);
   }
 
   /** Whether LVM allows the name: letters, digits and {@code + _ . -}, but not {@code ..}. */
@@ -72,18 +71,15 @@ final class VolumeGroup {
 
   private void noteReferences(Section all, String volume) {
     try {
+      sharing.addReferencesOf(all.section(volume));
       Section segment = all.section(volume).section("segment1");
-      shared.addAll(segment.texts("raids"));
-      shared.addAll(segment.texts("mirrors"));
       if (segment.text("type").equals("snapshot")) {
-        shared.add(segment.text("origin"));
         String store = segment.optionalText("merging_store");
         if (store != null) {
           merging.add(segment.text("origin"));
         }
         snapshots.add(store != null ? store : segment.text("cow_store"));
       } else if (segment.text("type").equals("thin")) {
-        shared.add(segment.optionalText("external_origin"));
         merging.add(segment.optionalText("merge"));
         thinDevices
             .computeIfAbsent(segment.text("thin_pool"), _ -> new HashSet<>())
@@ -147,10 +143,6 @@ final class VolumeGroup {
     }
     try {
       VolumeLayouts.Layout layout = layouts.of(listed.name);
-      String sharing =
-          shared.contains(listed.name)
-              ? "another logical volume uses its blocks"
-              : layout.sharing();
       return new Volume(
           name + "/" + listed.name,
           listed.uuid,
@@ -159,7 +151,7 @@ final class VolumeGroup {
           layout.map(),
           null,
           layout.members(),
-          sharing);
+          layout.sharing() != null ? layout.sharing() : sharing.of(listed.name));
     } catch (MalformedException | UnsupportedException e) {
       return unread(listed, Volume.reason(e));
     }

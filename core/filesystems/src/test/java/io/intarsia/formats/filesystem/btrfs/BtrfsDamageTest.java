@@ -10,6 +10,7 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.Survey;
 import io.intarsia.formats.filesystem.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,6 +107,12 @@ class BtrfsDamageTest {
     assertThatThrownBy(() -> fileSystem.freeSpace((offset, length) -> {}))
         .isInstanceOf(MalformedException.class)
         .hasMessageContaining("log");
+  }
+
+  @Test
+  void refusesFreeSpaceWithAnUnknownCompatibleFeature() throws IOException {
+    FileSystem fileSystem = BtrfsImage.open(BtrfsImage.withSuperblock(BtrfsImage.small(), 0xAC, 4));
+    assertThatThrownBy(() -> Survey.freeBytes(fileSystem)).hasMessageEndingWith("compat bit 2");
   }
 
   @Test

@@ -42,6 +42,12 @@ class Ext4JournalTest {
         "mkdir new",
         "write " + tree.resolve("small-7") + " new/seven",
         "rm sub/file");
+    return journaled(before, after, open, 4097);
+  }
+
+  /** Writes the blocks that differ, from byte {@code start} on, to the first image's journal. */
+  private ExtImage journaled(ExtImage before, ExtImage after, String open, int start)
+      throws IOException {
     byte[] from = before.bytes();
     byte[] to = after.bytes();
     int blockSize = before.open().blockSize();
@@ -49,7 +55,7 @@ class Ext4JournalTest {
     List<byte[]> blocks = new ArrayList<>();
     for (int at = 0; at < from.length; at += blockSize) {
       byte[] block = Arrays.copyOfRange(to, at, at + blockSize);
-      if (!Arrays.equals(block, Arrays.copyOfRange(from, at, at + blockSize)) && at > 4096) {
+      if (!Arrays.equals(block, Arrays.copyOfRange(from, at, at + blockSize)) && at >= start) {
         numbers.append(numbers.isEmpty() ? "" : ",").append(at / blockSize);
         blocks.add(block);
       }
@@ -124,6 +130,21 @@ class Ext4JournalTest {
     assertThat(Tree.read(damaged)).containsKey("/sub/small-3");
     assertThatThrownBy(() -> damaged.freeSpace((offset, length) -> {}))
         .isInstanceOf(MalformedException.class);
+  }
+
+  @Test
+  void keepsBlocksThatOnlyTheJournalFrees() throws IOException {
+    Path file = Files.writeString(directory.resolve("kernel"), "kernel");
+    ExtImage image =
+        ExtImage.make(directory, 4, "-t ext4 -b 1024").debugfs("write " + file + " kernel");
+    int block =
+        (int) Tree.extents(image.open(), Tree.find(image.open(), "/kernel")).getFirst().diskOffset()
+            / 1024;
+    ExtImage deleted = image.copy().debugfs("rm kernel");
+    assertThat(Tree.freeBlocks(deleted.open()).get(block)).isTrue();
+    FileSystem replayed = journaled(image, deleted, "jo", 2048).open();
+    assertThat(Tree.read(replayed)).doesNotContainKey("/kernel");
+    assertThat(Tree.freeBlocks(replayed).stream()).isNotEmpty().doesNotContain(block);
   }
 
   /** Linux and e2fsck may recover such a file system with different free blocks. */

@@ -196,6 +196,19 @@ class NtfsDamageTest {
     assertThat(Survey.freeBytes(NtfsImage.open(unclean))).isPositive();
   }
 
+  @ParameterizedTest
+  @CsvSource({"8, 4, v4.1", "11, 1, needs-chkdsk"})
+  void refusesFreeSpaceWithUnlistedVersionsAndFlags(int field, byte value, String name)
+      throws IOException {
+    byte[] image = NtfsImage.tree(4096);
+    ByteBuffer information = attribute(image, VOLUME, 0x70);
+    int start = information.getShort(0x14);
+    information.put(start + 10, (byte) 0x80); // as Windows formats data volumes
+    assertThat(Survey.freeBytes(NtfsImage.open(image))).isPositive();
+    information.put(start + field, value);
+    assertThatThrownBy(() -> Survey.freeBytes(NtfsImage.open(image))).hasMessageEndingWith(name);
+  }
+
   private static byte[] filled(int length) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) -1);

@@ -116,6 +116,24 @@ class LvmReaderTest {
   }
 
   @Test
+  void unknownReferencesAndFlagsCountAsSharing() throws IOException {
+    String linear = segment(0, 1, "type = \"striped\" stripes = [ \"pv0\", 0 ]");
+    String unknown = segment(1, 1, "type = \"clone\" source = \"used\"");
+    first.writeMetadata(
+        group(
+            1,
+            volume("plain", linear)
+                + volume("used", linear)
+                + volume("locked", linear).replace("READ", "LOCKED")
+                + volume("user", linear, unknown)),
+        512);
+    assertThat(read(first.at(0)).volumes())
+        .filteredOn(each -> each.sharing() != null)
+        .extracting(Volume::name)
+        .containsExactly("vg/used", "vg/locked");
+  }
+
+  @Test
   void linearAndStripedVolumesAreMapped() throws IOException {
     first.writeMetadata(group(1, LINEAR + STRIPED), 512);
     second.writeMetadata(group(0, ""), 512);
