@@ -91,7 +91,7 @@ final class ExtractCommand extends LibraryCommand {
     for (PathReference each : paths()) {
       unexamined.of(each);
     }
-    unexamined.warn();
+    unexamined.withoutMounts().warn();
     List<PathReference> expanded = new ArrayList<>();
     for (PathReference each : paths()) {
       expanded.addAll(library.expand(each));

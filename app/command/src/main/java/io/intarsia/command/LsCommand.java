@@ -35,31 +35,36 @@ final class LsCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    List<Unexamined> unreported = new ArrayList<>(unexamined(library).of(path.get()).warn().all());
+    List<Unexamined> warned = unexamined(library).of(path.get()).warn().all();
+    List<Unexamined> unreported = new ArrayList<>(warned);
     printResult(
         json -> {
           json.array();
           list(
               library,
+              warned,
               file -> {
                 UnexaminedParts.json(FileReport.json(json.object(), file), unreported).endObject();
                 unreported.clear();
               });
           json.endArray();
         },
-        text -> list(library, file -> FileReport.text(text, file)));
+        text -> list(library, warned, file -> FileReport.text(text, file)));
     return ExitStatus.DONE;
   }
 
   /** Warns about each listed directory whose mounted files are not shown. */
-  private void list(Library library, FileVisitor output) throws IOException {
+  private void list(Library library, List<Unexamined> warned, FileVisitor output)
+      throws IOException {
     boolean[] isFirst = {true};
     library.ls(
         path.get(),
         recursive.get(),
         file -> {
           String problem = file.mountProblem();
-          if (problem != null && (isFirst[0] || recursive.get())) {
+          if (problem != null
+              && (isFirst[0] || recursive.get())
+              && warned.stream().noneMatch(part -> part.repeats(problem))) {
             program.note("files may be missing: " + problem);
           }
           isFirst[0] = false;

@@ -77,13 +77,13 @@ final class PackagesCommand extends LibraryCommand {
       for (ImageSummary each : library.list()) {
         for (VersionSummary version : library.versions(each.name())) {
           if (version.isDefault() || !defaultOnly.get()) {
-            add(report, library, new ImageReference(each.name(), version.version()));
+            add(report, unexamined, library, new ImageReference(each.name(), version.version()));
           }
         }
       }
     } else {
       unexamined.of(image.get());
-      add(report, library, image.get());
+      add(report, unexamined, library, image.get());
     }
     if (report.isEmpty() && !program.json()) {
       program.hint("no packages found");
@@ -100,15 +100,14 @@ final class PackagesCommand extends LibraryCommand {
     json.endArray();
   }
 
-  private void add(PackagesReport report, Library library, ImageReference version)
+  private void add(
+      PackagesReport report, UnexaminedParts unexamined, Library library, ImageReference version)
       throws IOException {
     InstalledSoftware software = library.software(version);
     software.packages().stream()
         .filter(this::matchesFilters)
         .forEach(each -> report.add(version, each));
-    for (String note : software.notes()) {
-      program.note(version.name() + ": " + note);
-    }
+    unexamined.of(version, software);
   }
 
   private boolean matchesFilters(InstalledPackage each) {

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.OutputGuard;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
@@ -90,11 +91,10 @@ final class SbomCommand extends LibraryCommand {
           new Bill.Disk(disk.name(), library.digest(version, disks.size(), program.progress())));
     }
     InstalledSoftware software = library.software(version);
-    for (String note : software.notes()) {
-      program.note(name + ": " + note);
-    }
-    List<String> notes = new ArrayList<>(software.notes());
-    unexamined(library).of(version).warn().all().forEach(part -> notes.add(part.message()));
+    List<String> notes =
+        unexamined(library).of(version, software).of(version).warn().all().stream()
+            .map(Unexamined::message)
+            .toList();
     return new Bill(
         name,
         number,

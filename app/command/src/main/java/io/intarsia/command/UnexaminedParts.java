@@ -9,6 +9,7 @@ import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.VersionDetails;
+import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.remote.client.UnknownOperationException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,11 +87,25 @@ public final class UnexaminedParts {
     }
   }
 
+  /** Adds the package databases that could not be read in a version. */
+  UnexaminedParts of(ImageReference version, InstalledSoftware software) throws IOException {
+    if (!software.notes().isEmpty()) {
+      ImageReference exact = exact(library.show(version));
+      software.notes().forEach(note -> parts.add(Unexamined.ofPackages(exact, note)));
+    }
+    return this;
+  }
+
+  /** Removes the mounts, for a command whose result already lists them. */
+  UnexaminedParts withoutMounts() {
+    parts.removeIf(Unexamined::isMount);
+    return this;
+  }
+
   /** A server of an earlier release reports only the problems that {@code show} lists. */
   private void addFromDetails(ImageReference version, @Nullable String only) throws IOException {
     VersionDetails details = library.show(version);
-    ImageReference exact =
-        new ImageReference(details.summary().image(), details.summary().version());
+    ImageReference exact = exact(details);
     details.disks().stream()
         .flatMap(disk -> disk.partitions().stream())
         .filter(place -> only == null || place.name().equals(details.partitionName(only)))
@@ -104,6 +119,10 @@ public final class UnexaminedParts {
                     place.name(),
                     place.name() + " was not examined: " + place.problem(),
                     true)));
+  }
+
+  private static ImageReference exact(VersionDetails details) {
+    return new ImageReference(details.summary().image(), details.summary().version());
   }
 
   public List<Unexamined> all() {

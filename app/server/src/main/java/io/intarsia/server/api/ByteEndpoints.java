@@ -55,15 +55,25 @@ final class ByteEndpoints {
 
   private static void content(ApiRequest request, Library library) throws IOException {
     VersionSummary version = details(request, library).summary();
-    PathReference path =
-        PathReference.parse(
-            NameBytes.encode(
-                version.image() + "@" + version.version() + ":/" + request.part("path")));
+    PathReference path = path(request, version);
     try (OpenTrees trees = library.openTrees();
         ByteSource file = trees.open(path)) {
+      DownloadCoverage.addHeaders(library, path, request.response());
       ByteResponse.send(
           request.response(), file, new Validators(version.id()), ByteResponse.BINARY);
     }
+  }
+
+  /** Prepares the response for an archive of the requested path. */
+  static void beginArchive(ApiRequest request, Library library) throws IOException {
+    PathReference path = path(request, details(request, library).summary());
+    DownloadCoverage.requireMounted(library, path);
+    DownloadCoverage.addHeaders(library, path, request.response());
+  }
+
+  private static PathReference path(ApiRequest request, VersionSummary version) throws IOException {
+    return PathReference.parse(
+        NameBytes.encode(version.image() + "@" + version.version() + ":/" + request.part("path")));
   }
 
   private static void picture(ApiRequest request) throws IOException {

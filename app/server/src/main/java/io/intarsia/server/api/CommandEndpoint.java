@@ -50,11 +50,15 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
     request.answer().type(isBytes() ? BYTES : "application/json");
     request.enter(
         EXPENSIVE.contains(command.name()),
-        (library, _) ->
-            CommandDocuments.write(
-                new ServerContext(library, GivenImage.ofStream(request.body()), null),
-                words,
-                request.answer()));
+        (library, _) -> {
+          if (isBytes()) {
+            ByteEndpoints.beginArchive(request, library);
+          }
+          CommandDocuments.write(
+              new ServerContext(library, GivenImage.ofStream(request.body()), null),
+              words,
+              request.answer());
+        });
   }
 
   private boolean isBytes() {

@@ -4,7 +4,9 @@ import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,14 +47,16 @@ final class ComparePage {
 
   static void packages(Visit visit) throws IOException {
     VersionPair sides = VersionPair.of(visit);
-    PackageComparison packages =
-        PackageComparison.of(
-            visit.library().software(sides.a()).packages(),
-            visit.library().software(sides.b()).packages());
+    InstalledSoftware a = visit.library().software(sides.a());
+    InstalledSoftware b = visit.library().software(sides.b());
+    PackageComparison packages = PackageComparison.of(a.packages(), b.packages());
+    List<Unexamined> unexamined = new ArrayList<>(unexamined(visit, sides));
+    a.notes().forEach(note -> unexamined.add(Unexamined.ofPackages(sides.a(), note)));
+    b.notes().forEach(note -> unexamined.add(Unexamined.ofPackages(sides.b(), note)));
     visit.show(
         title(sides),
         "compare-packages.jte",
-        Map.of("sides", sides, "packages", packages, "unexamined", unexamined(visit, sides)));
+        Map.of("sides", sides, "packages", packages, "unexamined", unexamined));
   }
 
   private static List<Unexamined> unexamined(Visit visit, VersionPair sides) throws IOException {

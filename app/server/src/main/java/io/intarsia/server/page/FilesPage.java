@@ -40,7 +40,7 @@ final class FilesPage {
     }
   }
 
-  private static PathReference requested(Visit visit) throws IOException {
+  static PathReference requested(Visit visit) throws IOException {
     String part = visit.value("part");
     byte[] path = NameBytes.encode("/" + visit.part("path"));
     return new PathReference(visit.version(), part.isEmpty() ? null : part, path);
@@ -102,7 +102,9 @@ final class FilesPage {
     if (from == 0 && next.isEmpty()) {
       rows.sort(Comparator.comparing(row -> !row.isDirectory()));
     }
-    String problem = Objects.requireNonNullElse(path.mounted().problem(), "");
+    String ofMount = Objects.requireNonNullElse(path.mounted().problem(), "");
+    String problem =
+        head.unexamined().stream().anyMatch(part -> part.repeats(ofMount)) ? "" : ofMount;
     var values = Map.of("head", head, "rows", rows, "from", from, "next", next, "problem", problem);
     visit.show(title(head), "directory.jte", values);
   }

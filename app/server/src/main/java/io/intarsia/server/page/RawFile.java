@@ -8,6 +8,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.server.api.ByteResponse;
+import io.intarsia.server.api.DownloadCoverage;
 import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +30,9 @@ final class RawFile {
     FilesPage.open(
         visit,
         (_, path) -> {
+          PathReference requested = FilesPage.requested(visit);
+          DownloadCoverage.requireMounted(visit.library(), requested);
+          DownloadCoverage.addHeaders(visit.library(), requested, visit.response());
           HttpFields.Mutable headers = visit.response().getHeaders();
           headers
               .put("X-Content-Type-Options", "nosniff")

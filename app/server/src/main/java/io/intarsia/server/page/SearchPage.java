@@ -1,6 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.server.search.Kind;
 import io.intarsia.server.search.Search;
@@ -37,13 +38,22 @@ final class SearchPage {
     values.put("only", only);
     values.put("row", row);
     boolean isSearch = !text.typed().isEmpty() && !text.isTooLong();
-    values.put("found", isSearch ? find(visit, text, only, row) : List.of());
+    List<SearchResultView> found = isSearch ? find(visit, text, only, row) : List.of();
+    values.put("found", found);
     values.put(
-        "unexamined",
-        isSearch && only != Kind.IMAGES
-            ? Coverage.of(visit.library()).ofImages(null, false)
-            : List.of());
+        "unexamined", isSearch && only != Kind.IMAGES ? unexamined(visit, found) : List.of());
     visit.show(title(text), "search.jte", values);
+  }
+
+  /** Package databases count once they have been searched, which may take longer than the page. */
+  private static List<Unexamined> unexamined(Visit visit, List<SearchResultView> found)
+      throws IOException {
+    Coverage coverage = Coverage.of(visit.library());
+    List<Unexamined> parts = new ArrayList<>(coverage.ofImages(null, false));
+    if (found.stream().anyMatch(each -> each.kind() == Kind.PACKAGES && each.answer() != null)) {
+      parts.addAll(coverage.ofPackages(null, false));
+    }
+    return parts;
   }
 
   private static String title(SearchText text) {

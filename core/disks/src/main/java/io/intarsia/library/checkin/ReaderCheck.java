@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
 import java.util.List;
@@ -41,7 +42,9 @@ final class ReaderCheck {
     PlacePlan.FilePlan files = now.files();
     String reader = before.fileSystem() == null ? null : before.fileSystem().reader();
     String readerNow = files == null ? null : files.readerVersion();
+    boolean recordsGaps = before.fileSystem() != null && before.fileSystem().gaps() != null;
     return Objects.equals(reader, readerNow)
+        && (recordsGaps || !now.has(ListingGap.Cause.SECOND_SIGNATURE))
         && Objects.equals(before.signature(), now.signature())
         && (files != null || (before.problem() == null) == (now.problem() == null));
   }

@@ -31,6 +31,14 @@ public interface FileSystem {
   /** Warnings for the user, such as a replayed journal. Some appear only after reading. */
   List<String> notes();
 
+  /**
+   * Whether the guest may see changes that this reader does not show, because they are only in a
+   * log that was not replayed, or in the memory of a hibernated system.
+   */
+  default boolean hasUnappliedChanges() {
+    return false;
+  }
+
   /** Whether it opened although it extends past the end of its source. */
   default boolean isTruncated() {
     return false;

@@ -8,6 +8,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchedVersions;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.view.UnreadPlace;
+import io.intarsia.library.view.VersionCoverage;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredCoverage(Workspaces workspaces) implements Coverage {
   /** Increment the number when the rules or the messages change. */
-  private static final String KIND = "unread-2";
+  private static final String KIND = "unread-3";
 
   @Override
   public List<Unexamined> ofVersion(ImageReference version) throws IOException {
@@ -39,7 +40,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
   public static List<Unexamined> of(Workspace workspace, VersionFinder.Found version)
       throws IOException {
     try {
-      return read(workspace, version);
+      return describe(version, new VersionTree(workspace, version).coverage().all());
     } catch (DamagedException
         | MissingChunkException
         | InvalidObjectException
@@ -53,7 +54,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     return workspaces.call(workspace -> {
       VersionFinder.Found version = VersionFinder.version(workspace, path.image());
       try {
-        return describe(version, new VersionTree(workspace, version).unread(path));
+        return describe(version, new VersionTree(workspace, version).coverage().of(path));
       } catch (DamagedException
           | MissingChunkException
           | InvalidObjectException
@@ -92,7 +93,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
       new VersionSoftware(workspace)
           .eachNote(
               SearchedVersions.of(workspace, image, allVersions),
-              (version, note) -> all.add(new Unexamined(version.reference(), "", note, false)));
+              (version, note) -> all.add(Unexamined.ofPackages(version.reference(), note)));
       return all;
     });
   }
@@ -101,14 +102,17 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
       Workspace workspace, DerivedFacts facts, VersionFinder.Found version) throws IOException {
     byte[] known = facts.find(version.manifest(), KIND);
     if (known == null) {
-      List<Unexamined> found = read(workspace, version);
+      VersionCoverage coverage = new VersionTree(workspace, version).coverage();
+      List<Unexamined> found = describe(version, coverage.all());
       BodyWriter body = new BodyWriter();
       for (Unexamined each : found) {
         Texts.write(body, each.partition());
         Texts.write(body, each.message());
         body.u8(each.isUnread() ? 1 : 0);
       }
-      facts.put(version.manifest(), KIND, body.toByteArray());
+      if (!coverage.metDamage()) {
+        facts.put(version.manifest(), KIND, body.toByteArray());
+      }
       return found;
     }
     List<Unexamined> found = new ArrayList<>();
@@ -120,20 +124,10 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     return found;
   }
 
-  private static List<Unexamined> read(Workspace workspace, VersionFinder.Found version)
-      throws IOException {
-    return describe(version, new VersionTree(workspace, version).fileSystems().unread());
-  }
-
   private static List<Unexamined> describe(VersionFinder.Found version, List<UnreadPlace> places) {
     return places.stream()
         .map(place ->
-            new Unexamined(
-                version.reference(),
-                place.name(),
-                place.message(),
-                place.kind() == UnreadPlace.Kind.POSSIBLE_ROOT
-                    || place.kind() == UnreadPlace.Kind.OTHER))
+            new Unexamined(version.reference(), place.name(), place.message(), place.isUnread()))
         .toList();
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Caches what the package readers found in stored contents. */
 record CachedFacts(DerivedFacts facts) implements Facts {
   /** Increment the number when the readers find more or change their encoding. */
-  private static final String KIND = "packages-2";
+  private static final String KIND = "packages-3";
 
   @Override
   public byte @Nullable [] find(String id) throws IOException {

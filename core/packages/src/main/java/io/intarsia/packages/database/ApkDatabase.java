@@ -28,7 +28,7 @@ public final class ApkDatabase {
       }
     }
     add(packages, values);
-    TextFile.requireComplete(source, "\nF:");
+    TextFile.requireComplete(source, "V:", "F:");
   }
 
   private static void add(PackageSink packages, Map<Character, String> values) throws IOException {

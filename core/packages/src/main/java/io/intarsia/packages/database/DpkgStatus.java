@@ -25,7 +25,7 @@ public final class DpkgStatus {
   /** Reads a whole database, and fails at its end if it is truncated. */
   public static void read(ByteSource source, PackageSink packages) throws IOException {
     readEntries(source, packages);
-    TextFile.requireComplete(source, "\nMaintainer:");
+    TextFile.requireComplete(source, "Version:", "Maintainer:", "Installed-Time:"); // dpkg, opkg
   }
 
   /** Reads a file of {@code status.d}, which often lacks the final newline. */

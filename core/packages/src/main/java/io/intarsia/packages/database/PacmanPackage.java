@@ -30,8 +30,8 @@ public final class PacmanPackage {
       }
     }
     String name = values.get("%NAME%");
-    if (name == null) {
-      return;
+    if (name == null || !values.containsKey("%VERSION%")) {
+      throw TextFile.truncated();
     }
     String base = values.get("%BASE%");
     packages.add(

@@ -3,6 +3,7 @@ package io.intarsia.packages.files;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Text as people and tools save it: lines end as on any system, a byte order mark may be first. */
@@ -29,14 +30,30 @@ public final class TextFile {
    * Throws {@link InvalidFileException} if a database was cut off, as by a crash or a full disk. A
    * missing final newline is accepted in a file that a script or an editor may have written.
    *
-   * @param marker text that shows that the package manager wrote the file
+   * @param versionKey the start of the line that gives an entry's version
+   * @param markers the starts of lines that show that the package manager wrote the file
    */
-  public static void requireComplete(ByteSource source, String marker) throws IOException {
-    byte last = source.size() == 0 ? (byte) '\n' : source.read(source.size() - 1, 1)[0];
-    if (last != '\n'
-        && (last == 0 || source.size() % SECTOR == 0 || read(source).contains(marker))) {
-      throw new InvalidFileException("the file is truncated, so packages may be missing");
+  public static void requireComplete(ByteSource source, String versionKey, String... markers)
+      throws IOException {
+    long size = source.size();
+    if (size < 2 || Arrays.equals(source.read(size - 2, 2), new byte[] {'\n', '\n'})) {
+      return;
     }
+    String text = read(source).replace("\r", "");
+    boolean isGenerated = Stream.of(markers).anyMatch(marker -> text.contains("\n" + marker));
+    String lastEntry = text.substring(Math.max(0, text.lastIndexOf("\n\n")));
+    boolean isTruncated =
+        text.endsWith("\n")
+            ? isGenerated && !lastEntry.isBlank() && !lastEntry.contains("\n" + versionKey)
+            : isGenerated || text.endsWith("\0") || size % SECTOR == 0;
+    if (isTruncated) {
+      throw truncated();
+    }
+  }
+
+  /** The error for a database that was cut off. */
+  public static InvalidFileException truncated() {
+    return new InvalidFileException("the file is truncated, so packages may be missing");
   }
 
   /** Reads all bytes; throws {@link InvalidFileException} above {@code max}. */

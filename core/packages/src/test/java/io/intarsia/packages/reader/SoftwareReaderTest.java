@@ -216,6 +216,20 @@ class SoftwareReaderTest {
   }
 
   @Test
+  void reportsEveryCutBeforeTheEndOfAVersion() throws IOException {
+    String first = "Package: busybox\nVersion: 1\nInstalled-Time: 1\n\n";
+    String second = "Package: dnsmasq\nVersion: 2022.82";
+    for (int length = 1; length <= second.length(); length++) {
+      write("usr/lib/opkg/status", first + second.substring(0, length));
+      assertThat(read().notes()).singleElement().asString().contains("truncated");
+    }
+    write("usr/lib/opkg/status", first + second + "\n");
+    assertThat(read().notes()).isEmpty();
+    write("var/lib/pacman/local/zsh-5.9/desc", "%NAME%\nzsh\n\n%VERS");
+    assertThat(read().notes()).singleElement().asString().contains("zsh-5.9", "truncated");
+  }
+
+  @Test
   void reportsTruncatedDatabases() throws IOException {
     write("var/lib/dpkg/status", DPKG_STATUS + "Maintainer: Chris La");
     write("lib/apk/db/installed", "P:musl\nV:1.2.5-r0\nF:lib\nR:ld-mu");

@@ -8,6 +8,7 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param hardLinks the pieces of the {@link HardLinks} table
  * @param defaultRoot the directory that a default mount shows as its root; null if that is the
  *     actual root
+ * @param gaps what the listing does not cover; null if there was nothing to record, or if release
+ *     0.4.0 or earlier wrote the manifest
  */
 public record FileSystemManifest(
     String type,
@@ -35,8 +38,13 @@ public record FileSystemManifest(
     long directories,
     List<String> notes,
     List<Fingerprint> hardLinks,
-    byte @Nullable [] defaultRoot) {
+    byte @Nullable [] defaultRoot,
+    @Nullable List<ListingGap> gaps) {
   private static final int MAX_PATH_BYTES = 1 << 20;
+  private static final int MAX_GAPS = 256;
+
+  /** Stands for a missing default root when further fields follow. */
+  private static final byte[] TOP = {'/'};
 
   // Not a compact constructor: javac would drop the array's @Nullable from the class file.
   public FileSystemManifest(
@@ -50,7 +58,8 @@ public record FileSystemManifest(
       long directories,
       List<String> notes,
       List<Fingerprint> hardLinks,
-      byte @Nullable [] defaultRoot) {
+      byte @Nullable [] defaultRoot,
+      @Nullable List<ListingGap> gaps) {
     this.type = type;
     this.uuid = uuid;
     this.label = label;
@@ -62,6 +71,35 @@ public record FileSystemManifest(
     this.notes = List.copyOf(notes);
     this.hardLinks = List.copyOf(hardLinks);
     this.defaultRoot = defaultRoot;
+    this.gaps = gaps == null ? null : List.copyOf(gaps);
+  }
+
+  /** Creates a manifest that records no gaps. */
+  public FileSystemManifest(
+      String type,
+      @Nullable String uuid,
+      @Nullable String label,
+      int blockSize,
+      String reader,
+      DirectoryEntry root,
+      long files,
+      long directories,
+      List<String> notes,
+      List<Fingerprint> hardLinks,
+      byte @Nullable [] defaultRoot) {
+    this(
+        type,
+        uuid,
+        label,
+        blockSize,
+        reader,
+        root,
+        files,
+        directories,
+        notes,
+        hardLinks,
+        defaultRoot,
+        null);
   }
 
   /** Creates a manifest without a separate default root. */
@@ -77,6 +115,22 @@ public record FileSystemManifest(
       List<String> notes,
       List<Fingerprint> hardLinks) {
     this(type, uuid, label, blockSize, reader, root, files, directories, notes, hardLinks, null);
+  }
+
+  public FileSystemManifest withGaps(@Nullable List<ListingGap> others) {
+    return new FileSystemManifest(
+        type,
+        uuid,
+        label,
+        blockSize,
+        reader,
+        root,
+        files,
+        directories,
+        notes,
+        hardLinks,
+        defaultRoot,
+        others);
   }
 
   public Fingerprint put(ObjectSink sink) throws IOException {
@@ -99,8 +153,12 @@ public record FileSystemManifest(
     for (Fingerprint piece : hardLinks) {
       body.varint(references.object(piece));
     }
-    if (defaultRoot != null) {
-      body.bytes(defaultRoot);
+    if (defaultRoot != null || gaps != null) {
+      body.bytes(defaultRoot == null ? TOP : defaultRoot);
+    }
+    if (gaps != null) {
+      body.varint(gaps.size());
+      gaps.forEach(gap -> gap.write(body));
     }
     return sink.put(StoredObject.of(Kinds.FILE_SYSTEM, references, body.toByteArray()));
   }
@@ -124,6 +182,8 @@ public record FileSystemManifest(
     List<Fingerprint> hardLinks =
         body.list(StoredObject.MAX_REFERENCES, 1, () -> References.object(body, object));
     byte[] defaultRoot = body.remaining() > 0 ? body.bytes(MAX_PATH_BYTES) : null;
+    List<ListingGap> gaps =
+        body.remaining() > 0 ? body.list(MAX_GAPS, 2, () -> ListingGap.read(body)) : null;
     return new FileSystemManifest(
         type,
         uuid,
@@ -135,6 +195,7 @@ public record FileSystemManifest(
         directories,
         notes,
         hardLinks,
-        defaultRoot);
+        gaps != null && Arrays.equals(defaultRoot, TOP) ? null : defaultRoot,
+        gaps);
   }
 }

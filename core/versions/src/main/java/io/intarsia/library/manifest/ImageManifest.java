@@ -6,6 +6,7 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +20,19 @@ import org.jspecify.annotations.Nullable;
  *     null
  * @param file the fingerprint of the image file's {@link FileRecipe}, or null if the file was not
  *     kept
+ * @param recordsGaps whether its file systems are known to record all their {@link ListingGap}s.
+ *     This only saves work, and is not part of the fingerprint.
  */
 public record ImageManifest(
     List<Fingerprint> disks,
     List<PlaceEntry.Volume> volumes,
     List<PlaceEntry.InFile> inFiles,
     @Nullable Fingerprint attachments,
-    @Nullable Fingerprint file) {
+    @Nullable Fingerprint file,
+    boolean recordsGaps) {
   private static final int MAX_DISKS = 1 << 12;
   private static final int MAX_PLACES = 1 << 16;
+  private static final byte[] RECORDS_GAPS = {1};
 
   public ImageManifest {
     disks = List.copyOf(disks);
@@ -35,9 +40,19 @@ public record ImageManifest(
     inFiles = List.copyOf(inFiles);
   }
 
+  /** Creates a manifest whose file systems may have gaps that they do not record. */
+  public ImageManifest(
+      List<Fingerprint> disks,
+      List<PlaceEntry.Volume> volumes,
+      List<PlaceEntry.InFile> inFiles,
+      @Nullable Fingerprint attachments,
+      @Nullable Fingerprint file) {
+    this(disks, volumes, inFiles, attachments, file, false);
+  }
+
   /** The same disks with another image file, or without one. */
   public ImageManifest withFile(@Nullable Fingerprint recipe) {
-    return new ImageManifest(disks, volumes, inFiles, attachments, recipe);
+    return new ImageManifest(disks, volumes, inFiles, attachments, recipe, recordsGaps);
   }
 
   public Fingerprint put(ObjectSink sink) throws IOException {
@@ -59,7 +74,8 @@ public record ImageManifest(
     if (file != null) {
       body.varint(references.object(file));
     }
-    return sink.put(StoredObject.of(Kinds.IMAGE, references, body.toByteArray()));
+    StoredObject object = StoredObject.of(Kinds.IMAGE, references, body.toByteArray());
+    return sink.put(recordsGaps ? object.withAttributes(RECORDS_GAPS) : object);
   }
 
   public static ImageManifest get(ObjectSource objects, Fingerprint fingerprint)
@@ -73,6 +89,7 @@ public record ImageManifest(
         body.list(MAX_PLACES, 7, () -> PlaceEntry.InFile.read(body, object));
     Fingerprint attachments = References.optionalObject(body, object);
     Fingerprint file = body.remaining() == 0 ? null : References.object(body, object);
-    return new ImageManifest(disks, volumes, inFiles, attachments, file);
+    boolean recordsGaps = Arrays.equals(object.attributes(), RECORDS_GAPS);
+    return new ImageManifest(disks, volumes, inFiles, attachments, file, recordsGaps);
   }
 }

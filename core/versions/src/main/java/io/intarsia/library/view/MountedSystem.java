@@ -33,6 +33,10 @@ public final class MountedSystem {
   private final Set<String> foreign = new HashSet<>();
   private MountedPath root;
   private List<Fstab.Line> fstab = List.of();
+  private boolean metDamage;
+
+  /** The problems of the mounts whose files belong on the machine's disks. */
+  private final Set<String> diskProblems = new HashSet<>();
 
   private MountedSystem(
       ChunkReader reader,
@@ -100,6 +104,16 @@ public final class MountedSystem {
     return root;
   }
 
+  /** The mounts of the machine's own disks that were not followed. */
+  List<MountedPath.Problem> unfollowed() {
+    return root.problems().stream().filter(each -> diskProblems.contains(each.reason())).toList();
+  }
+
+  /** Whether mounts may be missing because of damage in the store. */
+  boolean metDamage() {
+    return metDamage;
+  }
+
   /** Resolves a path, following symbolic links; null if it is missing or the links loop. */
   public @Nullable TreePath find(String path) throws IOException {
     MountedPath found = find(root, path);
@@ -149,10 +163,12 @@ public final class MountedSystem {
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
+      metDamage = true;
       if (image.places().size() > 1) {
         String problem =
             "/etc/fstab is unreadable, so other file systems are only available as NAME:PART:/path";
         root = new MountedPath(root.path(), root.fileSystem(), mounts, problem);
+        diskProblems.add(problem);
       }
       return List.of();
     }
@@ -181,6 +197,7 @@ public final class MountedSystem {
     } catch (LibraryException e) {
       fail(line, point, String.valueOf(e.getMessage()));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+      metDamage = true;
       fail(line, point, "the directory is damaged in the store");
     }
     return true;
@@ -189,7 +206,11 @@ public final class MountedSystem {
   private void fail(Fstab.Line line, byte[] point, String reason) {
     String origin = fstab.contains(line) ? "the image's /etc/fstab" : "the image";
     String entry = origin + " mounts " + line.device() + " at " + line.directory();
-    mounts.fail(point, entry + ", but " + reason);
+    String problem = entry + ", but " + reason;
+    mounts.fail(point, problem);
+    if (!isBind(line) && DiskMounts.isExpected(line)) {
+      diskProblems.add(problem);
+    }
   }
 
   private @Nullable MountedPath bindSource(Fstab.Line line) throws IOException {

@@ -12,12 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which places of a stored image may hold files that were not read. It uses only what all
- * releases have stored, and reads no chunks.
+ * Finds the partitions, volumes and disks of a stored image that may hold files, but have no
+ * listing. It uses only what all releases have stored, and reads no chunks.
  */
 record UnreadPlaces(ObjectSource objects, StoredImage image) {
   /** Unrecognized data in a place of up to this size is taken for boot code or settings. */
@@ -30,14 +29,6 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
   private static final Set<String> HELPER_TYPES =
       Set.of(
           "bc13c2ff-59e6-4262-a352-b275fd6f7172", "de94bba4-06d1-4d40-a16a-bfd50179d6ac", "0x27");
-
-  /** The end of a problem that only says why a check-in could not drop data. No file is missing. */
-  private static final Pattern NOT_DROPPED =
-      Pattern.compile("(?s)(^|; )(free space|swap|pagefile|hibernation) kept: .*");
-
-  /** The notes of the readers about changes that the guest's kernel would apply when mounting. */
-  private static final Pattern NOT_REPLAYED =
-      Pattern.compile("^The (log|journal) .*(was not replayed|were not applied)");
 
   /** Whether a place only serves to start or rescue a system. */
   static boolean isBootPartition(StoredPlace place) {
@@ -61,38 +52,12 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
       }
     }
     for (StoredPlace place : image.places()) {
-      UnreadPlace unread = place.fileSystem() == null ? withoutFiles(place) : withFiles(place);
+      UnreadPlace unread = place.fileSystem() == null ? withoutFiles(place) : null;
       if (unread != null) {
         found.add(unread);
       }
     }
     return found;
-  }
-
-  private static @Nullable UnreadPlace withFiles(StoredPlace place) {
-    String name = place.name();
-    String container = PartitionTypes.container(place.type());
-    if (container != null) {
-      return new UnreadPlace(
-          name,
-          Kind.PARTIAL,
-          name
-              + " belongs to a volume manager ("
-              + container
-              + "), but an earlier release read it as a plain file system, so its files may be wrong; run 'intarsia reindex'");
-    }
-    String problem = problem(place);
-    if (problem.isEmpty() && hasUnappliedChanges(place)) {
-      problem = "its journal was not fully replayed, so recent changes may be missing";
-    }
-    return problem.isEmpty()
-        ? null
-        : new UnreadPlace(name, Kind.PARTIAL, name + " was not examined completely: " + problem);
-  }
-
-  private static boolean hasUnappliedChanges(StoredPlace place) {
-    return Objects.requireNonNull(place.fileSystem()).notes().stream()
-        .anyMatch(note -> NOT_REPLAYED.matcher(Objects.requireNonNull(NoteText.of(note))).find());
   }
 
   private @Nullable UnreadPlace withoutFiles(StoredPlace place) throws IOException {
@@ -120,7 +85,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
 
   private static String problem(StoredPlace place) {
     String text = Objects.requireNonNullElse(NoteText.of(place.problem()), "");
-    return NOT_DROPPED.matcher(text).replaceFirst("").replace("; stored as blocks", "");
+    return text.replace("; stored as blocks", "");
   }
 
   private static boolean holdsNoFiles(StoredImage image, StoredPlace place) {

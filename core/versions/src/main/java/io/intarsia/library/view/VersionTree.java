@@ -44,38 +44,14 @@ public final class VersionTree {
     return reader;
   }
 
-  /** The unread places that may hold files at or below a path, or make those shown wrong. */
-  public List<UnreadPlace> unread(PathReference path) throws IOException {
-    List<UnreadPlace> all = fileSystems.unread();
-    String partition = path.partition();
-    if (all.isEmpty()) {
-      return all;
-    }
-    if (partition != null) {
-      String name =
-          image.place(partition) != null
-              ? partition
-              : DiskNames.partition(fileSystems.diskTargets(), partition);
-      return all.stream()
-          .filter(place ->
-              place.name().equals(name) && place.kind() != UnreadPlace.Kind.UNCERTAIN_SYSTEM)
-          .toList();
-    }
-    // Not all mounts are in fstab, so any directory may have an unread place below it.
-    StoredFileSystems.Root root = fileSystems.systemRoot();
-    MountedPath file = root == null ? null : find(path, true);
-    if (root == null
-        || file == null
-        || file.entry().type() == FileType.DIRECTORY
-        || file.problem() != null) {
-      return all;
-    }
-    return all.stream()
-        .filter(place ->
-            place.kind() == UnreadPlace.Kind.UNCERTAIN_SYSTEM
-                || place.name().equals(file.fileSystem().partition())
-                || place.name().equals(root.overlay()))
-        .toList();
+  /** What these trees do not cover. */
+  public VersionCoverage coverage() throws IOException {
+    return new VersionCoverage(this, image, found.manifest());
+  }
+
+  /** The problem of a mount that may explain why a path does not exist, or null. */
+  @Nullable String whyMissing(PathReference path) throws IOException {
+    return walks(path).getFirst().whyMissing(path.path());
   }
 
   /** Whether the path exists, without following a final symbolic link. */
@@ -87,13 +63,13 @@ public final class VersionTree {
   public MountedPath require(PathReference path, boolean followLast) throws IOException {
     MountedPath resolved = find(path, followLast);
     if (resolved == null) {
-      String problem = walks(path).getFirst().whyMissing(path.path());
+      String problem = whyMissing(path);
       if (problem != null) {
         throw new NotFoundException(
             "there is no '" + text(path.path()) + "' in " + found.name() + ": " + problem);
       }
       rejectDanglingLink(path);
-      List<String> unread = unread(path).stream().map(UnreadPlace::name).distinct().toList();
+      List<String> unread = coverage().of(path).stream().map(UnreadPlace::name).distinct().toList();
       if (!unread.isEmpty()) {
         throw new NotFoundException(
             "there is no '"
@@ -157,7 +133,7 @@ public final class VersionTree {
     return new PathWalk(reader::readObject, start, root);
   }
 
-  private MountedSystem system() throws IOException {
+  MountedSystem system() throws IOException {
     MountedSystem known = system;
     if (known == null) {
       known = Objects.requireNonNull(MountedSystem.of(reader, image, fileSystems, false));

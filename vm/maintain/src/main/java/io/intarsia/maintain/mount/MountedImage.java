@@ -158,7 +158,9 @@ public final class MountedImage implements AutoCloseable {
   }
 
   public List<String> notes() {
-    return Stream.concat(unexamined.stream().map(Unexamined::text), system.notes().stream())
+    return Stream.concat(
+            unexamined.stream().filter(part -> !part.isMount()).map(Unexamined::text),
+            system.notes().stream())
         .toList();
   }
 

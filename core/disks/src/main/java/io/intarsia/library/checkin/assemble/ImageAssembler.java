@@ -14,6 +14,7 @@ import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.DiskManifest.PartitionEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.library.view.NoteText;
 import io.intarsia.store.Inserter;
@@ -44,7 +45,8 @@ public final class ImageAssembler {
 
   /** Writes the manifest of a place's file system, if it has one. */
   private interface FinishedTree {
-    @Nullable Fingerprint put(UnaryOperator<String> wording) throws IOException;
+    @Nullable Fingerprint put(UnaryOperator<String> wording, boolean recordsGaps)
+        throws IOException;
   }
 
   /** The base supplies unchanged data; it is null if no batch refers to any. */
@@ -106,7 +108,7 @@ public final class ImageAssembler {
 
   /**
    * Writes trees, block maps and manifests, with the file's recipe if any; returns the root. That
-   * is {@code before} if the two differ only in the wording of an earlier release.
+   * is {@code before} if the two differ only in how an earlier release described the same findings.
    */
   public Fingerprint finish(@Nullable Fingerprint file, @Nullable Fingerprint before)
       throws IOException {
@@ -115,16 +117,24 @@ public final class ImageAssembler {
       trees.add(finishPlace(place));
     }
     Fingerprint attached = attachments.finish();
-    Fingerprint root = manifests(nodes, attached, file, (note, _) -> note);
-    Fingerprint old = before == null ? root : manifests(nodes, attached, file, NoteText::earlier);
-    return Objects.equals(old, before) ? old : root;
+    Fingerprint root = manifests(nodes, attached, file, (note, _) -> note, true);
+    if (before == null
+        || before.equals(root)
+        || places.stream().anyMatch(place -> place.has(ListingGap.Cause.SECOND_SIGNATURE))) {
+      return root;
+    }
+    boolean isSame =
+        before.equals(manifests(nodes, attached, file, (note, _) -> note, false))
+            || before.equals(manifests(nodes, attached, file, NoteText::earlier, false));
+    return isSame ? before : root;
   }
 
   private Fingerprint manifests(
       List<List<@Nullable Fingerprint>> nodes,
       @Nullable Fingerprint attached,
       @Nullable Fingerprint file,
-      BinaryOperator<String> wording)
+      BinaryOperator<String> wording,
+      boolean recordsGaps)
       throws IOException {
     List<List<PartitionEntry>> partitions = new ArrayList<>();
     plan.disks().forEach(_ -> partitions.add(new ArrayList<>()));
@@ -136,7 +146,7 @@ public final class ImageAssembler {
       UnaryOperator<String> here = note -> wording.apply(note, String.valueOf(found.signature()));
       String problem = found.problem() == null ? null : here.apply(found.problem());
       PlacePlan place = new PlacePlan(found.place(), found.signature(), found.files(), problem);
-      Fingerprint tree = trees.get(i).put(here);
+      Fingerprint tree = trees.get(i).put(here, recordsGaps);
       switch (place.place()) {
         case Place.OfPartition at ->
             partitions
@@ -156,7 +166,8 @@ public final class ImageAssembler {
               disk.size(), scheme, problems, partitions.get(i), nodes.get(i), disk.sectorBytes());
       disks.add(manifest.put(inserter::putObject));
     }
-    return new ImageManifest(disks, volumes, inFiles, attached, file).put(inserter::putObject);
+    return new ImageManifest(disks, volumes, inFiles, attached, file, recordsGaps)
+        .put(inserter::putObject);
   }
 
   /** Writes a place's directories, if it has any, and notes the problems that were met. */
@@ -165,13 +176,19 @@ public final class ImageAssembler {
     Fingerprint whole = files == null || files.kept() == null ? null : files.kept().whole();
     if (files == null || whole != null) {
       places.add(place);
-      return _ -> whole;
+      return (_, _) -> whole;
     }
     TreeBuilder builder =
         new TreeBuilder(inserter::putObject, files, plan.contents(), contents.ids());
     FileSystemManifest built = builder.build();
-    places.add(place.problem() == null ? place.withProblem(builder.problems()) : place);
-    return wording -> built.put(inserter::putObject, built.notes().stream().map(wording).toList());
+    PlacePlan done = place.withReadError(builder.problems()).withGap(builder.absentData());
+    places.add(done);
+    // Omitting the field gives an ordinary image the same ID in all releases.
+    List<ListingGap> gaps = done.gaps().isEmpty() && done.problem() == null ? null : done.gaps();
+    return (wording, recordsGaps) ->
+        built
+            .withGaps(recordsGaps ? gaps : null)
+            .put(inserter::putObject, built.notes().stream().map(wording).toList());
   }
 
   /** The places with all problems that were met; complete after {@link #finish}. */

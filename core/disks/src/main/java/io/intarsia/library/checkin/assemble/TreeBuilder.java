@@ -18,6 +18,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
+import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.manifest.ObjectSink;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -145,6 +146,11 @@ final class TreeBuilder {
                 + absence.reason()
                 + "."));
     return notes;
+  }
+
+  /** The gap for the files that have no readable data, or null if there are none. */
+  @Nullable ListingGap absentData() {
+    return absent.isEmpty() ? null : new ListingGap(ListingGap.Cause.ABSENT_DATA, "");
   }
 
   /** A one-line summary of the problems, or null. */

@@ -23,6 +23,7 @@ import io.intarsia.library.checkin.plan.RemappedRanges;
 import io.intarsia.library.checkin.plan.ReuseFinder;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.LegacyGaps;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
@@ -70,7 +71,7 @@ public final class KeptImage {
       KeptFiles kept = null;
       if (place.files() != null && map != null) {
         BaseLayout.Located before = base.find(place.place(), map);
-        kept = before == null ? null : kept(place.files(), map, before);
+        kept = before == null ? null : kept(place, map, before);
         if (before != null && kept != null) {
           before.map().addAreasTo(keptAreas);
         } else {
@@ -87,8 +88,9 @@ public final class KeptImage {
         files, new RemappedRanges(base.segments(remapped.list()), vacated), changed);
   }
 
-  private @Nullable KeptFiles kept(
-      PlacePlan.FilePlan files, VolumeMap map, BaseLayout.Located before) throws IOException {
+  private @Nullable KeptFiles kept(PlacePlan place, VolumeMap map, BaseLayout.Located before)
+      throws IOException {
+    PlacePlan.FilePlan files = Objects.requireNonNull(place.files());
     BaseLayout.Indexed indexed = before.indexed();
     String problem = indexed.problem();
     if (problem != null && !failed.wouldFailAgain(files)) {
@@ -105,7 +107,12 @@ public final class KeptImage {
       }
       RangeList inside = changedIn(map, before.map());
       if (inside.count() == 0) {
-        return new KeptWhole(objects).of(files.fileSystem(), indexed, known);
+        // The listing of an earlier release is renewed if it may have gaps, which it did not
+        // record.
+        boolean recordsGaps =
+            known.gaps() != null
+                || (place.gaps().isEmpty() && LegacyGaps.decode(known, problem).isEmpty());
+        return recordsGaps ? new KeptWhole(objects).of(files.fileSystem(), indexed, known) : null;
       }
       // Only a full listing finds nested file systems and problems in their usual order.
       return indexed.nested().isEmpty() && problem == null

@@ -12,6 +12,7 @@ import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
+import io.intarsia.library.view.LegacyGaps;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,6 +47,9 @@ record KeptWhole(ObjectSource objects) {
       return null;
     }
     FileSystemManifest known = FileSystemManifest.get(objects, manifest);
+    if (known.gaps() == null && !LegacyGaps.decode(known, null).isEmpty()) {
+      return null;
+    }
     try (ByteSource source = fs.open(file)) {
       FileSystemReader found = FileSystems.recognise(source).orElse(null);
       return found == null || !found.version().equals(known.reader())

@@ -1,6 +1,9 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.library.manifest.ListingGap;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param signature the type according to its signature, as {@code blkid} names it, or null
  * @param files its file system's files, or null if it could not be read
  * @param problem why it could not be read completely, or null
+ * @param gaps what the listing of its files does not cover, as far as is known yet
  */
 public record PlacePlan(
-    Place place, @Nullable String signature, @Nullable FilePlan files, @Nullable String problem) {
+    Place place,
+    @Nullable String signature,
+    @Nullable FilePlan files,
+    @Nullable String problem,
+    List<ListingGap> gaps) {
+
+  /** A place without a listing, or whose listing has no gaps. */
+  public PlacePlan(
+      Place place, @Nullable String signature, @Nullable FilePlan files, @Nullable String problem) {
+    this(place, signature, files, problem, List.of());
+  }
 
   /**
    * A file system whose files are stored as contents.
@@ -38,11 +52,34 @@ public record PlacePlan(
     return files == null ? null : files.fileSystem().uuid();
   }
 
+  public boolean has(ListingGap.Cause cause) {
+    return gaps.stream().anyMatch(gap -> gap.cause() == cause);
+  }
+
+  public PlacePlan withGap(@Nullable ListingGap gap) {
+    return gap == null
+        ? this
+        : new PlacePlan(
+            place,
+            signature,
+            files,
+            problem,
+            Stream.concat(gaps.stream(), Stream.of(gap)).toList());
+  }
+
+  /** Records that some files could not be read, unless the error is null or is not the first. */
+  public PlacePlan withReadError(@Nullable String error) {
+    return error == null || has(ListingGap.Cause.READ_ERROR)
+        ? this
+        : withProblem(error).withGap(new ListingGap(ListingGap.Cause.READ_ERROR, error));
+  }
+
+  /** Adds text for the user. A listing still counts as complete. */
   public PlacePlan withProblem(@Nullable String another) {
     if (another == null) {
       return this;
     }
     return new PlacePlan(
-        place, signature, files, problem == null ? another : problem + "; " + another);
+        place, signature, files, problem == null ? another : problem + "; " + another, gaps);
   }
 }

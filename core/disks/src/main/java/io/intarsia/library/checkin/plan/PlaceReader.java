@@ -14,6 +14,8 @@ import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.formats.partition.PartitionTypes;
+import io.intarsia.library.manifest.ListingGap;
+import io.intarsia.library.view.SecondSignature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,6 +114,9 @@ final class PlaceReader {
       return open(place, source, reader.get());
     }
     String signature = Signatures.name(source);
+    if (isSwap(signature) && Signatures.isZfs(source)) {
+      return unread(place, "zfs_member"); // creating a pool spares the header of a swap area
+    }
     SwapSpace swap = SwapSpace.find(source);
     if (swap != null && isSwap(signature)) {
       swapSpaces.put(place, swap);
@@ -140,7 +145,12 @@ final class PlaceReader {
       FileSystem fs = reader.open(source);
       PlacePlan.FilePlan files =
           new PlacePlan.FilePlan(fs, reader.version(), ContentOfInode.none(), 0);
-      return new PlacePlan(place, fs.type(), files, null);
+      return new PlacePlan(place, fs.type(), files, null)
+          .withGap(
+              fs.hasUnappliedChanges()
+                  ? new ListingGap(ListingGap.Cause.UNAPPLIED_CHANGES, "")
+                  : null)
+          .withGap(place instanceof Place.OfFile ? null : SecondSignature.find(source, fs.type()));
     } catch (MalformedException | UnsupportedException | OutOfRangeException | RuntimeException e) {
       return new PlacePlan(place, Signatures.name(source), null, messageOf(e));
     }
@@ -179,7 +189,8 @@ final class PlaceReader {
       PlacePlan.FilePlan listed =
           new PlacePlan.FilePlan(
               files.fileSystem(), files.readerVersion(), contentOf, walk.files(), kept);
-      return new PlacePlan(place, opened.signature(), listed, problems.summary());
+      return new PlacePlan(place, opened.signature(), listed, null, opened.gaps())
+          .withReadError(problems.summary());
     } catch (MalformedException
         | UnsupportedException
         | OutOfRangeException

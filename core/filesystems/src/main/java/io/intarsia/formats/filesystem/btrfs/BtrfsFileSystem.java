@@ -68,6 +68,11 @@ public final class BtrfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public boolean hasUnappliedChanges() {
+    return volume.superblock().logRoot() != 0;
+  }
+
+  @Override
   public boolean isTruncated() {
     return isTruncated(volume);
   }

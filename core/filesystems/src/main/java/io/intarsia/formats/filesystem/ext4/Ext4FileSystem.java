@@ -105,6 +105,11 @@ public final class Ext4FileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public boolean hasUnappliedChanges() {
+    return !replay.isComplete();
+  }
+
+  @Override
   public boolean isTruncated() {
     return isTruncated(volume);
   }

@@ -18,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overlay the replayed blocks, or null if there are none
  * @param freeSpaceProblem why free blocks might be in use after a real recovery; otherwise null
+ * @param isComplete whether all committed changes were applied
  */
 record JournalReplay(
-    @Nullable Overlay overlay, List<String> notes, @Nullable String freeSpaceProblem) {
-  private static final JournalReplay NOTHING = new JournalReplay(null, List.of(), null);
+    @Nullable Overlay overlay,
+    List<String> notes,
+    @Nullable String freeSpaceProblem,
+    boolean isComplete) {
+  private static final JournalReplay NOTHING = new JournalReplay(null, List.of(), null, true);
 
   /** Implementations disagree on which fast commit blocks are valid. */
   private static final String FAST_COMMITS =
@@ -48,7 +52,7 @@ record JournalReplay(
 
   private static JournalReplay notReplayed(String why) {
     String note = "The journal needs recovery but was not replayed: " + why + ".";
-    return new JournalReplay(null, List.of(note), "the journal needs recovery");
+    return new JournalReplay(null, List.of(note), "the journal needs recovery", false);
   }
 
   private static ByteSource journal(Volume volume) throws IOException {
@@ -66,7 +70,7 @@ record JournalReplay(
             || superblock.has(INCOMPAT_FAST_COMMIT);
     String freeSpaceProblem = fast ? FAST_COMMITS : null;
     if (superblock.isEmpty()) {
-      return fast ? new JournalReplay(null, List.of(), freeSpaceProblem) : NOTHING;
+      return fast ? new JournalReplay(null, List.of(), freeSpaceProblem, true) : NOTHING;
     }
     JournalRecovery recovery =
         new JournalRecovery(journal, superblock, volume.superblock().blocksCount());
@@ -74,12 +78,13 @@ record JournalReplay(
     notes.add(
         "The journal was replayed in memory (transactions: %d, blocks: %d)."
             .formatted(recovery.transactions(), recovery.replaced().size()));
-    if (hasFastCommits(journal, superblock, recovery.nextSequence())) {
+    boolean isComplete = !hasFastCommits(journal, superblock, recovery.nextSequence());
+    if (!isComplete) {
       notes.add("The journal holds fast commits, which were not applied.");
     }
     Overlay overlay =
         new Overlay(volume.source(), journal, volume.blockSize(), recovery.replaced());
-    return new JournalReplay(overlay, List.copyOf(notes), freeSpaceProblem);
+    return new JournalReplay(overlay, List.copyOf(notes), freeSpaceProblem, isComplete);
   }
 
   private static boolean hasFastCommits(ByteSource journal, JournalSuperblock superblock, int next)

@@ -90,6 +90,11 @@ public final class NtfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public boolean hasUnappliedChanges() {
+    return state.hasUnappliedChanges();
+  }
+
+  @Override
   public boolean isTruncated() {
     return !volume.isWhole();
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The label, if any, and reasons not to trust the allocation map, such as a dirty log. */
-record VolumeState(@Nullable String label, List<String> problems) {
+record VolumeState(@Nullable String label, List<String> problems, boolean hasUnappliedChanges) {
   private static final byte[] HIBERNATION_FILE = Names.utf16("hiberfil.sys");
   private static final int HIBERNATION_HEADER = 4096;
   private static final int HIBERNATED = 0x72626968;
@@ -46,6 +46,7 @@ record VolumeState(@Nullable String label, List<String> problems) {
     } catch (MalformedException | UnsupportedException e) {
       problems.add("The volume's flags cannot be read: " + e.getMessage() + ".");
     }
+    int flagProblems = problems.size();
     try {
       if (!logIsClean(mft)) {
         problems.add("The volume was not unmounted cleanly; its log is not replayed.");
@@ -56,7 +57,7 @@ record VolumeState(@Nullable String label, List<String> problems) {
     } catch (MalformedException | UnsupportedException e) {
       problems.add("Cannot determine whether the log is clean: " + e.getMessage() + ".");
     }
-    return new VolumeState(label, problems);
+    return new VolumeState(label, problems, problems.size() > flagProblems);
   }
 
   private static @Nullable String label(FileRecord volume) throws IOException {

@@ -47,6 +47,11 @@ public final class ReiserFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public boolean hasUnappliedChanges() {
+    return volume.journal() == Volume.JournalState.NOT_REPLAYED;
+  }
+
+  @Override
   public boolean isTruncated() {
     return volume.isTruncated();
   }

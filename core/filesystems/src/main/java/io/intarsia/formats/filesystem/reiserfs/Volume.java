@@ -13,14 +13,24 @@ import java.util.Map;
  * whole blocks, so a replay only changes where a block is.
  *
  * @param copies see {@link Journal.Replay}
- * @param clean false when the journal holds unflushed changes, or might
  */
 record Volume(
     ByteSource disk,
     Superblock superblock,
     Map<Long, Long> copies,
-    boolean clean,
+    JournalState journal,
     List<String> notes) {
+
+  enum JournalState {
+    CLEAN,
+    REPLAYED,
+    NOT_REPLAYED
+  }
+
+  /** False when the journal holds unflushed changes, or might. */
+  boolean clean() {
+    return journal == JournalState.CLEAN;
+  }
 
   /** A bad journal causes a note, not an exception. */
   static Volume open(ByteSource disk) throws IOException {
@@ -43,7 +53,8 @@ record Volume(
   private static Volume replayed(ByteSource disk, Superblock stored, Journal.Replay replay)
       throws IOException {
     if (replay.transactions() == 0) {
-      return of(disk, stored, Map.of(), stored.unmounted(), List.of());
+      JournalState state = stored.unmounted() ? JournalState.CLEAN : JournalState.REPLAYED;
+      return of(disk, stored, Map.of(), state, List.of());
     }
     long block = replay.copies().getOrDefault(stored.block(), stored.block());
     Superblock newest = Superblock.read(disk, stored.offset(), block * stored.blockSize());
@@ -53,7 +64,7 @@ record Volume(
     String note =
         "The journal was replayed in memory (transactions: %d); no free space is dropped."
             .formatted(replay.transactions());
-    return of(disk, newest, replay.copies(), false, List.of(note));
+    return of(disk, newest, replay.copies(), JournalState.REPLAYED, List.of(note));
   }
 
   private static Volume notReplayed(ByteSource disk, Superblock stored, String reason) {
@@ -61,14 +72,14 @@ record Volume(
         "The journal was not replayed: "
             + reason
             + ". After a crash the last changes are missing here; reiserfsck on a copy may bring them back.";
-    return of(disk, stored, Map.of(), false, List.of(note));
+    return of(disk, stored, Map.of(), JournalState.NOT_REPLAYED, List.of(note));
   }
 
   private static Volume of(
       ByteSource disk,
       Superblock superblock,
       Map<Long, Long> copies,
-      boolean clean,
+      JournalState journal,
       List<String> ofJournal) {
     List<String> notes = new ArrayList<>(ofJournal);
     if (isTruncated(disk, superblock)) {
@@ -77,7 +88,7 @@ record Volume(
     if (superblock.needsRepair()) {
       notes.add("The file system is marked as needing repair.");
     }
-    return new Volume(disk, superblock, copies, clean, List.copyOf(notes));
+    return new Volume(disk, superblock, copies, journal, List.copyOf(notes));
   }
 
   private static boolean isTruncated(ByteSource disk, Superblock superblock) {

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param clean false when the log holds unapplied changes, or might
  * @param replayed the file system after replay, or null when nothing was replayed
  * @param notes warnings for the user
+ * @param isComplete whether all changes in the log are known to have been applied
  */
-record LogState(boolean clean, @Nullable OverlaySource replayed, List<String> notes) {
-  private static final LogState CLEAN = new LogState(true, null, List.of());
+record LogState(
+    boolean clean, @Nullable OverlaySource replayed, List<String> notes, boolean isComplete) {
+  private static final LogState CLEAN = new LogState(true, null, List.of(), true);
 
   /** Replays a dirty log in memory. A bad log causes a note, not an exception. */
   static LogState of(Volume volume) throws IOException {
@@ -69,7 +71,7 @@ record LogState(boolean clean, @Nullable OverlaySource replayed, List<String> no
   }
 
   private static LogState notReplayed(String note) {
-    return new LogState(false, null, List.of(note));
+    return new LogState(false, null, List.of(note), false);
   }
 
   private static LogState replayed(LogReplay replay) {
@@ -83,6 +85,6 @@ record LogState(boolean clean, @Nullable OverlaySource replayed, List<String> no
               + replay.unfinished()
               + ".");
     }
-    return new LogState(false, replay.fileSystem(), List.copyOf(notes));
+    return new LogState(false, replay.fileSystem(), List.copyOf(notes), replay.unfinished() == 0);
   }
 }

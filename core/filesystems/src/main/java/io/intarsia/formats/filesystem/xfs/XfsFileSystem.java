@@ -87,6 +87,11 @@ public final class XfsFileSystem extends AbstractFileSystem {
   }
 
   @Override
+  public boolean hasUnappliedChanges() {
+    return !log.isComplete();
+  }
+
+  @Override
   public boolean isTruncated() {
     return isTruncated(volume);
   }

@@ -73,6 +73,7 @@ class ReiserFixtureTest {
   void warnsAboutExternalJournal() throws IOException {
     FileSystem fileSystem = ReiserImage.open(ReiserImage.bytes("journal-elsewhere"));
     assertThat(fileSystem.notes()).singleElement().asString().contains("on another device");
+    assertThat(fileSystem.hasUnappliedChanges()).isTrue();
     assertThat(listing(fileSystem)).isEqualTo(ReiserImage.listing("journal-elsewhere"));
     assertThatThrownBy(() -> Survey.freeBytes(fileSystem))
         .hasMessageContaining("could not be read");

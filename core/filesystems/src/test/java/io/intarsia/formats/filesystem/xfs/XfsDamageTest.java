@@ -65,6 +65,7 @@ class XfsDamageTest {
     }
     FileSystem fileSystem = XfsImage.open(image);
     assertThat(fileSystem.notes()).hasSize(1).first().asString().contains("not replayed");
+    assertThat(fileSystem.hasUnappliedChanges()).isTrue();
     assertFreeSpaceFails(fileSystem, "log");
     assertThat(Listing.of(fileSystem)).hasSizeGreaterThan(300);
   }

@@ -1,0 +1,70 @@
+package io.intarsia.server.api;
+
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.Library;
+import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.view.MountedPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.eclipse.jetty.server.Response;
+
+/**
+ * Tells a client what a file or archive does not cover, since the body has no room for warnings.
+ */
+public final class DownloadCoverage {
+  private static final String HEADER = "Intarsia-Not-Examined";
+
+  /** Together these stay below the 4 KiB that proxies commonly allow for all headers. */
+  private static final int MAX_HEADERS = 5;
+
+  private static final int MAX_LENGTH = 400;
+
+  private DownloadCoverage() {}
+
+  /** Adds a header for each part that was not examined and may affect the path. */
+  public static void addHeaders(Library library, PathReference path, Response response)
+      throws IOException {
+    List<Unexamined> parts = Coverage.of(library).ofPath(path);
+    parts.stream()
+        .limit(MAX_HEADERS)
+        .forEach(part -> response.getHeaders().add(HEADER, encode(part.text())));
+    if (parts.size() > MAX_HEADERS) {
+      response.getHeaders().add(HEADER, "and " + (parts.size() - MAX_HEADERS) + " more");
+    }
+  }
+
+  /** Refuses a directory that is empty only because its mount was not followed. */
+  public static void requireMounted(Library library, PathReference path) throws IOException {
+    MountedPath found;
+    try (OpenTrees trees = library.openTrees()) {
+      found = trees.version(path.image()).require(path);
+    } catch (NotFoundException e) {
+      return; // it may be a pattern or a dangling link, which the extraction handles
+    }
+    if (found.problem() != null && found.entry().type() == FileType.DIRECTORY) {
+      long[] listed = {0};
+      library.ls(path, false, _ -> listed[0]++);
+      if (listed[0] == 1) { // the directory itself
+        throw new NotFoundException("this directory was not examined: " + found.problem());
+      }
+    }
+  }
+
+  /** The text comes from the guest, so all but printable ASCII is percent-encoded. */
+  private static String encode(String text) {
+    StringBuilder value = new StringBuilder();
+    for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+      if (value.length() >= MAX_LENGTH) {
+        return value + "...";
+      }
+      boolean isPlain = each >= ' ' && each <= '~' && each != '%';
+      value.append(isPlain ? Character.toString(each) : "%%%02X".formatted(each));
+    }
+    return value.toString();
+  }
+}
