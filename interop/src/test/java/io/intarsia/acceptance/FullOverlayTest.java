@@ -98,6 +98,19 @@ class FullOverlayTest {
         });
   }
 
+  @Test
+  void freesTheDataOfAFailedWrite() {
+    mounted(
+        "truncate -s 8M image; mke2fs -q -F -t ext4 -b 4096 -m 0 image",
+        (disk, point) -> {
+          disk.write(BLOCK, new byte[BLOCK], 0, BLOCK);
+          assertThatThrownBy(() -> disk.write(0, new byte[8 << 20], 0, 8 << 20))
+              .isInstanceOf(FileSystemException.class);
+          disk.flush();
+          assertThat(LayeredDisk.writtenBytes(point.resolve("layers"))).isEqualTo(BLOCK);
+        });
+  }
+
   /** The kernel discards pages that it failed to write, so a second flush must not succeed. */
   @Test
   void requiresReopenAfterFailedFlush() {

@@ -152,15 +152,25 @@ public final class SparseFile implements Closeable {
 
   /** Makes a range read as zeros, and gives its space back where the file system can do that. */
   public void punch(long offset, long length) throws IOException {
-    int result = Linux.punchHole(descriptor, offset, length);
-    if (result == -Linux.EOPNOTSUPP || result == -Linux.ENOSYS) {
+    if (!punchHole(offset, length)) {
       byte[] zeros = new byte[(int) Math.min(length, MAX_TRANSFER)];
       for (long done = 0; done < length; done += zeros.length) {
         write(offset + done, zeros, 0, (int) Math.min(length - done, zeros.length));
       }
-    } else if (!succeeded(result)) {
-      punch(offset, length);
     }
+  }
+
+  /** Turns a range into a hole; returns false if the file system cannot punch or report holes. */
+  public boolean tryFree(long offset, long length) throws IOException {
+    return hasReliableHoles && punchHole(offset, length);
+  }
+
+  private boolean punchHole(long offset, long length) throws IOException {
+    int result = Linux.punchHole(descriptor, offset, length);
+    if (result == -Linux.EOPNOTSUPP || result == -Linux.ENOSYS) {
+      return false;
+    }
+    return succeeded(result) || punchHole(offset, length);
   }
 
   /** Syncs all earlier writes. Never retry a failure: the kernel may have dropped the data. */

@@ -4,6 +4,7 @@ import io.intarsia.directory.names.Node;
 import io.intarsia.fuse.node.ErrnoException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads and writes the data of an open file. {@link FileSnapshots} prepares it for check-in, and
@@ -17,6 +18,9 @@ public final class FileBytes {
   private final OpenFiles files;
   private final Written written;
   private final FileStorage storage;
+
+  /** Failed writes may have left data between the end of the file and this offset. */
+  private final AtomicLong failedEnd = new AtomicLong();
 
   FileBytes(Node node, OpenFiles files) throws IOException {
     this.node = node.id();
@@ -69,7 +73,35 @@ public final class FileBytes {
       throw new ErrnoException(ErrnoException.EFBIG);
     }
     files.host().requireRoom(from.remaining()); // the remaining space is reserved for the database
-    change(open -> open.write(offset, from), end);
+    if (end > size()) {
+      discardFailedAppends();
+    }
+    try {
+      change(open -> open.write(offset, from), end);
+    } catch (IOException e) {
+      failedEnd.accumulateAndGet(end, Math::max);
+      try {
+        discardFailedAppends();
+      } catch (IOException again) {
+        e.addSuppressed(again);
+      }
+      throw e;
+    }
+  }
+
+  /** This must succeed before the file grows, or their data would appear in place of zeros. */
+  private void discardFailedAppends() throws IOException {
+    long end = failedEnd.get();
+    if (end <= size()) {
+      return;
+    }
+    OpenBytes open = storage.lock();
+    try {
+      open.truncate(end, size());
+      failedEnd.compareAndSet(end, 0);
+    } finally {
+      storage.unlock();
+    }
   }
 
   /** A change of the bytes; false if they must be made writable first. */
@@ -103,6 +135,9 @@ public final class FileBytes {
   public void truncate(long size) throws IOException {
     if (size < 0 || size > MAX_BYTES) {
       throw new ErrnoException(ErrnoException.EFBIG);
+    }
+    if (size > size()) {
+      discardFailedAppends();
     }
     OpenBytes open = storage.lock();
     try {

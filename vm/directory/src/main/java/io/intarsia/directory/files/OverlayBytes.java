@@ -38,7 +38,7 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   public void truncate(long before, long size) throws IOException {
     requireRoom(size);
     if (size < before) {
-      disk.zero(size, before - size);
+      disk.zero(size, Math.min(before, disk.size()) - size);
     }
   }
 

@@ -109,7 +109,17 @@ final class BlockBitmap implements Closeable {
     }
   }
 
+  /** Allocates the pages of these blocks, so that a full disk fails no flush or recovery. */
+  synchronized void reserve(long from, long to) throws IOException {
+    for (long page = from / PAGE_BLOCKS; page * PAGE_BLOCKS < to; page++) {
+      if (!dirty.containsKey(page) && inFile(page).isEmpty()) {
+        write(page, new BitSet());
+      }
+    }
+  }
+
   private synchronized void setMissing(long from, long to) throws IOException {
+    reserve(from, to);
     for (long at = from; at < to; ) {
       long page = at / PAGE_BLOCKS;
       long first = page * PAGE_BLOCKS;
@@ -117,10 +127,6 @@ final class BlockBitmap implements Closeable {
       BitSet bits = dirty.get(page);
       if (bits == null) {
         bits = inFile(page);
-        if (bits.isEmpty()) {
-          write(
-              page, bits); // allocates the page, so that a full disk fails here and not in a flush
-        }
       }
       BitSet changed = (BitSet) bits.clone();
       changed.set((int) (at - first), (int) (end - first));

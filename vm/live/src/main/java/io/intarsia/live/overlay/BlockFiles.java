@@ -101,6 +101,19 @@ final class BlockFiles implements BlockBytes, Closeable {
     }
   }
 
+  /** Like {@link #punch}, but gives up instead of writing zeros. */
+  boolean tryFree(long offset, long length) throws IOException {
+    for (long at = offset; at < offset + length; ) {
+      long count = Math.min(offset + length - at, bytesInFile(at));
+      if (!file(at).tryFree(at % FILE_BYTES, count)) {
+        return false;
+      }
+      written(at);
+      at += count;
+    }
+    return true;
+  }
+
   private static long bytesInFile(long offset) {
     return FILE_BYTES - offset % FILE_BYTES;
   }

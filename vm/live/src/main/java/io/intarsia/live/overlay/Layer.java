@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * One layer of an overlay: the blocks written while it was on top. Writers must claim blocks first.
@@ -37,6 +38,14 @@ final class Layer implements Closeable {
   private final BlockFiles files;
   private final LoggedBlocks logged;
   private final BlockBytes bytes;
+
+  /**
+   * The bounds of the requests that have failed since the log was cleared. They may have left data
+   * and log entries for absent blocks, which a recovery would add.
+   */
+  private final LongAccumulator failedFrom = new LongAccumulator(Math::min, Long.MAX_VALUE);
+
+  private final LongAccumulator failedEnd = new LongAccumulator(Math::max, 0);
 
   private Layer(
       int number,
@@ -167,8 +176,41 @@ final class Layer implements Closeable {
 
   /** Writes whole blocks. */
   void write(long offset, ByteBuffer source) throws IOException {
-    bytes.write(offset, source);
-    present.set(offset / BLOCK, (offset + source.remaining()) / BLOCK);
+    long end = offset + source.remaining();
+    try {
+      bytes.write(offset, source);
+      present.set(offset / BLOCK, end / BLOCK);
+    } catch (IOException e) {
+      recordFailure(offset, end);
+      throw e;
+    }
+  }
+
+  private void recordFailure(long offset, long end) {
+    failedFrom.accumulate(offset);
+    failedEnd.accumulate(end);
+  }
+
+  /** Frees the data of the absent blocks in {@code [first, end)}, if the file system can. */
+  private void freeAbsent(long first, long end) {
+    try {
+      for (long at = present.next(false, first, end); at < end; ) {
+        long data = Math.clamp(files.next(true, at * BLOCK) / BLOCK, at, end);
+        long kept = present.next(true, data, end);
+        if (!files.tryFree(data * BLOCK, (kept - data) * BLOCK)) {
+          return;
+        }
+        at = present.next(false, kept, end);
+      }
+    } catch (IOException e) {
+      return; // the data is never read, and the next recovery tries again
+    }
+  }
+
+  /** Whether this layer has blocks in a range, or a recovery might add data of a failed write. */
+  boolean mayHaveBlocks(long offset, long end) throws IOException {
+    boolean overlapsFailure = offset < failedEnd.get() && failedFrom.get() < end;
+    return next(true, offset, end) < end || (overlapsFailure && files.next(true, offset) < end);
   }
 
   /** Whether a flush has recorded that this layer has all of these whole blocks. */
@@ -178,8 +220,13 @@ final class Layer implements Closeable {
 
   /** Zeroes whole blocks, including stale data that a crash left in absent blocks. */
   void zero(long offset, long length) throws IOException {
-    logged.zero(offset, length);
-    present.set(offset / BLOCK, (offset + length) / BLOCK);
+    try {
+      logged.zero(offset, length);
+      present.set(offset / BLOCK, (offset + length) / BLOCK);
+    } catch (IOException e) {
+      recordFailure(offset, offset + length);
+      throw e;
+    }
   }
 
   /** Whether the dirty bitmap pages or the write log have reached their limit. */
@@ -190,9 +237,14 @@ final class Layer implements Closeable {
   /** Recovers and syncs the unflushed writes of a dead process. Requires exclusive access. */
   void recover(byte[] key) throws IOException {
     present.writeHeader(header(size, key)); // older releases would ignore the log
-    logged.recover(Math.ceilDiv(size, BLOCK));
+    long blocks = Math.ceilDiv(size, BLOCK);
+    logged.recover(blocks);
     syncAll(); // the dead process may have written bits, too
-    clearLog();
+    if (!logged.isEmpty()) {
+      logged.clear();
+      logged.sync(); // or an entry that did not match could match a freed block
+    }
+    freeAbsent(0, blocks);
   }
 
   /** Like {@link #flush}, but also covers bits that were written without a sync. */
@@ -219,10 +271,14 @@ final class Layer implements Closeable {
     }
   }
 
-  /** Call after a flush, with no concurrent writes. */
+  /** Also frees the data of failed writes. Call after a flush, with no concurrent writes. */
   void clearLog() throws IOException {
     if (present.unwrittenPages() == 0) {
       logged.clear();
+      if (failedEnd.get() > 0) {
+        logged.sync();
+        freeAbsent(failedFrom.getThenReset() / BLOCK, failedEnd.getThenReset() / BLOCK);
+      }
     }
   }
 

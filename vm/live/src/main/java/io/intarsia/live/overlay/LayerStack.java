@@ -208,7 +208,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   void zero(long offset, long length) throws IOException {
     whileOpen(() -> {
       long end = Math.min(offset + length, size);
-      if (top().next(true, offset, end) < end || belowTop.seek(true, offset, end) < end) {
+      if (top().mayHaveBlocks(offset, end) || belowTop.seek(true, offset, end) < end) {
         top().zero(offset, length);
       }
       return offset;

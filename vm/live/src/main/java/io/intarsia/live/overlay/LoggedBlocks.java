@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A layer's blocks, with a log of those whose bits are only in memory. The log is never synced: it
- * survives a process crash, and its checksums show which blocks survived a power failure.
+ * A layer's blocks, with a log of those whose bits are only in memory. Entries are never synced:
+ * they survive a process crash, and their checksums show which blocks survived a power failure.
  */
 final class LoggedBlocks implements BlockBytes, Closeable {
   /** Enough for 4 GiB of blocks; a soft limit. */
@@ -73,6 +73,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     long first = offset / BLOCK;
     int count = source.remaining() / BLOCK;
     if (!present.isInFile(first, first + count)) {
+      present.reserve(first, first + count);
       long now = begin();
       byte[] entries = new byte[count * ENTRY];
       for (int i = 0; i < count; i++) {
@@ -91,6 +92,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     long first = offset / BLOCK;
     long count = length / BLOCK;
     if (!present.isInFile(first, first + count)) {
+      present.reserve(first, first + count);
       long descriptor = count << NUMBER_BITS | first;
       byte[] entry = new byte[ENTRY];
       LittleEndian.put64(entry, 0, descriptor);
@@ -128,6 +130,10 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     return crc.value();
   }
 
+  synchronized boolean isEmpty() {
+    return end == 0;
+  }
+
   synchronized boolean isFull() {
     return end >= MAX_BYTES;
   }
@@ -138,6 +144,11 @@ final class LoggedBlocks implements BlockBytes, Closeable {
       log.write(0, new byte[2 * ENTRY], 0, 2 * ENTRY);
       end = 0;
     }
+  }
+
+  /** Makes {@link #clear} durable. */
+  void sync() throws IOException {
+    log.sync();
   }
 
   /** Sets the bits of the blocks that match their log entries. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SparseFile;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,6 +81,25 @@ class LayeredDiskTest {
     try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
       assertThat(disk.read(0, model.length)).isEqualTo(model);
     }
+  }
+
+  /** Such data is left by a power failure, or by a copy that has filled the holes. */
+  @Test
+  void freesDataWithoutBitsWhenOpened() throws IOException {
+    byte[] noKey = {};
+    byte[] model = new byte[(1 << 20) + 100];
+    MemorySource base = new MemorySource("base", new byte[0]);
+    LayeredDisk.create(directory, model.length, noKey);
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
+      write(disk, model, 1 << 16, 1 << 16, new Random(1));
+    }
+    try (SparseFile data = SparseFile.open(directory.resolve("0/data-0"))) {
+      data.write(0, model, 0, model.length);
+    }
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
+      assertThat(disk.read(0, model.length)).isEqualTo(model);
+    }
+    assertThat(LayeredDisk.writtenBytes(directory)).isEqualTo(1 << 16);
   }
 
   /** Writes from a direct buffer, as the NBD server does. */
