@@ -82,6 +82,8 @@ check 'exec has a terminal if it is typed in one' exits 0 /dev/pts/ script -qec 
 check 'but not in a pipeline' exits 0 'not a tty' script -qec "$command exec dev -- tty | cat" /dev/null
 check 'exec sets the user, directory and variables' exits 0 '^www-data /tmp a b$' \
   $command exec dev --user www-data --workdir /tmp --env 'X=a b' -- 'echo "$(id -un) $PWD $X"'
+check 'that user can open its streams by name' exits 0 '^text$' \
+  $command exec dev --user www-data -- 'true </proc/self/fd/0 >/proc/self/fd/2 && echo text >/proc/self/fd/1'
 
 # timeout passes a signal on to its process group, as a terminal does with Ctrl-C.
 timeout 600 $command exec dev --user www-data -- 'sleep 600 & echo started; wait' >output &

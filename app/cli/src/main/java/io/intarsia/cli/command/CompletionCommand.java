@@ -37,7 +37,7 @@ final class CompletionCommand extends Subcommand {
     examples(
         "source <(intarsia completion bash)",
         "intarsia completion zsh > ~/.intarsia-completion",
-        "echo 'source ~/.intarsia-completion' >> ~/.zshrc");
+        "(echo; echo 'source ~/.intarsia-completion') >> ~/.zshrc");
     withoutJson();
   }
 

@@ -32,7 +32,8 @@ public record GuestCommand(
 
   /**
    * Runs $script as $user. sshd would refuse service accounts, and util-linux's su would start a
-   * new session. BusyBox has only su, which does not.
+   * new session. BusyBox has only su, which does not. The user must own sshd's terminal or pipes to
+   * open them by name, as in {@code /dev/stderr}.
    */
   private static final String SWITCH_USER =
       """
@@ -45,6 +46,7 @@ public record GuestCommand(
       case $shell in '' | */nologin | */false) shell=/bin/sh ;; esac
       unset DBUS_SESSION_BUS_ADDRESS MAIL XDG_RUNTIME_DIR
       [ -z "$SSH_TTY" ] || chown "$USER" "$SSH_TTY"
+      (for stream in /proc/$$/fd/[012]; do [ ! -p "$stream" ] || chown "$USER" "$stream"; done) 2>/dev/null
       script='export SHELL="$0"; cd "$HOME" 2>/dev/null || cd /; '$script
       if setpriv --reuid=0 --regid=0 --init-groups true 2>/dev/null; then
         exec setpriv --reuid="$(field 3)" --regid="$(field 4)" --init-groups /bin/sh -c "$script" "$shell"

@@ -131,7 +131,7 @@ record Ssh(Path directory, int port) {
       List<String> prefix, String name, int connectSeconds, List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>(prefix);
-    command.addAll(List.of(name, "-F", "none"));
+    command.addAll(List.of(name, "-F", "none", "-o", "IdentityAgent=none"));
     options(file -> file).forEach(option -> command.addAll(List.of("-o", option)));
     command.addAll(List.of("-o", "BatchMode=yes", "-o", "ConnectTimeout=" + connectSeconds));
     command.addAll(arguments);
@@ -145,7 +145,6 @@ record Ssh(Path directory, int port) {
             List.of(
                 "Port=" + port,
                 "IdentitiesOnly=yes",
-                "IdentityAgent=none",
                 "UserKnownHostsFile=" + path.apply(GuestAccess.KNOWN_HOSTS),
                 "GlobalKnownHostsFile=/dev/null",
                 "HostKeyAlias=" + GuestAccess.HOST_ALIAS,

@@ -13,10 +13,14 @@ import java.util.List;
 public final class SshConfig {
   private SshConfig() {}
 
-  /** The last line keeps ssh from looking for a real host of that name while the VM is stopped. */
+  /**
+   * The first line is empty, because the user's file may lack a final newline. The last keeps ssh
+   * from looking for a real host of that name while the VM is stopped.
+   */
   public static List<String> entry(String name, UserFiles files) {
     String pattern = files.sshConfig().toString().replaceAll("[*?\\[]", "\\\\$0");
     return List.of(
+        "",
         "Host " + name,
         "  Include \"" + pattern.replace("\"", "\\\"") + "\"",
         "  ProxyCommand sh -c 'echo \"intarsia: " + name + " is not running\" >&2'");
@@ -25,6 +29,7 @@ public final class SshConfig {
   /** ssh uses the first value of each option, and refuses a file that others can write. */
   static void write(Ssh ssh, UserFiles files) throws IOException {
     StringBuilder text = new StringBuilder("HostName=127.0.0.1\nUser=root\nProxyCommand=none\n");
+    text.append("AddKeysToAgent=no\n"); // each start would add another key
     for (String option : ssh.options(name -> quote(ssh.directory().resolve(name)))) {
       text.append(option).append('\n');
     }

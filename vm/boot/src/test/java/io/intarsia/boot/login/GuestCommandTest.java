@@ -1,6 +1,7 @@
 package io.intarsia.boot.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.HostProgram.Outcome;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,17 @@ class GuestCommandTest {
   void letsTheLoginShellInterpretASingleArgument() throws IOException {
     assertThat(run("tcsh", GuestCommand.of(List.of("@ sum = 2 + 3; echo $sum"))).output())
         .isEqualTo("5");
+  }
+
+  @Test
+  @Tag("root")
+  void letsAnotherUserOpenItsPipesByName() throws IOException {
+    assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");
+    List<String> words = List.of("cat /dev/stdin >/dev/stdout; echo error >/dev/stderr");
+    String script = new GuestCommand(words, null, "nobody", List.of(), null).script();
+    String pipes = "{ echo input | sh -c \"$0\" | cat; } 2>&1 | sort";
+    assertThat(HostProgram.attempt(List.of("sh", "-c", pipes, script)).output())
+        .isEqualTo("error\ninput");
   }
 
   @Test
