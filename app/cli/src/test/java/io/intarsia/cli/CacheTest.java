@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -92,12 +93,17 @@ class CacheTest {
     assertThat(bytes(cache()))
         .isEqualTo(filled.get("filledBytes").asLong())
         .isLessThanOrEqualTo(size);
+    assertThat(cache().resolve("intarsia-contents").resolve(CacheTag.NAME)).exists();
+    assertThat(cache().resolve(CacheTag.NAME)).as("the user's own directory").doesNotExist();
     return filled;
   }
 
   private static List<Path> files(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(file -> file.toFile().isFile() && file.toFile().length() > 0).toList();
+      return files
+          .filter(file -> file.toFile().isFile() && file.toFile().length() > 0)
+          .filter(file -> !file.endsWith(CacheTag.NAME))
+          .toList();
     }
   }
 

@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.CacheTag;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -74,7 +75,8 @@ class DownloadTest {
     Run.good(home, "checkin", url, "a");
     assertThat(mirror.requests).containsExactly("/disk.img", "/disk.img bytes=40000-");
     assertStored("a", 1);
-    assertThat(home.resolve(".cache/intarsia/download")).isEmptyDirectory();
+    assertThat(home.resolve(".cache/intarsia/download").toFile().list())
+        .containsExactly(CacheTag.NAME);
   }
 
   @Test
@@ -301,7 +303,8 @@ class DownloadTest {
     assertThat(failure("checkin", mirror.put("/json", "{\"error\": 1}".getBytes(UTF_8)), "a"))
         .contains("is text");
     assertThat(Run.json(home, "list")).isEmpty();
-    assertThat(home.resolve(".cache/intarsia/download")).isEmptyDirectory();
+    assertThat(home.resolve(".cache/intarsia/download").toFile().list())
+        .containsExactly(CacheTag.NAME);
   }
 
   @Test

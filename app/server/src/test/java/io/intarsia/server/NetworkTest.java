@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -144,7 +145,7 @@ class NetworkTest {
       remote.checkIn(CheckInRequest.of(disk, "long"), Progress.none());
     }
     assertThat(local.versions("long")).hasSize(1);
-    assertThat(directory.resolve("scratch")).isEmptyDirectory();
+    assertThat(directory.resolve("scratch").toFile().list()).containsExactly(CacheTag.NAME);
     try (BreakingProxy proxy = new BreakingProxy(server.port(), seed, 3);
         Library remote = through(proxy);
         ByteSource open = Retries.whileBroken(() -> remote.openDisk(image, 0))) {

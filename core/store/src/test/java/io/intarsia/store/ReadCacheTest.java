@@ -3,6 +3,7 @@ package io.intarsia.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.CacheLimit;
@@ -187,6 +188,20 @@ class ReadCacheTest {
     FileTrees.delete(store.directory().resolve(CacheDirectory.NAME));
     readAll(Access.WRITE, true);
     assertThat(files(CacheDirectory.NAME)).isNotEmpty();
+  }
+
+  @Test
+  void tagsNewAndExistingCachesForBackupPrograms() throws IOException {
+    create(false);
+    readAll(Access.WRITE, true);
+    Path tag = store.directory().resolve(CacheDirectory.NAME).resolve(CacheTag.NAME);
+    assertThat(tag).content().startsWith("Signature: 8a477f597d28d172789f06886806bc55");
+    Files.delete(tag);
+    reopen(Access.WRITE).close();
+    assertThat(tag).isNotEmptyFile();
+    Files.writeString(tag, ""); // as on a full disk
+    reopen(Access.WRITE).close();
+    assertThat(tag).isNotEmptyFile();
   }
 
   @ParameterizedTest(name = "encrypted: {0}")

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.AtomicFile;
 import io.intarsia.remote.download.Checksum;
@@ -25,7 +26,7 @@ record SeenRevisions(Intarsia program) {
 
   void record(Origin seen) throws IOException {
     Path path = file(seen);
-    Files.createDirectories(path.getParent());
+    CacheTag.add(Files.createDirectories(path.getParent()));
     AtomicFile.write(path, seen.revision());
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,11 +32,13 @@ public final class Scratch implements Closeable {
   /**
    * Locks the directory of a task.
    *
+   * @param parent holds nothing but such directories, and is tagged as a cache
    * @param task identifies the task
    */
   public static Scratch of(Path parent, String task) throws IOException {
     Files.createDirectories(
         parent, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    CacheTag.add(parent);
     String name = UUID.nameUUIDFromBytes(task.getBytes(StandardCharsets.UTF_8)).toString();
     Scratch found = take(parent, name);
     while (found == null) {

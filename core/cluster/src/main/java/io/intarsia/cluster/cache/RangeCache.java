@@ -1,5 +1,6 @@
 package io.intarsia.cluster.cache;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.frame.TwinCrc;
@@ -34,6 +35,7 @@ public final class RangeCache {
     this.directory = directory;
     this.maxBytes = maxBytes;
     this.space = new CacheSpace(directory, maxBytes);
+    CacheTag.add(directory);
   }
 
   @FunctionalInterface
@@ -152,6 +154,7 @@ public final class RangeCache {
       space.reserve(name, all.capacity());
       Path folder = directory.resolve(CacheSpace.folder(name));
       Files.createDirectories(folder);
+      CacheTag.add(directory);
       Path temporary = Files.createTempFile(folder, CacheSpace.UNFINISHED, null);
       try {
         Files.write(temporary, all.array());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.intarsia.bytes.CacheTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,24 @@ class RangeCacheTest {
 
   private List<Path> files() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(Files::isRegularFile).toList();
+      return files
+          .filter(Files::isRegularFile)
+          .filter(file -> !file.endsWith(CacheTag.NAME))
+          .toList();
     }
+  }
+
+  /** The directory above it holds live images. */
+  @Test
+  void tagsOnlyItsOwnDirectory() throws IOException {
+    Path cache = directory.resolve("cache");
+    read(new RangeCache(cache, 1 << 20), "packs/a", 1);
+    assertTrue(Files.deleteIfExists(cache.resolve(CacheTag.NAME)));
+    assertNotNull(new RangeCache(cache, 1 << 20).known("packs/a", 7, LENGTH));
+    assertTrue(Files.exists(cache.resolve(CacheTag.NAME)));
+    Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
+    read(new RangeCache(link, 1 << 20), "packs/a", 1);
+    assertTrue(Files.notExists(directory.resolve(CacheTag.NAME)));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.intarsia.library.cache;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.Parcel;
@@ -45,6 +46,7 @@ public final class CacheFiles {
     this.root = cache.resolve(FOLDER);
     this.raw = new DirectoryBlobs(root, "new");
     this.blobs = keys.blobs(raw);
+    CacheTag.add(root);
   }
 
   /** Creates the private directory, and locks out other fillers until the result is closed. */
@@ -54,6 +56,7 @@ public final class CacheFiles {
     Files.createDirectories(
         temporary,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    CacheTag.add(root);
     Closeable lock = FillLock.take(root);
     try (DirectoryStream<Path> left = HousekeepingFiles.listOthers(temporary)) {
       for (Path file : left) {

@@ -1,5 +1,6 @@
 package io.intarsia.store.cache;
 
+import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.store.FrameId;
 import java.io.IOException;
@@ -160,6 +161,14 @@ public final class CacheDirectory {
   /** Counts the files again, and evicts those last used before a time until one more fits. */
   void makeRoom(long fileBytes, long evictBeforeMillis) {
     delete(_ -> false, onDisk(fileBytes), evictBeforeMillis);
+    tag();
+  }
+
+  /** Tells backup programs to skip the directory, if it exists. */
+  void tag() {
+    if (exists()) {
+      CacheTag.add(directory);
+    }
   }
 
   private void delete(Predicate<Entry> unwanted, long roomBytes, long evictBeforeMillis) {

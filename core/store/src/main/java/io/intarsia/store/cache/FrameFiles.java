@@ -56,6 +56,9 @@ public final class FrameFiles {
     this.keys = keys instanceof KeyRing ring ? ring : null;
     this.isWritable = isWritable;
     this.open = new OpenFrames(directory);
+    if (isWritable) {
+      directory.tag();
+    }
   }
 
   public CacheDirectory directory() {
