@@ -91,9 +91,7 @@ public final class FrameWindow {
       if (batch == null) {
         break;
       }
-      for (FrameWork work : batch) {
-        writer.write(work);
-      }
+      writer.write(batch);
     }
     return null;
   }

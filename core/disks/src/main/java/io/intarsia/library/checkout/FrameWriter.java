@@ -1,14 +1,18 @@
 package io.intarsia.library.checkout;
 
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.FrameId;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.frame.ChunkVerifier;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a frame, verifies the needed chunks and writes them to their disk offsets. Each thread has
+ * Reads frames, verifies the needed chunks and writes them to their disk offsets. Each thread has
  * its own instance.
  */
 final class FrameWriter {
@@ -16,6 +20,7 @@ final class FrameWriter {
   private final FrameWindow.Output sink;
   private final boolean verify;
   private final Progress progress;
+  private final ChunkVerifier verifier;
   private byte[] plain = new byte[0];
 
   FrameWriter(ChunkReader reader, FrameWindow.Output sink, boolean verify, Progress progress) {
@@ -23,21 +28,48 @@ final class FrameWriter {
     this.sink = sink;
     this.verify = verify;
     this.progress = progress;
+    this.verifier = new ChunkVerifier(reader.fingerprints(), new ThreadBuffer());
   }
 
-  void write(FrameWork work) throws IOException {
+  void write(List<FrameWork> batch) throws IOException {
+    for (FrameWork work : batch) {
+      read(work);
+    }
+    verifier.flush();
+  }
+
+  private void read(FrameWork work) throws IOException {
     if (plain.length < work.frame().plainLength()) {
       plain = new byte[work.frame().plainLength()];
     }
     List<FrameWork.Piece> pieces = work.inFrameOrder();
     try {
       reader.readFrame(work.frame(), plain);
-      if (verify) {
-        verify(work, pieces);
-      }
     } catch (DamagedException e) {
-      readOtherCopies(work, pieces, e);
+      readOtherCopies(work.frame(), pieces, plain, 0, e);
+      writePieces(pieces, plain, 0);
+      return;
     }
+    if (!verify) {
+      writePieces(pieces, plain, 0);
+      return;
+    }
+    FrameId frame = work.frame();
+    verifier.add(
+        plain,
+        frame.plainLength(),
+        chunks(pieces),
+        (bytes, offset, mismatched) -> {
+          if (!mismatched.isEmpty()) {
+            reader.reportDamage(frame);
+            readOtherCopies(frame, pieces, bytes, offset, mismatch(frame, mismatched.getFirst()));
+          }
+          writePieces(pieces, bytes, offset);
+        });
+  }
+
+  private void writePieces(List<FrameWork.Piece> pieces, byte[] bytes, int offset)
+      throws IOException {
     int first = 0;
     while (first < pieces.size()) {
       int end = first + 1;
@@ -48,7 +80,7 @@ final class FrameWriter {
       }
       FrameWork.Piece piece = pieces.get(first);
       int zeros = pieces.get(end - 1).zeros();
-      sink.write(piece.disk(), plain, piece.frameOffset(), (int) length, zeros);
+      sink.write(piece.disk(), bytes, offset + piece.frameOffset(), (int) length, zeros);
       progress.advance(length);
       first = end;
     }
@@ -56,17 +88,18 @@ final class FrameWriter {
 
   /** Fills in the needed parts of a damaged frame from other packs that have the same chunks. */
   private void readOtherCopies(
-      FrameWork work, List<FrameWork.Piece> pieces, DamagedException failure) throws IOException {
-    int readOffset = -1;
-    for (FrameWork.Piece piece : pieces) {
-      if (piece.chunkOffset() != readOffset) {
-        byte[] chunk = reader.readOtherCopy(piece.chunk(), work.frame(), failure);
-        if (chunk.length != piece.chunkLength()) {
-          throw failure;
-        }
-        readOffset = piece.chunkOffset();
-        System.arraycopy(chunk, 0, plain, readOffset, chunk.length);
+      FrameId frame,
+      List<FrameWork.Piece> pieces,
+      byte[] bytes,
+      int offset,
+      DamagedException failure)
+      throws IOException {
+    for (ChunkVerifier.Chunk chunk : chunks(pieces)) {
+      byte[] copy = reader.readOtherCopy(chunk.fingerprint(), frame, failure);
+      if (copy.length != chunk.length()) {
+        throw failure;
       }
+      System.arraycopy(copy, 0, bytes, offset + chunk.offset(), copy.length);
     }
   }
 
@@ -74,22 +107,20 @@ final class FrameWriter {
     return a.disk() + a.length() == b.disk() && a.frameOffset() + a.length() == b.frameOffset();
   }
 
-  private void verify(FrameWork work, List<FrameWork.Piece> pieces) throws IOException {
-    int verifiedOffset = -1;
+  /** The distinct chunks of pieces that are in frame order. */
+  private static List<ChunkVerifier.Chunk> chunks(List<FrameWork.Piece> pieces) {
+    List<ChunkVerifier.Chunk> chunks = new ArrayList<>();
     for (FrameWork.Piece piece : pieces) {
-      if (piece.chunkOffset() != verifiedOffset) {
-        Fingerprint found =
-            reader.fingerprints().ofChunk(plain, piece.chunkOffset(), piece.chunkLength());
-        if (!found.equals(piece.chunk())) {
-          reader.reportDamage(work.frame());
-          throw new DamagedException(
-              "pack " + work.frame().pack(),
-              "a chunk does not match its checksum",
-              work.frame().offset(),
-              piece.chunk());
-        }
-        verifiedOffset = piece.chunkOffset();
+      if (chunks.isEmpty() || chunks.getLast().offset() != piece.chunkOffset()) {
+        chunks.add(
+            new ChunkVerifier.Chunk(piece.chunk(), piece.chunkOffset(), piece.chunkLength()));
       }
     }
+    return chunks;
+  }
+
+  private static DamagedException mismatch(FrameId frame, Fingerprint chunk) {
+    return new DamagedException(
+        "pack " + frame.pack(), "a chunk does not match its checksum", frame.offset(), chunk);
   }
 }

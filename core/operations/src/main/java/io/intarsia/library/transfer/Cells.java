@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.store.ChunkReader;
@@ -37,12 +38,13 @@ final class Cells implements BlockMap.Visitor {
     if (cells.isEmpty()) {
       return;
     }
-    byte[] bytes = read(map, start, reader);
+    Sha256Batch batch = new Sha256Batch(read(map, start, reader));
     for (Cell cell : cells) {
-      Fingerprint found = reader.fingerprints().ofChunk(bytes, cell.offset, cell.length);
-      if (!found.equals(cell.fingerprint)) {
-        throw new InvalidObjectException("fingerprint mismatch in a block map");
-      }
+      batch.add(cell.offset, cell.length);
+    }
+    List<Fingerprint> expected = cells.stream().map(Cell::fingerprint).toList();
+    if (!reader.fingerprints().ofChunks(batch).equals(expected)) {
+      throw new InvalidObjectException("fingerprint mismatch in a block map");
     }
   }
 

@@ -1,7 +1,9 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -141,5 +143,18 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
 
   public static LibraryException malformed() {
     return new LibraryException("the received data is not part of a version");
+  }
+
+  /** Throws unless the items, which are chunks and lie back to back, match their names. */
+  void verifyChunks(byte[] plain) throws IOException {
+    Sha256Batch batch = new Sha256Batch(plain);
+    int at = 0;
+    for (Item item : items) {
+      batch.add(at, item.length());
+      at += item.length();
+    }
+    if (!Fingerprints.plain().ofChunks(batch).equals(items.stream().map(Item::name).toList())) {
+      throw malformed();
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.Kinds;
@@ -9,12 +11,15 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.store.frame.ChunkVerifier;
+import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +46,7 @@ final class KeyedNames implements SharedNames {
   private final DerivedFacts facts;
   private final SentNames sent;
 
+  private final ThreadBuffer buffers = new ThreadBuffer();
   private final LocalNames objects = new LocalNames();
   private final List<LocalNames> versions = new CopyOnWriteArrayList<>();
 
@@ -172,15 +178,36 @@ final class KeyedNames implements SharedNames {
     if (known != null) {
       return known;
     }
-    Map<Fingerprint, Fingerprint> chunks = new HashMap<>();
-    for (Fingerprint chunk : object.chunkRefs()) {
-      byte[] bytes = reader.readChunk(chunk);
-      chunks.put(chunk, Fingerprint.ofChunk(bytes, 0, bytes.length));
-    }
-    StoredObject shared = toShared(object, chunks);
+    StoredObject shared = toShared(object, hashChunks(object.chunkRefs()));
     Fingerprint name = shared.fingerprint();
     learn(name, shared, local);
     return name;
+  }
+
+  /** Reads chunks in batches, and returns their shared names by local name. */
+  private Map<Fingerprint, Fingerprint> hashChunks(List<Fingerprint> chunks) throws IOException {
+    Map<Fingerprint, Fingerprint> names = new HashMap<>();
+    int next = 0;
+    while (next < chunks.size()) {
+      List<byte[]> read = new ArrayList<>();
+      int bytes = 0;
+      while (next + read.size() < chunks.size() && bytes < ChunkVerifier.BATCH_BYTES) {
+        read.add(reader.readChunk(chunks.get(next + read.size())));
+        bytes += read.getLast().length;
+      }
+      byte[] joined = buffers.atLeast(bytes);
+      Sha256Batch batch = new Sha256Batch(joined);
+      int at = 0;
+      for (byte[] chunk : read) {
+        System.arraycopy(chunk, 0, joined, at, chunk.length);
+        batch.add(at, chunk.length);
+        at += chunk.length;
+      }
+      for (Fingerprint name : Fingerprints.plain().ofChunks(batch)) {
+        names.put(chunks.get(next++), name);
+      }
+    }
+    return names;
   }
 
   private Map<Fingerprint, Fingerprint> chunkNames(Fingerprint local, StoredObject object)

@@ -78,12 +78,8 @@ final class Receiving {
     boolean areObjects = group.kind() == Group.Kind.OBJECTS;
     byte[] plain =
         parcel.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec, buffer);
-    int at = 0;
-    for (Group.Item item : group.items()) {
-      if (!areObjects && !Fingerprint.ofChunk(plain, at, item.length()).equals(item.name())) {
-        throw Group.malformed();
-      }
-      at += item.length();
+    if (!areObjects) {
+      group.verifyChunks(plain);
     }
     return new Unpacked(group, plain, buffer);
   }

@@ -7,6 +7,7 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.frame.Bases;
+import io.intarsia.store.frame.ChunkVerifier;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.pack.PackFrame;
@@ -29,6 +30,7 @@ final class FrameCheck {
   private final Fingerprints fingerprints;
   private final AtomicLong checkedChunks = new AtomicLong();
   private final ThreadBuffer plainBuffers = new ThreadBuffer();
+  private final ThreadBuffer batchBuffers = new ThreadBuffer();
 
   FrameCheck(
       PackReader reader,
@@ -49,8 +51,17 @@ final class FrameCheck {
 
   record Stored(FrameId id, PackFrame frame, byte kind, byte[] bytes, int offset) {}
 
-  /** Checks a frame and all its chunks. */
-  void check(Stored stored, PackFindings findings) throws IOException {
+  /** Checks frames of one pack, and all their chunks. */
+  void check(List<Stored> frames, PackFindings findings) throws IOException {
+    ChunkVerifier verifier = new ChunkVerifier(fingerprints, batchBuffers);
+    for (Stored stored : frames) {
+      check(stored, verifier, findings);
+    }
+    verifier.flush();
+  }
+
+  private void check(Stored stored, ChunkVerifier verifier, PackFindings findings)
+      throws IOException {
     FrameId id = stored.id;
     if (!canBeRead(stored)) {
       findings.markSkipped();
@@ -68,6 +79,18 @@ final class FrameCheck {
       unreadable(id, stored.frame, "cannot read a delta base: " + e.getMessage(), findings);
       return;
     }
+    if (stored.kind == PackLayout.OBJECTS) {
+      report(stored, mismatchedObjects(stored, plain), findings);
+      return;
+    }
+    List<ChunkVerifier.Chunk> chunks = new ArrayList<>(stored.frame.chunkCount());
+    for (PackFrame.Chunk chunk : stored.frame.chunks()) {
+      chunks.add(new ChunkVerifier.Chunk(chunk.fingerprint(), chunk.offset(), chunk.length()));
+    }
+    verifier.add(plain, id.plainLength(), chunks, (_, _, wrong) -> report(stored, wrong, findings));
+  }
+
+  private List<Fingerprint> mismatchedObjects(Stored stored, byte[] plain) {
     List<Fingerprint> mismatched = new ArrayList<>();
     for (PackFrame.Chunk chunk : stored.frame.chunks()) {
       Fingerprint found =
@@ -76,6 +99,11 @@ final class FrameCheck {
         mismatched.add(chunk.fingerprint());
       }
     }
+    return mismatched;
+  }
+
+  private void report(Stored stored, List<Fingerprint> mismatched, PackFindings findings) {
+    FrameId id = stored.id;
     checkedChunks.addAndGet(stored.frame.chunkCount());
     if (!mismatched.isEmpty()) {
       damagedFrames.add(id);

@@ -201,13 +201,15 @@ final class PackCheck implements AutoCloseable {
       return;
     }
     queue.submit(() -> {
+      List<FrameCheck.Stored> stored = new ArrayList<>();
       int offset = 0;
       for (int i = step.first; i < step.end; i++) {
         PackFrame frame = pack.frames().get(i);
         FrameId id = frame.at(pack.id(), step.at + offset);
-        frames.check(new FrameCheck.Stored(id, frame, pack.kind(), buffer, offset), findings);
+        stored.add(new FrameCheck.Stored(id, frame, pack.kind(), buffer, offset));
         offset += frame.storedLength();
       }
+      frames.check(stored, findings);
       progress.accept(step.length);
       queue.giveBuffer(buffer);
       finishPart(pack, findings);
@@ -225,7 +227,7 @@ final class PackCheck implements AutoCloseable {
       FrameId id = frame.at(pack.id(), at);
       try {
         blob.read(at, buffer, 0, frame.storedLength());
-        frames.check(new FrameCheck.Stored(id, frame, pack.kind(), buffer, 0), findings);
+        frames.check(List.of(new FrameCheck.Stored(id, frame, pack.kind(), buffer, 0)), findings);
       } catch (ClosedChannelException | KeyException e) {
         throw e;
       } catch (UnreadableException e) {

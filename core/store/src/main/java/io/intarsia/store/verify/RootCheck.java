@@ -1,6 +1,7 @@
 package io.intarsia.store.verify;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
@@ -12,6 +13,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.store.frame.ChunkVerifier;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.IndexPlaces;
@@ -19,6 +21,7 @@ import io.intarsia.store.read.PackReader;
 import io.intarsia.store.read.StoreReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,9 @@ public final class RootCheck {
   private static final int WINDOW_CHUNKS = 1 << 16;
 
   private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
-  private final Map<FrameId, Map<Fingerprint, Place>> window = new TreeMap<>();
+  private final TreeMap<FrameId, Map<Fingerprint, Place>> window = new TreeMap<>();
+  private final ThreadBuffer plainBuffers = new ThreadBuffer();
+  private final ThreadBuffer batchBuffers = new ThreadBuffer();
   private volatile @Nullable IOException failure;
   private long pieces;
   private double storedBytes;
@@ -70,14 +75,14 @@ public final class RootCheck {
           check.visit(reader, todo.pop()).stream().filter(visited::add).forEach(todo::push);
         }
         reader.expectFrames(check.window.keySet());
-        for (var frame : check.window.entrySet()) {
-          FrameId id = frame.getKey();
-          Map<Fingerprint, Place> chunks = frame.getValue();
-          queue.submit(() -> check.read(reader, id, chunks));
-          done += chunks.values().stream().mapToLong(Place::length).sum();
+        while (!check.window.isEmpty()) {
+          List<Needed> batch = check.takeBatch();
+          queue.submit(() -> check.read(reader, batch));
+          for (Needed needed : batch) {
+            done += needed.chunks.stream().mapToLong(ChunkVerifier.Chunk::length).sum();
+          }
           progress.reached(Math.min(done, dataBytes), dataBytes);
         }
-        check.window.clear();
       }
       queue.await();
     }
@@ -107,33 +112,58 @@ public final class RootCheck {
     storedBytes += place.storedLength();
   }
 
-  private FrameId read(StoreReader reader, FrameId frame, Map<Fingerprint, Place> chunks)
-      throws IOException {
-    try {
-      byte[] plain = reader.readFrame(frame);
-      for (Map.Entry<Fingerprint, Place> chunk : chunks.entrySet()) {
-        Place at = chunk.getValue();
-        if (!reader
-            .fingerprints()
-            .ofChunk(plain, at.offset(), at.length())
-            .equals(chunk.getKey())) {
-          throw new DamagedException(
-              PackLayout.key(frame.pack()), "data does not match its fingerprint");
-        }
-      }
-    } catch (DamagedException e) {
-      suspects.add(frame.pack());
-      readOtherCopies(reader, frame, chunks.keySet(), e);
+  private record Needed(FrameId frame, List<ChunkVerifier.Chunk> chunks) {}
+
+  /** Removes enough frames from the window to fill the SHA-256 lanes. */
+  private List<Needed> takeBatch() {
+    List<Needed> batch = new ArrayList<>();
+    long bytes = 0;
+    while (bytes < ChunkVerifier.BATCH_BYTES && !window.isEmpty()) {
+      var frame = window.pollFirstEntry();
+      List<ChunkVerifier.Chunk> chunks = new ArrayList<>();
+      frame
+          .getValue()
+          .forEach(
+              (chunk, at) -> chunks.add(new ChunkVerifier.Chunk(chunk, at.offset(), at.length())));
+      batch.add(new Needed(frame.getKey(), chunks));
+      bytes += frame.getKey().plainLength();
     }
-    return frame;
+    return batch;
   }
 
-  private void readOtherCopies(
-      StoreReader reader, FrameId frame, Set<Fingerprint> chunks, DamagedException damage)
+  private @Nullable Void read(StoreReader reader, List<Needed> batch) throws IOException {
+    ChunkVerifier verifier = new ChunkVerifier(reader.fingerprints(), batchBuffers);
+    for (Needed needed : batch) {
+      FrameId frame = needed.frame;
+      byte[] plain = plainBuffers.atLeast(frame.plainLength());
+      try {
+        reader.readFrame(frame, plain);
+      } catch (DamagedException e) {
+        readOtherCopies(reader, needed, e);
+        continue;
+      }
+      verifier.add(
+          plain,
+          frame.plainLength(),
+          needed.chunks,
+          (_, _, mismatched) -> {
+            if (!mismatched.isEmpty()) {
+              String key = PackLayout.key(frame.pack());
+              readOtherCopies(
+                  reader, needed, new DamagedException(key, "data does not match its fingerprint"));
+            }
+          });
+    }
+    verifier.flush();
+    return null;
+  }
+
+  private void readOtherCopies(StoreReader reader, Needed needed, DamagedException damage)
       throws IOException {
+    suspects.add(needed.frame.pack());
     try {
-      for (Fingerprint chunk : chunks) {
-        reader.readOtherCopy(chunk, frame, damage);
+      for (ChunkVerifier.Chunk chunk : needed.chunks) {
+        reader.readOtherCopy(chunk.fingerprint(), needed.frame, damage);
       }
     } catch (DamagedException e) {
       failure = damage;
