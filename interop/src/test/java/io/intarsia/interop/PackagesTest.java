@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The packages of a version are those that the package managers themselves list. */
 class PackagesTest {
@@ -25,6 +26,7 @@ class PackagesTest {
     cli.good("checkin", disk, "disk");
     return StreamSupport.stream(
             cli.json("packages", "disk", "--manager", manager).spliterator(), false)
+        .filter(each -> !each.has("notExamined"))
         .map(each ->
             String.join(
                 " ",
@@ -69,9 +71,13 @@ class PackagesTest {
     Lvm.putStriped(system("b", "/usr/lib/apk/db/installed", "P:b\nV:2-r0\nA:noarch\n"), disk);
     assertThat(packagesOfDisk(disk, "dpkg")).containsExactly("a 1 ");
     Cli cli = Cli.at(tmp.resolve("store"));
-    assertThat(cli.json("packages", "disk")).hasSize(2);
+    JsonNode all = cli.json("packages", "disk");
+    assertThat(all).hasSize(3);
+    assertThat(all.get(1).has("otherSystem")).isTrue();
+    assertThat(all.at("/2/notExamined/0").asString()).contains("the root file system could be");
     assertThat(cli.json("packages", "--all", "--section", "database"))
-        .singleElement()
+        .hasSize(2)
+        .first()
         .satisfies(each -> {
           assertThat(each.get("name").asString()).isEqualTo("a");
           assertThat(each.get("images")).singleElement().hasToString("\"disk@1\"");
@@ -94,6 +100,7 @@ class PackagesTest {
     Path disk = system("a", "/var/lib/rpm/rpmdb.sqlite", "SQLite format 3\0 and no more");
     assertThat(packagesOfDisk(disk, "rpm")).isEmpty();
     Cli cli = Cli.at(tmp.resolve("store"));
+    assertThat(cli.json("packages", "disk").at("/0/notExamined")).hasSize(1);
     assertThat(cli.run("packages", "disk").err()).contains("/var/lib/rpm/rpmdb.sqlite: ");
     assertThat(new String(cli.good("show", "disk"), StandardCharsets.UTF_8))
         .containsPattern("incomplete +/var/lib/rpm/rpmdb.sqlite: ");
