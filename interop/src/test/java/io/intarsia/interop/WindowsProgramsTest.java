@@ -24,8 +24,9 @@ class WindowsProgramsTest {
 
     assertThat(cli.json("show", "win").get("system").get("name").asString())
         .isEqualTo("Windows Server 2025");
-    assertThat(cli.json("packages", "win", "--manager", "windows").findValuesAsString("version"))
-        .containsExactly("24.09");
+    JsonNode packages = cli.json("packages", "win", "--manager", "windows");
+    assertThat(packages.findValuesAsString("version")).containsExactly("24.09", "");
+    assertThat(packages.at("/1/notExamined/0").asString()).endsWith("SYSTEM: the hive is missing");
     assertThat(cli.json("search", "--package", "windows:7-zip<24").toString())
         .contains("9.20")
         .doesNotContain("24.09");

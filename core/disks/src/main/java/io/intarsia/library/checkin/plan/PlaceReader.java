@@ -16,6 +16,8 @@ import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.formats.partition.PartitionTypes;
 import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.view.SecondSignature;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,9 +152,19 @@ final class PlaceReader {
               fs.hasUnappliedChanges()
                   ? new ListingGap(ListingGap.Cause.UNAPPLIED_CHANGES, "")
                   : null)
-          .withGap(place instanceof Place.OfFile ? null : SecondSignature.find(source, fs.type()));
+          .withGap(place instanceof Place.OfFile ? null : secondSignature(source, fs));
     } catch (MalformedException | UnsupportedException | OutOfRangeException | RuntimeException e) {
       return new PlacePlan(place, Signatures.name(source), null, messageOf(e));
+    }
+  }
+
+  /** This may read file data of a damaged base version, which must not cost the listing. */
+  private static @Nullable ListingGap secondSignature(ByteSource source, FileSystem fs)
+      throws IOException {
+    try {
+      return SecondSignature.find(source, fs.type());
+    } catch (DamagedException | MissingChunkException e) {
+      return null;
     }
   }
 
