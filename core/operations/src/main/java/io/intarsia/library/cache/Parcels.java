@@ -1,14 +1,20 @@
 package io.intarsia.library.cache;
 
+import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.Parcel;
 import io.intarsia.library.transfer.Pipe;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.frame.ChunkVerifier;
+import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.FrameCodec;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Receives what {@link Contents} sends. */
 public final class Parcels {
@@ -49,16 +55,45 @@ public final class Parcels {
 
   /** Decompresses a parcel, and visits its items. */
   public static void open(Parcel parcel, FrameCodec codec, ItemVisitor visitor) throws IOException {
-    byte[] plain =
-        parcel.unpack(
-            _ -> {
-              throw Group.malformed();
-            },
-            codec);
+    byte[] plain = unpack(parcel, codec);
     int at = 0;
     for (Group.Item item : parcel.group().items()) {
       visitor.visit(item.name(), plain, at, item.length());
       at += item.length();
     }
+  }
+
+  /**
+   * Visits the wanted chunks that match their names; false if any does not.
+   *
+   * @param fingerprints null to accept all chunks
+   */
+  public static boolean openVerified(Parcel parcel, FrameCodec codec, @Nullable Fingerprints fingerprints, Predicate<Fingerprint> isWanted, ItemVisitor visitor) throws IOException {
+    byte[] plain = unpack(parcel, codec);
+    Sha256Batch batch = new Sha256Batch(plain);
+    List<ChunkVerifier.Chunk> chunks = new ArrayList<>();
+    int at = 0;
+    for (Group.Item item : parcel.group().items()) {
+      if (isWanted.test(item.name())) {
+        chunks.add(new ChunkVerifier.Chunk(item.name(), at, item.length()));
+        batch.add(at, item.length());
+      }
+      at += item.length();
+    }
+    List<Fingerprint> found = fingerprints == null ? null : fingerprints.ofChunks(batch);
+    boolean isIntact = true;
+    for (int i = 0; i < chunks.size(); i++) {
+      ChunkVerifier.Chunk chunk = chunks.get(i);
+      if (found == null || found.get(i).equals(chunk.fingerprint())) {
+        visitor.visit(chunk.fingerprint(), plain, chunk.offset(), chunk.length());
+      } else {
+        isIntact = false;
+      }
+    }
+    return isIntact;
+  }
+
+  private static byte[] unpack(Parcel parcel, FrameCodec codec) throws IOException {
+    return parcel.unpack(_ -> { throw Group.malformed(); }, codec);
   }
 }

@@ -54,24 +54,8 @@ final class CachedContents {
   /** False if the parcel is damaged. */
   private boolean write(@Nullable Parcel parcel, WantedChunks wanted, FrameCodec codec)
       throws IOException {
-    if (parcel == null) {
-      return false;
-    }
-    boolean[] isIntact = {true};
-    Parcels.open(
-        parcel,
-        codec,
-        (chunk, bytes, offset, length) -> {
-          if (!wanted.has(chunk)) {
-            return;
-          }
-          if (origin.isChunk(chunk, bytes, offset, length)) {
-            takenBytes += wanted.write(chunk, bytes, offset, length);
-          } else {
-            isIntact[0] = false;
-          }
-        });
-    return isIntact[0];
+    return parcel != null && Parcels.openVerified(parcel, codec, origin.fingerprints(), wanted::has,
+        (chunk, bytes, offset, length) -> takenBytes += wanted.write(chunk, bytes, offset, length));
   }
 
   /** Deletes a damaged file, so that the next fill fetches it again. */

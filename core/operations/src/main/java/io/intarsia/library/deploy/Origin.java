@@ -9,6 +9,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.frame.Fingerprints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -34,8 +35,8 @@ interface Origin {
   /** The keys that encrypt a cache of this store. */
   StoreKeys keys() throws IOException;
 
-  /** Whether the bytes match a chunk's fingerprint; true if this host cannot verify that. */
-  boolean isChunk(Fingerprint chunk, byte[] bytes, int offset, int length) throws IOException;
+  /** How to verify chunks; null if this host cannot. */
+  @Nullable Fingerprints fingerprints() throws IOException;
 
   /**
    * A source for the manifests and block map of the disk in a note; null if the store lacks them.

@@ -18,6 +18,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;
 import java.io.DataInputStream;
@@ -138,8 +139,8 @@ final class ServerOrigin implements Origin {
 
   /** Keyed names are verified by the server, and a checksum guards the bytes in a cache. */
   @Override
-  public boolean isChunk(Fingerprint chunk, byte[] bytes, int offset, int length) {
-    return head.isKeyed || Fingerprint.ofChunk(bytes, offset, length).equals(chunk);
+  public @Nullable Fingerprints fingerprints() {
+    return head.isKeyed ? null : Fingerprints.plain();
   }
 
   @Override
@@ -175,15 +176,11 @@ final class ServerOrigin implements Origin {
 
   private void fetch(WantedChunks wanted, FrameCodec codec) throws IOException {
     List<Fingerprint> asked = wanted.first(CALL_CHUNKS);
-    Parcels.ItemVisitor writing =
-        (chunk, bytes, offset, length) -> {
-          if (!isChunk(chunk, bytes, offset, length)) {
-            throw Group.malformed();
-          }
-          wanted.write(chunk, bytes, offset, length);
-        };
-    Parcels.fetch(
-        server.contents(), manifest.toHex(), asked, parcel -> Parcels.open(parcel, codec, writing));
+    Parcels.fetch(server.contents(), manifest.toHex(), asked, parcel -> {
+      if (!Parcels.openVerified(parcel, codec, fingerprints(), _ -> true, wanted::write)) {
+        throw Group.malformed();
+      }
+    });
     if (asked.stream().anyMatch(wanted::has)) {
       throw Group.malformed();
     }

@@ -16,6 +16,7 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -82,9 +83,8 @@ final class StoreOrigin implements Origin {
   }
 
   @Override
-  public boolean isChunk(Fingerprint chunk, byte[] bytes, int offset, int length)
-      throws IOException {
-    return session.reader().fingerprints().ofChunk(bytes, offset, length).equals(chunk);
+  public Fingerprints fingerprints() throws IOException {
+    return session.reader().fingerprints();
   }
 
   @Override
