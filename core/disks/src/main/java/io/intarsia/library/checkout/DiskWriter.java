@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a stored disk to a sink. The block map is processed in windows, and each frame is read and
- * decompressed once per window.
+ * decompressed once per window. The next window is filled while the previous one is written.
  */
 final class DiskWriter {
   private static final int ZEROS_BYTES = 1 << 20;
@@ -62,20 +62,25 @@ final class DiskWriter {
       long step = BlockMap.SEGMENT_BYTES;
       long pos = map.nextStored(0);
       while (pos < map.diskSize()) {
+        window.awaitRoom(piecesPerWindow);
         map.visitChunks(pos, pos + 1, this::add);
         if (window.pieces() >= piecesPerWindow) {
           addLast(position);
           expect(begin, pos - pos % step + step);
-          writeWindow(threads);
-          session.renew();
+          window.start(session.reader(), threads);
+          if (session.isDue()) {
+            window.await();
+            session.renewNow();
+          }
         }
         pos = map.nextStored(pos - pos % step + step);
       }
       addLast(map.diskSize());
       expect(begin, map.diskSize());
-      writeWindow(threads);
+      window.write(session.reader(), threads);
       zeros(map.diskSize());
     } finally {
+      window.cancel();
       threads.shutdownNow();
     }
     return writtenBytes;
@@ -130,14 +135,11 @@ final class DiskWriter {
       return;
     }
     begun = true;
-    sink.expect(writtenBytes);
+    boolean countsRest = !sink.wantsZeros() && unread < map.diskSize();
+    long total = writtenBytes + (countsRest ? map.mappedBytes(unread, map.diskSize()) : 0);
+    sink.expect(total);
     if (!sink.wantsZeros()) {
-      long rest = unread < map.diskSize() ? map.mappedBytes(unread, map.diskSize()) : 0;
-      begin.accept(writtenBytes + rest);
+      begin.accept(total);
     }
-  }
-
-  private void writeWindow(ExecutorService threads) throws IOException {
-    window.write(session.reader(), threads);
   }
 }

@@ -6,8 +6,8 @@ import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,12 @@ public final class FrameWindow {
   /** Frames of one chunk keep the order of the disk, so that the output is sequential. */
   private final Map<FrameId, FrameWork> smallFrames = new LinkedHashMap<>();
 
+  private final Queue<List<FrameWork>> queue = new ConcurrentLinkedQueue<>();
+  private final List<Future<?>> workers = new ArrayList<>();
   private int pieces;
+
+  /** The pieces in the queue or being written. Guarded by this. */
+  private int unwritten;
 
   /** Accepts concurrent writes in any order. */
   @FunctionalInterface
@@ -48,7 +53,7 @@ public final class FrameWindow {
     this.progress = progress;
   }
 
-  /** The number of pieces added since the last {@link #write}. */
+  /** The number of pieces added since the last {@link #start}. */
   public int pieces() {
     return pieces;
   }
@@ -64,45 +69,86 @@ public final class FrameWindow {
 
   /** Writes all pieces to the sink. */
   public void write(ChunkReader reader, ExecutorService threads) throws IOException {
-    ConcurrentLinkedQueue<List<FrameWork>> queue = new ConcurrentLinkedQueue<>();
+    start(reader, threads);
+    await();
+  }
+
+  /** Starts writing the pieces once the previous ones are done. More may be added meanwhile. */
+  void start(ChunkReader reader, ExecutorService threads) throws IOException {
+    await();
     frames.values().forEach(work -> queue.add(List.of(work)));
     List<FrameWork> small = List.copyOf(smallFrames.values());
     for (int at = 0; at < small.size(); at += SMALL_FRAMES_PER_BATCH) {
-      queue.add(small.subList(at, Math.min(small.size(), at + SMALL_FRAMES_PER_BATCH)));
+      queue.add(
+          List.copyOf(small.subList(at, Math.min(small.size(), at + SMALL_FRAMES_PER_BATCH))));
     }
     reader.expectFrames(queue.stream().flatMap(List::stream).map(FrameWork::frame).toList());
     frames.clear();
     smallFrames.clear();
+    synchronized (this) {
+      unwritten = pieces;
+    }
     pieces = 0;
-    List<Future<?>> workers = new ArrayList<>();
     for (int i = 0; i < Budget.threads(); i++) {
       int rank = i;
-      workers.add(threads.submit(() -> write(queue, rank, reader)));
+      workers.add(threads.submit(() -> work(rank, reader)));
     }
-    awaitAll(workers, queue);
   }
 
   /** Works until the queue is empty, or the operation's share no longer includes this worker. */
-  private @Nullable Void write(Queue<List<FrameWork>> queue, int rank, ChunkReader reader)
-      throws IOException {
-    FrameWriter writer = new FrameWriter(reader, sink, verify, progress);
-    while (rank < Budget.threads()) {
-      List<FrameWork> batch = queue.poll();
-      if (batch == null) {
-        break;
+  private @Nullable Void work(int rank, ChunkReader reader) throws IOException {
+    try {
+      FrameWriter writer = new FrameWriter(reader, sink, verify, progress);
+      while (rank < Budget.threads()) {
+        List<FrameWork> batch = queue.poll();
+        if (batch == null) {
+          break;
+        }
+        writer.write(batch);
+        written(batch);
       }
-      writer.write(batch);
+      return null;
+    } catch (IOException | RuntimeException | Error e) {
+      cancel();
+      throw e;
     }
-    return null;
   }
 
-  private static void awaitAll(List<Future<?>> workers, Collection<?> queue) throws IOException {
+  private synchronized void written(List<FrameWork> batch) {
+    for (FrameWork work : batch) {
+      unwritten -= work.pieces().size();
+    }
+    notifyAll();
+  }
+
+  /** Drops the queued frames. */
+  synchronized void cancel() {
+    queue.clear();
+    unwritten = 0;
+    notifyAll();
+  }
+
+  /** Waits until added and unwritten pieces are below a limit, or nothing is being written. */
+  synchronized void awaitRoom(int maxPieces) throws InterruptedIOException {
+    try {
+      while (unwritten > 0 && unwritten + pieces >= maxPieces) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  /** Waits for the pieces that were started, and throws if writing them failed. */
+  void await() throws IOException {
     try {
       for (Future<?> worker : workers) {
         Threads.await(worker);
       }
+      workers.clear();
     } finally {
-      queue.clear();
+      cancel();
     }
   }
 }

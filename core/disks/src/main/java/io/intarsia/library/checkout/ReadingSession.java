@@ -47,9 +47,11 @@ public final class ReadingSession {
 
   /** Renews the session if gc has run and the version still exists; true if the reader changed. */
   public boolean renew() throws IOException {
-    if (!isDue()) {
-      return false;
-    }
+    return isDue() && renewNow();
+  }
+
+  /** Like {@link #renew}, after {@link #isDue} has returned true. */
+  boolean renewNow() throws IOException {
     gcSignal = new GcSignal(workspace.location());
     IndexTrace now = IndexTrace.of(workspace.location().blobs());
     if (now.equals(seen) || !workspace.renewStore(manifest)) {
@@ -60,7 +62,8 @@ public final class ReadingSession {
     return true;
   }
 
-  private boolean isDue() throws IOException {
+  /** True once for each time that a renewal is due. */
+  boolean isDue() throws IOException {
     long now = System.nanoTime();
     boolean isOld = now - lastRenewalNanos >= renewalNanos;
     if (!isOld && now - lastPollNanos < GcSignal.SECOND.toNanos()) {

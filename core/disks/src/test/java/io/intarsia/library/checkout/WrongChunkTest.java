@@ -41,15 +41,19 @@ class WrongChunkTest {
         window.add(at.frame(), new FrameWork.Piece(0, chunk, at.offset(), CHUNK, 0, CHUNK, 0));
       }
 
-      assertThatThrownBy(() -> window.write(store.reader(), threads)).hasMessageContaining("does not match its checksum");
-      assertThat(RootCheck.run(store, root, 0, (_, _) -> {}).failure()).hasMessageContaining("does not match its fingerprint");
+      assertThatThrownBy(() -> window.write(store.reader(), threads))
+          .hasMessageContaining("does not match its checksum");
+      assertThat(RootCheck.run(store, root, 0, (_, _) -> {}).failure())
+          .hasMessageContaining("does not match its fingerprint");
       assertThat(Verify.run(store.location(), VerifyOptions.full(), (_, _) -> {}).damaged())
           .singleElement()
-          .satisfies(damage -> assertThat(damage.what()).contains("does not match its fingerprint"));
+          .satisfies(
+              damage -> assertThat(damage.what()).contains("does not match its fingerprint"));
     }
   }
 
-  private static Fingerprint insert(Store store, ExecutorService threads, boolean inSmallFrames, int wrong) throws IOException {
+  private static Fingerprint insert(
+      Store store, ExecutorService threads, boolean inSmallFrames, int wrong) throws IOException {
     try (Inserter inserter = store.inserter(threads)) {
       ReferenceTable references = new ReferenceTable();
       Random random = new Random(1);

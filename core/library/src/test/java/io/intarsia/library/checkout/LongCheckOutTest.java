@@ -1,6 +1,7 @@
 package io.intarsia.library.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -109,18 +110,34 @@ class LongCheckOutTest {
   void gcFreesSpaceDuringACheckOutToAFile() throws IOException {
     byte[] out = new byte[SIZE];
     try (Workspace workspace = new Workspace(store)) {
-      Fingerprint manifest =
-          Fingerprint.read(VersionFinder.version(workspace, KEPT).version().manifest(), 0);
-      ReadingSession session = new ReadingSession(workspace, manifest, Duration.ZERO);
-      BlockMap map =
-          StoredImage.of(workspace.objects(), manifest)
-              .disk("kept", 0)
-              .manifest()
-              .blockMap(object -> session.reader().readObject(object));
-      new DiskWriter(session, 50, map, new MemorySink(out), true, Progress.none()).write(_ -> {});
+      checkOutInWindows(workspace, Duration.ZERO, out);
       assertFreed();
     }
     assertThat(out).isEqualTo(disk);
+  }
+
+  @Test
+  void overlappingWindowsWriteEverythingOrFail() throws IOException {
+    byte[] out = new byte[SIZE];
+    try (Workspace workspace = new Workspace(store)) {
+      checkOutInWindows(workspace, Duration.ofDays(1), out);
+      assertThatThrownBy(() -> checkOutInWindows(workspace, Duration.ofDays(1), new byte[1]))
+          .hasCauseInstanceOf(IndexOutOfBoundsException.class);
+    }
+    assertThat(out).isEqualTo(disk);
+  }
+
+  private void checkOutInWindows(Workspace workspace, Duration renewal, byte[] out)
+      throws IOException {
+    Fingerprint manifest =
+        Fingerprint.read(VersionFinder.version(workspace, KEPT).version().manifest(), 0);
+    ReadingSession session = new ReadingSession(workspace, manifest, renewal);
+    BlockMap map =
+        StoredImage.of(workspace.objects(), manifest)
+            .disk("kept", 0)
+            .manifest()
+            .blockMap(object -> session.reader().readObject(object));
+    new DiskWriter(session, 50, map, new MemorySink(out), true, Progress.none()).write(_ -> {});
   }
 
   private final class MemorySink implements DiskSink {

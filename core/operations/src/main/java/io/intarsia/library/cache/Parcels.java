@@ -68,7 +68,13 @@ public final class Parcels {
    *
    * @param fingerprints null to accept all chunks
    */
-  public static boolean openVerified(Parcel parcel, FrameCodec codec, @Nullable Fingerprints fingerprints, Predicate<Fingerprint> isWanted, ItemVisitor visitor) throws IOException {
+  public static boolean openVerified(
+      Parcel parcel,
+      FrameCodec codec,
+      @Nullable Fingerprints fingerprints,
+      Predicate<Fingerprint> isWanted,
+      ItemVisitor visitor)
+      throws IOException {
     byte[] plain = unpack(parcel, codec);
     Sha256Batch batch = new Sha256Batch(plain);
     List<ChunkVerifier.Chunk> chunks = new ArrayList<>();
@@ -94,6 +100,10 @@ public final class Parcels {
   }
 
   private static byte[] unpack(Parcel parcel, FrameCodec codec) throws IOException {
-    return parcel.unpack(_ -> { throw Group.malformed(); }, codec);
+    return parcel.unpack(
+        _ -> {
+          throw Group.malformed();
+        },
+        codec);
   }
 }

@@ -54,8 +54,14 @@ final class CachedContents {
   /** False if the parcel is damaged. */
   private boolean write(@Nullable Parcel parcel, WantedChunks wanted, FrameCodec codec)
       throws IOException {
-    return parcel != null && Parcels.openVerified(parcel, codec, origin.fingerprints(), wanted::has,
-        (chunk, bytes, offset, length) -> takenBytes += wanted.write(chunk, bytes, offset, length));
+    return parcel != null
+        && Parcels.openVerified(
+            parcel,
+            codec,
+            origin.fingerprints(),
+            wanted::has,
+            (chunk, bytes, offset, length) ->
+                takenBytes += wanted.write(chunk, bytes, offset, length));
   }
 
   /** Deletes a damaged file, so that the next fill fetches it again. */

@@ -176,11 +176,15 @@ final class ServerOrigin implements Origin {
 
   private void fetch(WantedChunks wanted, FrameCodec codec) throws IOException {
     List<Fingerprint> asked = wanted.first(CALL_CHUNKS);
-    Parcels.fetch(server.contents(), manifest.toHex(), asked, parcel -> {
-      if (!Parcels.openVerified(parcel, codec, fingerprints(), _ -> true, wanted::write)) {
-        throw Group.malformed();
-      }
-    });
+    Parcels.fetch(
+        server.contents(),
+        manifest.toHex(),
+        asked,
+        parcel -> {
+          if (!Parcels.openVerified(parcel, codec, fingerprints(), _ -> true, wanted::write)) {
+            throw Group.malformed();
+          }
+        });
     if (asked.stream().anyMatch(wanted::has)) {
       throw Group.malformed();
     }
