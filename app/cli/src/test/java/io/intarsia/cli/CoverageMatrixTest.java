@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
+import io.intarsia.formats.partition.Partition;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Coverage;
@@ -27,9 +28,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -198,16 +201,26 @@ class CoverageMatrixTest {
   void versionsOfEarlierReleasesGetTheSameAnswers(String image) throws IOException {
     ImageReference old = new ImageReference(image + "-old", 1);
     checkIn(image, old.name());
-    removeRecordedGaps(old);
+    rewriteAsEarlierRelease(old, UnaryOperator.identity());
     assertThat(messages(old)).hasSize(1).isEqualTo(messages(new ImageReference(image, 1)));
+  }
+
+  @Test
+  void distrustsDynamicDisksThatEarlierReleasesRead() throws IOException {
+    ImageReference old = new ImageReference("dynamic", 1);
+    checkIn("ordinary", old.name());
+    rewriteAsEarlierRelease(
+        old, plain -> new Partition(1, plain.offset(), plain.length(), "0x42", null, null));
+    assertThat(messages(old)).singleElement().asString().contains("p1", "may be wrong", "reindex");
   }
 
   private static List<String> messages(ImageReference version) throws IOException {
     return Coverage.of(library).ofVersion(version).stream().map(Unexamined::message).toList();
   }
 
-  /** Rewrites the manifests as release 0.4.0 wrote them. */
-  private static void removeRecordedGaps(ImageReference version) throws IOException {
+  /** Rewrites the manifests as release 0.4.0 wrote them, without recorded gaps. */
+  private static void rewriteAsEarlierRelease(
+      ImageReference version, UnaryOperator<Partition> change) throws IOException {
     try (Workspace workspace = new Workspace(library.directory());
         Inserter inserter = workspace.store().inserter()) {
       VersionFinder.Found found = VersionFinder.version(workspace, version);
@@ -220,7 +233,8 @@ class CoverageMatrixTest {
                 .withGaps(null)
                 .put(inserter::putObject);
         partitions.add(
-            new PartitionEntry(each.partition(), each.signature(), each.problem(), tree));
+            new PartitionEntry(
+                change.apply(each.partition()), each.signature(), each.problem(), tree));
       }
       Fingerprint rewritten =
           new DiskManifest(disk.size(), disk.scheme(), List.of(), partitions, disk.nodes(), 0)

@@ -168,14 +168,6 @@ class SystemRootFinderTest {
   }
 
   @Test
-  void distrustsDynamicDisksThatEarlierReleasesRead() throws IOException {
-    StoredImage image = new StoredImage(List.of(), List.of(place("p1", "0x42", "ntfs")), null);
-    assertThat(new StoredFileSystems(objects, image).unread())
-        .singleElement()
-        .satisfies(place -> assertThat(place.message()).contains("p1", "may be wrong", "reindex"));
-  }
-
-  @Test
   void prefersTheWindowsSystemPartitionToAuxiliaryOnes() throws IOException {
     DirectoryEntry windows =
         nestedDir("WINDOWS/system32/config", Entries.file("software", ContentId.EMPTY));
