@@ -112,10 +112,11 @@ step_push() {
   rm -r copy
 }
 
+# The peak includes the scanner, so it skips large files: grep holds a whole line in memory.
 step_scan() {
   cat >scanner <<END
 #!/bin/sh
-grep -lxF -- '$(head -1 "$kept/message")' "\$@" | sed 's/\$/: Marker FOUND/'
+find -H "\$@" -size -1024k -exec grep -lxF -- '$(head -1 "$kept/message")' {} + | sed 's/\$/: Marker FOUND/'
 END
   chmod +x scanner
   run scan scan server --with "$work/scanner" | grep -cF "$message" | expect scan 1
