@@ -16,7 +16,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** One bit per cluster, starting at cluster 2, set if the cluster is in use. */
-record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable String damage)
+record AllocationBitmap(
+    Volume volume, SystemEntries system, @Nullable ByteSource bits, @Nullable String damage)
     implements SpaceMap {
   private static final int PIECE_BYTES = 1 << 16;
   private static final int MAX_CACHE_BYTES = 1 << 20;
@@ -25,11 +26,11 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
   static AllocationBitmap of(Volume volume, SystemEntries system) throws IOException {
     Allocation allocation = system.bitmap();
     if (allocation == null) {
-      return new AllocationBitmap(volume, null, "there is no allocation bitmap");
+      return new AllocationBitmap(volume, system, null, "there is no allocation bitmap");
     }
     long length = Math.ceilDiv(volume.boot().clusters(), Byte.SIZE);
     if (allocation.length() < length) {
-      return new AllocationBitmap(volume, null, "the allocation bitmap is too short");
+      return new AllocationBitmap(volume, system, null, "the allocation bitmap is too short");
     }
     try {
       ByteSource bits =
@@ -38,9 +39,10 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
               volume.source().description() + " > allocation bitmap",
               length,
               visitor -> allocation.visit(volume, length, visitor));
-      return new AllocationBitmap(volume, new PagedSource(bits, MAX_CACHE_BYTES), system.damage());
+      return new AllocationBitmap(
+          volume, system, new PagedSource(bits, MAX_CACHE_BYTES), system.damage());
     } catch (MalformedException e) {
-      return new AllocationBitmap(volume, null, e.getMessage());
+      return new AllocationBitmap(volume, system, null, e.getMessage());
     }
   }
 
@@ -100,6 +102,8 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
   public void visitFree(RangeVisitor visitor) throws IOException {
     BootRegion boot = volume.boot();
     volume.checkMap(isAllocated(boot.rootCluster()), "the root directory is marked free");
+    requireAllocated(system.bitmap(), "the allocation bitmap");
+    requireAllocated(system.upcase(), "the up-case table");
     ByteSource source = bits == null ? new MemorySource("none", new byte[0]) : bits;
     FreeRanges free = new FreeRanges(visitor);
     for (long at = 0; at < source.size(); at += PIECE_BYTES) {
@@ -110,5 +114,21 @@ record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable Stri
       free.addClear(BitSet.valueOf(piece), from, to, boot.clusterBytes());
     }
     free.finish();
+  }
+
+  private void requireAllocated(@Nullable Allocation table, String name) throws IOException {
+    if (table == null) {
+      throw volume.freeSpaceUnknown(name + " is missing");
+    }
+    long heap = volume.clusterOffset(FIRST_CLUSTER);
+    table.visit(
+        volume,
+        table.length(),
+        extent -> {
+          for (long at = 0; at < extent.length(); at += volume.clusterBytes()) {
+            long index = (extent.diskOffset() + at - heap) / volume.clusterBytes();
+            volume.checkMap(isAllocated(FIRST_CLUSTER + index), name + " is marked free");
+          }
+        });
   }
 }

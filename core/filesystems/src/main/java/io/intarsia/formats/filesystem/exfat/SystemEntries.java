@@ -8,8 +8,12 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The label, the active allocation bitmap, and why free space is unknown; each may be null. */
-record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nullable String damage) {
+/** The label, the active allocation bitmap, the up-case table, and why free space is unknown. */
+record SystemEntries(
+    @Nullable String label,
+    @Nullable Allocation bitmap,
+    @Nullable Allocation upcase,
+    @Nullable String damage) {
   /** 65536 characters, not compressed. */
   private static final int MAX_UPCASE_BYTES = 1 << 17;
 
@@ -18,7 +22,7 @@ record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nulla
     String label = null;
     Allocation bitmap = null;
     String damage = null;
-    boolean upcase = false;
+    Allocation upcase = null;
     BootRegion boot = volume.boot();
     try {
       Entries entries = new Entries(volume, boot.rootCluster(), false, 0, MAX_DIRECTORY_BYTES);
@@ -31,19 +35,19 @@ record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nulla
           bitmap = active ? Allocation.ofSystemEntry(entries.entry(), 0) : bitmap;
         } else if (entries.type() == TYPE_UPCASE) {
           verifyUpcase(volume, entries.entry());
-          upcase = true;
+          upcase = Allocation.ofSystemEntry(entries.entry(), 0);
         }
       }
     } catch (MalformedException e) {
       damage = e.getMessage();
     }
-    if (damage == null && !upcase) {
+    if (damage == null && upcase == null) {
       damage = "there is no up-case table";
     }
     if (damage != null) {
       notes.add("The root directory is damaged: " + damage + ".");
     }
-    return new SystemEntries(label, bitmap, damage);
+    return new SystemEntries(label, bitmap, upcase, damage);
   }
 
   private static void verifyUpcase(Volume volume, byte[] entry) throws IOException {

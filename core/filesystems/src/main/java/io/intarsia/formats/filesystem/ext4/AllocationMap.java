@@ -58,7 +58,9 @@ final class AllocationMap implements SpaceMap {
   @Override
   public void visitFree(RangeVisitor visitor) throws IOException {
     RangeList metadata = volume.metadata().ranges();
-    sweep(metadata, new FreeRanges((offset, length) -> {}));
+    RangeList free = new RangeList();
+    sweep(metadata, new FreeRanges((offset, length) -> free.add(offset, offset + length)));
+    new FreeBlockCheck(volume, free).run();
     sweep(metadata, new FreeRanges(visitor));
   }
 

@@ -43,6 +43,11 @@ final class BlockMap {
     }
   }
 
+  /** The indirect blocks that {@link #walk} has read. */
+  Set<Long> indirectBlocks() {
+    return visited;
+  }
+
   private void check(byte[] block, int offset, int pointers) throws IOException {
     for (int i = 0; i < pointers; i++) {
       long pointer = LittleEndian.u32(block, offset + i * Integer.BYTES);

@@ -110,6 +110,16 @@ class ExfatDamageTest {
     assertListingIsDamaged("is marked free");
   }
 
+  @Test
+  void keepsFreeSpaceIfSystemTablesAreMarkedFree() throws IOException {
+    image[bitmapByteOf(3)] ^= 2;
+    assertThatThrownBy(() -> ExfatImage.open(image).freeSpace((_, _) -> {}))
+        .hasMessageContaining("the up-case table is marked free");
+    image[bitmapByteOf(2)] ^= 1;
+    assertThatThrownBy(() -> ExfatImage.open(image).freeSpace((_, _) -> {}))
+        .hasMessageContaining("the allocation bitmap is marked free");
+  }
+
   private int clusterOf(int offset) {
     int heap = (int) LittleEndian.u32(image, 88) << 9;
     return (offset - heap) / 4096 + 2;

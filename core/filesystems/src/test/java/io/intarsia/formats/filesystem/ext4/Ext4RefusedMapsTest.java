@@ -50,6 +50,19 @@ class Ext4RefusedMapsTest {
     assertThat(Tree.content(fileSystem, Tree.find(fileSystem, "/good"))).hasSize(700);
   }
 
+  /** The pointers lead to a directory block, an extent block or an indirect block. */
+  @ParameterizedTest
+  @CsvSource({"ext4, /, 5", "ext4, /pieces, 4", "ext2, /, 0", "ext2, /text, 12"})
+  void keepsFreeSpaceThatAnInodeUses(String type, String path, int pointer) throws IOException {
+    ExtImage image = image("-t " + type);
+    image.open().freeSpace((_, _) -> {});
+    int block = ExtImage.at(image.bytes(), image.inodeOffset(path) + I_BLOCK).getInt(4 * pointer);
+    // Allocating another block keeps the group's free count right.
+    FileSystem stale = image.debugfs("freeb " + block, "setb 8000").open();
+    assertThatThrownBy(() -> stale.freeSpace((_, _) -> {}))
+        .hasMessageContaining("uses a block that is marked free");
+  }
+
   /** A block that no file may use. */
   private static int forbiddenBlock(ExtImage image, String location) throws IOException {
     return switch (location) {
