@@ -34,8 +34,11 @@ public abstract class OverlaySource extends ForwardingSource {
   @Override
   public final void read(long offset, byte[] target, int targetOffset, int length)
       throws IOException {
-    base.read(offset, target, targetOffset, length);
+    Ranges.check(this, offset, length);
     long end = offset + length;
+    if (!isAllReplaced(offset, end)) {
+      base.read(offset, target, targetOffset, length);
+    }
     long endBlock = Math.ceilDiv(end, blockSize);
     long block = nextReplaced(offset / blockSize);
     while (block < endBlock) {
@@ -46,6 +49,14 @@ public abstract class OverlaySource extends ForwardingSource {
       readReplaced(block, (int) (from - start), target, at, count);
       block = nextReplaced(block + 1);
     }
+  }
+
+  private boolean isAllReplaced(long from, long to) {
+    long block = from / blockSize;
+    while (block * blockSize < to && nextReplaced(block) == block) {
+      block++;
+    }
+    return block * blockSize >= to;
   }
 
   @Override

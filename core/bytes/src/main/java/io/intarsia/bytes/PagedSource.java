@@ -28,7 +28,7 @@ public final class PagedSource extends ForwardingSource {
   /** For each page, one byte that counts the blocks loaded from it. */
   private final PageCache blockLoads;
 
-  private volatile boolean onlyBlocks;
+  private volatile int maxSingleBlocks = MAX_SINGLE_BLOCKS;
 
   /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
   public PagedSource(ByteSource source, int maxBytes) {
@@ -44,7 +44,14 @@ public final class PagedSource extends ForwardingSource {
    * data next to a block of metadata would cost the decompression of further frames.
    */
   public void loadOnlyBlocks() {
-    onlyBlocks = true;
+    maxSingleBlocks = Integer.MAX_VALUE;
+  }
+
+  /**
+   * From now on, every read loads its whole page. This suits structures that lie close together.
+   */
+  public void loadOnlyPages() {
+    maxSingleBlocks = 0;
   }
 
   @Override
@@ -79,7 +86,7 @@ public final class PagedSource extends ForwardingSource {
     byte[] block = blocks.get(number);
     byte[] loads = block == null ? blockLoads.get(page) : null;
     int count = loads == null ? 0 : loads[0];
-    if (block == null && (onlyBlocks || count < MAX_SINGLE_BLOCKS)) {
+    if (block == null && count < maxSingleBlocks) {
       block = load(number, BLOCK_BITS);
       blocks.put(number, block);
       blockLoads.put(page, new byte[] {(byte) (count + 1)});

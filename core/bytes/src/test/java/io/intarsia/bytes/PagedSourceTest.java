@@ -43,6 +43,18 @@ class PagedSourceTest extends ByteSourceContract {
   }
 
   @Test
+  void loadsOnlyWholePagesOnRequest() throws IOException {
+    CountingSource counting = new CountingSource(new byte[2 * PAGE]);
+    try (PagedSource paged = new PagedSource(counting, 8 * PAGE)) {
+      paged.loadOnlyPages();
+      for (int i = 0; i < 2 * PAGE; i += 4096) {
+        paged.read(i, 4096);
+      }
+      assertThat(counting.reads.get()).isEqualTo(2);
+    }
+  }
+
+  @Test
   void largeReadsBypassCache() throws IOException {
     CountingSource counting = new CountingSource(new byte[20 * PAGE]);
     try (PagedSource paged = new PagedSource(counting, 4 * PAGE)) {

@@ -116,6 +116,7 @@ final class Ext4InodeTable implements InodeTable {
             if (block != loaded[0]) {
               before.source().read(block, old, 0, old.length);
               before.pinInodes(block / blockSize, old);
+              now.pinInodes(block / blockSize, b);
               loaded[0] = block;
             }
             if (!Arrays.equals(b, at, at + inodeSize, old, at, at + inodeSize)) {

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.ext4.JournalLayout.INCOMPAT_FAST_CO
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.PagedSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileType;
@@ -25,6 +26,7 @@ record JournalReplay(
     List<String> notes,
     @Nullable String freeSpaceProblem,
     boolean isComplete) {
+  private static final int CACHE_BYTES = 4 << 20;
   private static final JournalReplay NOTHING = new JournalReplay(null, List.of(), null, true);
 
   /** Implementations disagree on which fast commit blocks are valid. */
@@ -44,7 +46,10 @@ record JournalReplay(
       return notReplayed("it is on another device");
     }
     try {
-      return replay(volume, journal(volume));
+      // A running system's journal has thousands of blocks, and each read may be a round trip.
+      PagedSource journal = new PagedSource(journal(volume), CACHE_BYTES);
+      journal.loadOnlyPages();
+      return replay(volume, journal);
     } catch (MalformedException | UnsupportedException e) {
       return notReplayed(String.valueOf(e.getMessage()));
     }

@@ -7,6 +7,7 @@ import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -170,12 +171,12 @@ final class Volume extends AbstractVolume {
   }
 
   /**
-   * Keeps a copy of a block of inodes that will be needed again, if there is room. On a stored
-   * disk, reading it again may decompress a whole frame.
+   * Keeps a copy of the block of inodes at the start of {@code bytes}, if there is room. Reading it
+   * again may decompress a whole frame, or take a round trip to a VM.
    */
   void pinInodes(long block, byte[] bytes) {
-    if (pinned.size() < MAX_PINNED_BYTES / bytes.length) {
-      pinned.put(block, bytes.clone());
+    if (pinned.size() < MAX_PINNED_BYTES / blockSize()) {
+      pinned.put(block, Arrays.copyOf(bytes, blockSize()));
     }
   }
 
