@@ -38,6 +38,7 @@ echo "check: this takes 20 to 30 minutes on 2 cores; ./check --quick runs the ch
 disable_clamav_updates
 # shellcheck disable=SC2086
 need_packages $all_packages
+build/javascript.sh
 
 set_test_environment
 if [ "$(id -u)" != 0 ]; then

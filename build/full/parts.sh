@@ -161,7 +161,7 @@ interop_part() {
 
 # Parts
 
-part default 'mount tools' "$(echo check build intarsia pom.xml .mvn ./*.md docs $modules)" default_check
+part default 'mount tools' "$(echo check build intarsia pom.xml .mvn ./*.md docs app/cockpit $modules)" default_check
 
 for module in $modules; do
   case $module in
@@ -258,6 +258,6 @@ part hosts/selinux "$bootstrap" "$hosts" 'on_debian_13 confined.sh selinux ./bac
 part hosts/old-glibc "$bootstrap" "$hosts" 'program interop/hosts/old-glibc.sh'
 part hosts/arm64 "$bootstrap qemu-user-static:qemu-aarch64-static unzip:unzip" "$hosts" 'program interop/hosts/arm64.sh'
 
-part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package' './package --test deb rpm tar oci'
+part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package app/cockpit/src' './package --test deb rpm tar oci'
 
 part simulations maven:mvn tests:core/store 'simulate 30000 5000'

@@ -76,6 +76,7 @@ check_installation() {
   chroot "$root" su - someone -c "$require_cache intarsia --version && intarsia demo"
   [ "$(stat -c %a "$root/etc/intarsia" "$root/etc/intarsia/nightly.toml" | xargs)" = '755 600' ]
   cmp "$root$1/lib/intarsia/nightly.toml" "$root/etc/intarsia/nightly.toml"
+  [ -s "$root$1/share/cockpit/intarsia/manifest.json" ]
   for program in $(sed -n 's/^Exec[A-Za-z]*=[+-]*\([^ ]*\).*/\1/p' "$root$1"/lib/systemd/system/intarsia*.service); do
     chroot "$root" test -x "$program" || fail "a unit runs $program, which is not installed"
   done

@@ -24,7 +24,7 @@ Maintainer: The Intarsia project
 Installed-Size: $(du -sk root/usr | cut -f 1)
 Depends: libc6 (>= $(sh "$here/../glibc.sh" "$1")), e2fsprogs
 Recommends: ca-certificates, fdisk, fuse3, openssh-client, openssl
-Suggests: libvirt-clients, $qemu, qemu-utils, rclone
+Suggests: cockpit, libvirt-clients, $qemu, qemu-utils, rclone
 Section: utils
 Priority: optional
 Description: deduplicating library for virtual machine images

@@ -24,7 +24,7 @@ Requires: coreutils, diffutils, e2fsprogs, findutils, gawk, grep, sed, util-linu
 Requires(post): coreutils, grep, sed
 Requires(preun): coreutils, sed
 Recommends: ca-certificates, fuse3, openssh-clients, openssl
-Suggests: libvirt-client, qemu-img, qemu-kvm-core, rclone
+Suggests: cockpit, libvirt-client, qemu-img, qemu-kvm-core, rclone
 %ifarch aarch64
 Suggests: edk2-aarch64
 %else
@@ -63,6 +63,8 @@ fi
 /usr/lib/intarsia
 /usr/lib/systemd/system/intarsia*
 /usr/share/bash-completion/completions/intarsia
+%dir /usr/share/cockpit
+/usr/share/cockpit/intarsia
 /usr/share/zsh/site-functions/_intarsia
 %doc /usr/share/doc/intarsia
 %doc /usr/share/man/man1/intarsia*

@@ -23,7 +23,7 @@ copy() { cp -RP --preserve=timestamps --remove-destination "$@"; }
 # An installed program keeps working until the new one is complete.
 mkdir -p $prefix/bin $prefix/lib/systemd/system $prefix/share/doc $prefix/share/man/man1 \
   $prefix/share/bash-completion/completions $prefix/share/zsh/site-functions
-rm -rf $app.new $app.old $prefix/share/doc/intarsia $prefix/share/man/man1/intarsia*.1.gz
+rm -rf $app.new $app.old $prefix/share/doc/intarsia $prefix/share/cockpit/intarsia $prefix/share/man/man1/intarsia*.1.gz
 copy lib/intarsia $app.new
 copy share/doc/intarsia $prefix/share/doc/
 chmod -R u+w,a+rX $app.new $prefix/share/doc/intarsia # the archive may have been unpacked with a strict umask
@@ -34,6 +34,7 @@ install -m 755 bin/intarsia $prefix/bin/
 install -m 644 share/man/man1/* $prefix/share/man/man1/
 install -m 644 share/bash-completion/completions/intarsia $prefix/share/bash-completion/completions/
 install -m 644 share/zsh/vendor-completions/_intarsia $prefix/share/zsh/site-functions/
+install -D -m 644 -t $prefix/share/cockpit/intarsia share/cockpit/intarsia/*
 for unit in lib/systemd/system/*; do
   sed "s|/usr/lib/intarsia/|$app/|" "$unit" >"$prefix/$unit"
 done

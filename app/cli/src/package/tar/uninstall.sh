@@ -20,6 +20,6 @@ cd $prefix
 rm -f bin/intarsia lib/systemd/system/intarsia.service lib/systemd/system/intarsia-store.service \
   lib/systemd/system/intarsia-backup.service lib/systemd/system/intarsia-backup.timer \
   share/man/man1/intarsia*.1.gz share/bash-completion/completions/intarsia share/zsh/site-functions/_intarsia
-rm -rf lib/intarsia share/doc/intarsia
+rm -rf lib/intarsia share/doc/intarsia share/cockpit/intarsia
 [ ! -d /run/systemd/system ] || systemctl daemon-reload
 echo "Removed Intarsia from $prefix. Your stores and the settings in /etc/intarsia remain."

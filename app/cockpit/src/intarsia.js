@@ -1,0 +1,60 @@
+// The commands that return JSON.
+
+import { ProcessError, run } from './process.js';
+import { runInUnit } from './units.js';
+
+/**
+ * Returns the report of a command that prints one even if it fails.
+ * @param {unknown} error
+ */
+function reportOf(error) {
+  if (error instanceof ProcessError && error.output) {
+    return error.output;
+  }
+  throw error;
+}
+
+/** @returns {Promise<HostStatus>} */
+export async function readStatus() {
+  return JSON.parse(await run(['intarsia', 'nightly', '--status', '--json']));
+}
+
+/**
+ * @param {Settings} changes sent on standard input, because they may include a password
+ * @returns {Promise<SaveResult>}
+ */
+export async function saveSettings(changes) {
+  return JSON.parse(await run(['intarsia', 'nightly', '--set', '-', '--json'], JSON.stringify(changes)));
+}
+
+/**
+ * The test runs in a unit, so that it cannot succeed thanks to the session's SSH agent or variables.
+ * @returns {Promise<Check[]>}
+ */
+export async function testSettings() {
+  return JSON.parse(await runInUnit(['nightly', '--test', '--json']).catch(reportOf));
+}
+
+/**
+ * @param {HostStatus} status
+ * @param {string} version
+ * @param {string[]} options
+ */
+export function restoreCommand(status, version, options) {
+  return [...status.storeArguments, 'restore', `--connect=${status.connect}`, ...options, '--', version];
+}
+
+/**
+ * Fails with the reason if the restore would be refused.
+ * @param {HostStatus} status
+ * @param {string} version
+ * @param {string[]} options
+ */
+export async function planRestore(status, version, options) {
+  /** @type {RestorePlan | { refusal: string }} */
+  const result = JSON.parse(await runInUnit(restoreCommand(status, version, [...options, '--dry-run', '--json'])).catch(reportOf));
+  if (result.refusal !== null) {
+    throw new Error(result.refusal);
+  }
+  return result;
+}

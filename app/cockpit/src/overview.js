@@ -1,0 +1,125 @@
+// The summary of the nightly job, and the table of VMs.
+
+import { badge, element, find, formatTime } from './dom.js';
+import { reportFailure } from './problems.js';
+import { openRestore } from './restore.js';
+import { isBackupRunning, launch, taskEvents } from './tasks.js';
+
+/** @import { Badges } from './dom.js' */
+
+/** @type {Badges} */
+const VM_STATES = {
+  good: ['good', 'Backed up'],
+  failed: ['bad', 'Failed'],
+  missing: ['warning', 'No backup'],
+  old: ['warning', 'Overdue'],
+  unbootable: ['bad', 'Boot test failed'],
+  damaged: ['bad', 'Damaged'],
+};
+
+/** @type {Badges} */
+const RUN_STATES = {
+  succeeded: ['good', 'Succeeded'],
+  stopped: ['warning', 'Stopped'],
+  killed: ['bad', 'Killed'],
+  running: ['info', 'Running'],
+  failed: ['bad', 'Failed'],
+};
+
+const table = find('table', '#vms');
+const runNow = find('button', '#back-up-all');
+let shownStatus = '';
+
+/** Backups share the nightly job's lock, so only one can run. */
+function updateBackupButtons(disabled = isBackupRunning()) {
+  for (const button of [runNow, ...table.querySelectorAll('.back-up')]) {
+    button.toggleAttribute('disabled', disabled);
+  }
+}
+
+/**
+ * @param {string} title
+ * @param {string[]} words
+ */
+async function backUp(title, words) {
+  updateBackupButtons(true);
+  try {
+    await launch('backup', title, words);
+  } catch (error) {
+    updateBackupButtons();
+    throw error;
+  }
+}
+
+/** @param {Vm} vm */
+function describe(vm) {
+  if (!vm.defined) {
+    return vm.host ? `Backups only, from ${vm.host}` : 'Backups only';
+  }
+  return (vm.running ? 'Active' : 'Shut off') + (vm.skip ? ', skipped by the nightly job' : '');
+}
+
+/**
+ * @param {HostStatus} status
+ * @param {Vm} vm
+ */
+function row(status, vm) {
+  const backUpNow = element('button', { class: 'back-up', 'aria-label': `Back up now: ${vm.vm}` }, 'Back up now');
+  backUpNow.hidden = !vm.defined;
+  backUpNow.onclick = () => reportFailure(backUp(`Backup of ${vm.vm}`, ['nightly', '--', vm.uuid]));
+  const restore = element('button', { class: 'restore', 'aria-label': `Restore ${vm.vm}` }, 'Restore');
+  restore.disabled = vm.points.length === 0;
+  restore.onclick = () => openRestore(status, vm);
+  const notes = [vm.error ?? [], vm.warnings ?? []].flat().map(note => element('p', { class: 'hint' }, note));
+  return element(
+    'tr',
+    { 'data-vm': vm.vm },
+    element('th', { scope: 'row' }, element('strong', { class: 'name' }, vm.vm), element('p', { class: 'hint' }, describe(vm))),
+    element('td', { class: 'health' }, badge(VM_STATES, vm.state), ...notes),
+    element('td', { 'data-label': 'Last good backup' }, vm.goodTime ? formatTime(vm.goodTime) : 'None'),
+    element('td', { class: 'points', 'data-label': 'Restore points' }, String(vm.points.length)),
+    element('td', {}, element('div', { class: 'actions' }, backUpNow, restore)),
+  );
+}
+
+/**
+ * @param {string} term
+ * @param {(Node | string)[]} description
+ */
+function fact(term, ...description) {
+  return element('div', {}, element('dt', {}, term), element('dd', {}, ...description));
+}
+
+/** @param {HostStatus} status */
+function summary({ settings, lastRun, next, store }) {
+  /** @param {string[]} keys */
+  const list = (...keys) => keys.flatMap(key => settings[key] ?? []).join('\n') || 'None';
+  const schedule = settings.timer ? list('time') : element('span', { class: 'badge warning' }, 'Not scheduled');
+  return [
+    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}\n`, badge(RUN_STATES, lastRun.state)] : ['None'])),
+    fact('Next run', next ? formatTime(next) : schedule),
+    fact(store.encrypted ? 'Store (encrypted)' : 'Store', list('store')),
+    fact('Off-site copies', list('mirror', 'push')),
+    fact('Email', list('mail')),
+  ];
+}
+
+/** @param {HostStatus} status */
+export function showOverview(status) {
+  // Rebuilding the table loses the keyboard focus and the selection.
+  const visible = JSON.stringify({ ...status, lastRun: null });
+  if (visible !== shownStatus) {
+    shownStatus = visible;
+    find('tbody', '', table).replaceChildren(...status.vms.map(vm => row(status, vm)));
+    updateBackupButtons();
+  }
+  find('dl', '#summary').replaceChildren(...summary(status));
+  table.hidden = status.vms.length === 0;
+  find('p', '#no-vms').hidden = !table.hidden;
+}
+
+runNow.onclick = () => reportFailure(backUp('Nightly job', ['nightly']));
+find('button', '#open-settings').onclick = () => cockpit.location.go(['settings']);
+find('button', '#open-log').onclick = () => cockpit.jump('/system/services#/intarsia-backup.service');
+taskEvents.addEventListener('task', () => updateBackupButtons());
+taskEvents.addEventListener('exit', () => updateBackupButtons());

@@ -1,0 +1,127 @@
+// Saves and tests the settings.
+
+import { badge, element, find, showDialog, spinner } from './dom.js';
+import { saveSettings, testSettings } from './intarsia.js';
+import { messageOf, showProblems } from './problems.js';
+import { changedSettings, fillFields } from './settings-fields.js';
+import { exchangeKeys } from './ssh.js';
+import { refreshStatus } from './status.js';
+
+/** @import { Badges } from './dom.js' */
+
+/** @type {Badges} */
+const CHECK_STATES = {
+  ok: ['good', 'Passed'],
+  warning: ['warning', 'Warning'],
+  failed: ['bad', 'Failed'],
+  skipped: ['neutral', 'Skipped'],
+};
+
+const form = find('form', '#settings');
+const fields = find('fieldset', '#fields');
+const activity = find('p', '#settings-activity');
+const errorBox = find('p', '#settings-error');
+const results = find('section', '#results');
+
+/** @param {HostStatus} status */
+export function showSettings(status) {
+  find('h1', '', form).textContent = status.store.state === 'new' ? 'Set up VM backups' : 'Backup settings';
+  find('code', '#config').textContent = status.config;
+  errorBox.hidden = true;
+  results.hidden = true;
+  fillFields(status);
+}
+
+/** @param {string} text */
+function showActivity(text) {
+  activity.replaceChildren(spinner(text));
+  activity.scrollIntoView({ block: 'nearest' });
+}
+
+/** @param {string} key */
+async function showRecoveryKey(key) {
+  const dialog = find('dialog', '#recovery');
+  const box = find('pre', '#recovery-key');
+  dialog.oncancel = event => event.preventDefault();
+  box.textContent = key;
+  await showDialog(dialog);
+  box.textContent = '';
+}
+
+/** @param {string} [destination] the only SSH destination whose keys to show; by default, those that may need setting up */
+async function save(destination) {
+  showActivity('Saving…');
+  const changes = changedSettings();
+  const result = await saveSettings(changes);
+  showProblems('action', [], result.warnings);
+  if (result.recoveryKey) {
+    await showRecoveryKey(result.recoveryKey);
+  }
+  for (const ssh of result.ssh) {
+    if (destination ? ssh.destination === destination : ssh.fingerprint || changes.push) {
+      await exchangeKeys(ssh);
+    }
+  }
+  const status = await refreshStatus();
+  if (status) {
+    showSettings(status);
+  }
+}
+
+/** @param {Check} check */
+function checkItem({ check, status, message, remedy }) {
+  const text = element('div', {}, element('strong', {}, check), element('p', {}, message));
+  if (remedy) {
+    text.append(element('p', {}, element('strong', {}, 'To fix this: '), remedy));
+  }
+  return element('li', { 'data-status': status }, badge(CHECK_STATES, status), text);
+}
+
+async function test() {
+  showActivity('Saved. Testing the store, the destinations and the notifications…');
+  find('ul', '#checks').replaceChildren(...(await testSettings()).map(checkItem));
+  results.hidden = false;
+  results.focus();
+}
+
+/**
+ * Locks the form during an action.
+ * @param {() => Promise<void>} action
+ */
+async function perform(action) {
+  if (!form.reportValidity()) {
+    return;
+  }
+  errorBox.hidden = true;
+  results.hidden = true;
+  find('ul', '#checks').replaceChildren();
+  fields.disabled = true;
+  form.setAttribute('aria-busy', 'true');
+  try {
+    await action();
+  } catch (error) {
+    errorBox.textContent = messageOf(error);
+    errorBox.hidden = false;
+    errorBox.focus();
+  } finally {
+    activity.replaceChildren();
+    fields.disabled = false;
+    form.removeAttribute('aria-busy');
+  }
+}
+
+function leave() {
+  cockpit.location.go([]);
+}
+
+form.addEventListener('submit', event => {
+  event.preventDefault();
+  void perform(() => save().then(leave));
+});
+find('button', '#test').onclick = () => perform(() => save().then(test));
+find('button', '#settings-close').onclick = leave;
+find('div', '#push').onclick = ({ target }) => {
+  if (target instanceof HTMLButtonElement && target.matches('.ssh')) {
+    void perform(() => save(target.value));
+  }
+};

@@ -1,0 +1,119 @@
+// The card of one backup or restore.
+
+import { badge, element, find, formatTime } from './dom.js';
+import { reportFailure } from './problems.js';
+import { cancelTask, dismissTask } from './units.js';
+
+/** @import { Badges } from './dom.js' */
+/** @import { TaskEvent } from './units.js' */
+
+const MAX_OUTPUT_LINES = 500;
+
+/** @type {Badges} */
+const STATES = {
+  running: ['info', 'Running'],
+  cancelling: ['info', 'Cancelling'],
+  done: ['good', 'Finished'],
+  failed: ['bad', 'Failed'],
+  cancelled: ['warning', 'Cancelled'],
+};
+
+export class TaskCard {
+  root = document.importNode(find('section', '', find('template', '#task-template').content), true);
+  #cancel = find('button', '.cancel', this.root);
+  #dismiss = find('button', '.dismiss', this.root);
+  #bar = find('progress', '', this.root);
+  #details = find('details', '', this.root);
+  #output = find('pre', '', this.root);
+
+  /** @param {string} unit */
+  constructor(unit) {
+    this.root.hidden = true;
+    find('h2', '', this.root).id = unit;
+    this.#bar.setAttribute('aria-labelledby', unit);
+    this.#cancel.setAttribute('aria-describedby', unit);
+    this.#dismiss.setAttribute('aria-describedby', unit);
+    this.#cancel.onclick = () => reportFailure(cancelTask(unit));
+    this.#dismiss.onclick = () => reportFailure(dismissTask(unit).then(() => this.root.remove()));
+  }
+
+  get isActive() {
+    return this.root.dataset.state === 'running' || this.root.dataset.state === 'cancelling';
+  }
+
+  get isBackup() {
+    return this.root.dataset.kind === 'backup';
+  }
+
+  /** @param {TaskEvent} event */
+  update(event) {
+    switch (event.type) {
+      case 'task':
+        this.root.dataset.kind = event.kind;
+        find('h2', '', this.root).textContent = event.title;
+        find('span', '.started', this.root).textContent = `Started ${formatTime(event.started)}`;
+        this.#showState('running');
+        break;
+      case 'progress':
+        this.#showProgress(event);
+        break;
+      case 'cancel':
+        this.#showState('cancelling');
+        break;
+      case 'exit':
+        this.#showExit(event.status);
+        break;
+      default:
+        this.#showMessage(event);
+    }
+  }
+
+  /** @param {'running' | 'cancelling' | 'done' | 'failed' | 'cancelled'} state */
+  #showState(state) {
+    this.root.hidden = false;
+    this.root.dataset.state = state;
+    find('span', '.state', this.root).replaceChildren(badge(STATES, state));
+    find('div', '.meter', this.root).hidden = !this.isActive;
+    this.#cancel.hidden = !this.isActive;
+    this.#cancel.disabled = state === 'cancelling';
+    this.#dismiss.hidden = this.isActive;
+  }
+
+  /** @param {ProgressLine} progress */
+  #showProgress({ vm, step, doneBytes, totalBytes }) {
+    const amount = find('span', '.amount', this.root);
+    find('span', '.step', this.root).textContent = vm ? `${vm}: ${step}` : step;
+    if (totalBytes) {
+      this.#bar.value = doneBytes / totalBytes;
+      amount.textContent = `${cockpit.format_bytes(doneBytes)} of ${cockpit.format_bytes(totalBytes)}`;
+    } else {
+      this.#bar.removeAttribute('value');
+      amount.textContent = doneBytes ? cockpit.format_bytes(doneBytes) : '';
+    }
+  }
+
+  /** @param {MessageLine} line */
+  #showMessage({ type, message }) {
+    this.#details.hidden = false;
+    this.#details.open ||= type !== 'info';
+    this.#output.append(element(type === 'info' ? 'span' : 'strong', {}, `${message}\n`));
+    if (this.#output.childElementCount > MAX_OUTPUT_LINES) {
+      this.#output.firstElementChild?.remove();
+    }
+  }
+
+  /** @param {string} status a number, or the name of a signal */
+  #showExit(status) {
+    if (status === '0') {
+      this.#showState('done');
+    } else if (this.root.dataset.state === 'cancelling' || status === '143' || status === 'TERM') {
+      this.#showState('cancelled');
+    } else {
+      this.#showMessage({ type: 'info', message: `exit status: ${status}` });
+      this.#showState('failed');
+    }
+    // The output of a restore says what to do next.
+    this.#details.open ||= status !== '0' || !this.isBackup;
+    this.#output.scrollTop = this.#output.scrollHeight;
+  }
+}

@@ -1,0 +1,87 @@
+// The parts of the program's JSON output that the page uses; see docs/reference/json.md.
+
+type Settings = Record<string, string | boolean | string[]>;
+
+/** `nightly --status` */
+interface HostStatus {
+  config: string;
+  problems: string[];
+  warnings?: string[];
+  settings: Settings;
+  next: string | null;
+  store: { state: 'ready' | 'new' | 'unavailable'; encrypted: boolean };
+  storeArguments: string[];
+  connect: string;
+  lastRun?: { state: string; started: string };
+  vms: Vm[];
+}
+
+interface Vm {
+  vm: string;
+  uuid: string;
+  defined: boolean;
+  running: boolean;
+  skip: boolean;
+  host: string | null;
+  state: string;
+  goodTime: string | null;
+  error: string | null;
+  warnings?: string[];
+  points: RestorePoint[];
+}
+
+interface RestorePoint {
+  version: string;
+  time: string;
+  damaged: boolean;
+  safety: boolean;
+}
+
+/** `nightly --set` */
+interface SaveResult {
+  recoveryKey: string | null;
+  ssh: SshDestination[];
+  warnings?: string[];
+}
+
+interface SshDestination {
+  destination: string;
+  /** The host key, if it has not been accepted yet. */
+  fingerprint: string | null;
+  error: string | null;
+  init: string;
+  authorizedKeys: string | null;
+}
+
+/** `nightly --test` */
+interface Check {
+  check: string;
+  status: string;
+  message: string;
+  remedy: string | null;
+}
+
+/** `restore --dry-run` */
+interface RestorePlan {
+  refusal: null;
+  replace: boolean;
+  vm: string;
+  disks: { shared?: boolean }[];
+  suggestedDirectory?: string;
+  plan: string[];
+  warnings?: string[];
+}
+
+/** `--progress json` */
+interface ProgressLine {
+  type: 'progress';
+  vm: string | null;
+  step: string;
+  doneBytes: number;
+  totalBytes: number | null;
+}
+
+interface MessageLine {
+  type: 'info' | 'warning' | 'error';
+  message: string;
+}
