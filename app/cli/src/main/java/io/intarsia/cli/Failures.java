@@ -3,7 +3,9 @@ package io.intarsia.cli;
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.ProgressJson;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.remote.protocol.Failure;
@@ -26,25 +28,27 @@ final class Failures {
   private Failures() {}
 
   /** Prints the error to {@code err} and returns the exit status. */
-  static int report(Exception e, Streams streams) {
+  static int report(Exception e, Intarsia program) {
     if (e instanceof ParameterException wrongUsage) {
       throw wrongUsage;
     }
     if (e instanceof JacksonIOException && e.getCause() instanceof IOException cause) {
-      return report(cause, streams);
+      return report(cause, program);
     }
     if (e instanceof StandardOutput.Failure failure && failure.isBrokenPipe()) {
       return ExitStatus.FAILED;
     }
-    return print(e, streams);
+    return print(e, program);
   }
 
-  static int print(Throwable e, Streams streams) {
-    streams
-        .err()
-        .println(
-            "intarsia: "
-                + (Interruption.isInProgress() ? "interrupted" : MessageLine.safe(message(e))));
+  static int print(Throwable e, Intarsia program) {
+    Streams streams = program.streams();
+    String message = Interruption.isInProgress() ? "interrupted" : MessageLine.safe(message(e));
+    if (program.hasJsonProgress()) {
+      new ProgressJson(streams.err()).error(message);
+    } else {
+      streams.err().println("intarsia: " + message);
+    }
     if (streams.environment().containsKey(TRACE)) {
       StringWriter trace = new StringWriter();
       e.printStackTrace(new PrintWriter(trace));

@@ -34,17 +34,18 @@ final class Invocation {
    * Runs a command and returns its exit status. Any failure is reported as one line on {@code err}.
    */
   static int run(String[] args, Streams streams) {
+    Intarsia program = new Intarsia(streams, new StoreLocator());
     try {
-      CommandLine line = commandLine(args, streams);
+      CommandLine line = commandLine(args, program);
       return line.execute(args);
     } catch (Error e) {
       // Out of memory or stack overflow: report it in one line, like any other failure.
-      return Failures.print(e, streams);
+      return Failures.print(e, program);
     }
   }
 
-  private static CommandLine commandLine(String[] args, Streams streams) {
-    Intarsia program = new Intarsia(streams, new StoreLocator());
+  private static CommandLine commandLine(String[] args, Intarsia program) {
+    Streams streams = program.streams();
     CommandLine line = ProgramCommands.ALL.line(program, args);
     line.setErr(writer(streams.err()));
     line.setExpandAtFiles(false);
@@ -53,7 +54,7 @@ final class Invocation {
     line.setExecutionStrategy(new Execution(program));
     line.setParameterExceptionHandler((e, words) -> wrongUsage(e, streams));
     line.setExecutionExceptionHandler(
-        (e, command, parsed) -> Failures.report(new UpstreamHint(program).addTo(e), streams));
+        (e, command, parsed) -> Failures.report(new UpstreamHint(program).addTo(e), program));
     line.setExitCodeExceptionMapper(e -> ExitStatus.FAILED);
     return line;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
 import java.io.ByteArrayOutputStream;
@@ -244,7 +245,8 @@ class FailuresTest {
             false,
             false,
             Map.of());
-    Failures.print(new InternalError("a fault occurred in an unsafe memory access"), streams);
+    Failures.print(
+        new InternalError("a fault occurred in an unsafe memory access"), new Intarsia(streams));
     assertThat(err.toString(StandardCharsets.UTF_8))
         .startsWith("intarsia: the store's index is unreadable");
   }

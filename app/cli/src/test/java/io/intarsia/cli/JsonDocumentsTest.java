@@ -287,6 +287,9 @@ class JsonDocumentsTest {
     RestoreCommandTest.addBackup(home, "web", 0);
     run("restore", 0, "restore", "web", "--copy=" + home, "--no-start", RestoreCommandTest.LIBVIRT);
     Files.write(home.resolve("web.raw"), new byte[512]);
+    run("restore --dry-run", 0, "restore", "web", "--dry-run", RestoreCommandTest.LIBVIRT);
+    run("restore --dry-run", 1, "restore", "none", "--dry-run", RestoreCommandTest.LIBVIRT);
+    run("restore --dry-run", 0, RestoreCommandTest.replace(home, "", "--dry-run"));
     run("restore --replace", 0, RestoreCommandTest.replace(home, ""));
   }
 

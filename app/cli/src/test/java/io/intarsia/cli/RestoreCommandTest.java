@@ -45,12 +45,14 @@ class RestoreCommandTest {
   }
 
   /** The command that rolls back a stopped VM whose disk is {@code web.raw}, among other VMs. */
-  static String[] replace(Path home, String otherVms) throws IOException {
+  static String[] replace(Path home, String otherVms, String... options) throws IOException {
     String web = stoppedVm("web", 1, home.resolve("web.raw"));
     Path host = Files.writeString(home.resolve("host.xml"), "<node>" + web + otherVms + "</node>");
-    return new String[] {
-      "restore", "web", "--replace", "--no-safety-backup", "--connect=test://" + host
-    };
+    return Stream.concat(
+            Stream.of(
+                "restore", "web", "--replace", "--no-safety-backup", "--connect=test://" + host),
+            Stream.of(options))
+        .toArray(String[]::new);
   }
 
   private static String stoppedVm(String name, int number, Path disk) {
@@ -148,6 +150,38 @@ class RestoreCommandTest {
     words.add("--allow-different-disk");
     Run.good(home, words.toArray(String[]::new));
     assertThat(disk).hasBinaryContent(new byte[1 << 20]);
+  }
+
+  @Test
+  void aDryRunPredictsTheNewVmAndCreatesNothing() throws IOException {
+    String connect = replace(home, "")[4];
+    String copy = "--copy=" + home.resolve("new");
+    JsonNode plan = Run.json(home, "restore", "web", copy, "--no-start", connect, "--dry-run");
+    assertThat(home.resolve("new")).doesNotExist();
+    assertThat(plan.get("suggestedDirectory").asString()).isEqualTo(home.toString());
+    assertThat(Run.good(home, "restore", "web", connect, "-n").text())
+        .contains("live image web-restored-vda");
+    assertThat(Run.json(home, "live")).isEmpty();
+    assertThat(
+            Run.at(home, "restore", "web", "--copy=" + home + "/host.xml/x", connect, "-n").err())
+        .contains("host.xml is not a writable directory");
+
+    JsonNode done = Run.json(home, "restore", "web", copy, "--no-start", connect);
+    for (String key : List.of("image", "version", "vm", "besideOriginal", "disks")) {
+      assertThat(plan.get(key).toString()).isEqualTo(done.get(key).toString());
+    }
+  }
+
+  @Test
+  void aDryRunOfARollbackMakesItsChecksAndWritesNothing() throws IOException {
+    Path disk = Files.writeString(home.resolve("web.raw"), "x".repeat(512));
+    Run refused = Run.at(home, replace(home, "", "--dry-run", "--json"));
+    assertThat(refused.status()).isOne();
+    assertThat(refused.text()).contains("\"refusal\":\"vda (" + disk + ") is a different disk");
+
+    assertThat(Run.good(home, replace(home, "", "--dry-run", "--allow-different-disk")).text())
+        .contains("Roll web back to web@1", "no safety backup", "Overwrite vda (" + disk + ")");
+    assertThat(disk).hasContent("x".repeat(512));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Messages;
 import io.intarsia.command.terminal.ProgressBar;
+import io.intarsia.command.terminal.ProgressJson;
 import io.intarsia.command.terminal.ProgressLines;
 import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.command.terminal.Streams;
@@ -41,6 +42,9 @@ public final class CommandOutput {
   private Messages newMessages() {
     if (context != null && context.progress() != null) {
       return Messages.to(context.progress());
+    }
+    if (program.hasJsonProgress()) {
+      return Messages.to(new ProgressJson(streams.err()));
     }
     if (program.isVerbose()) {
       return Messages.to(new ProgressLines(streams.err()));

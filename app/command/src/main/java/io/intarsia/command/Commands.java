@@ -58,7 +58,7 @@ public final class Commands {
   /** Returns the first argument that is not an option, or "". */
   private static String name(String[] args) {
     for (int i = 0; i < args.length; i++) {
-      if (args[i].equals("--store") || args[i].equals("--key-file")) {
+      if (List.of("--store", "--key-file", "--progress").contains(args[i])) {
         i++;
       } else if (!args[i].startsWith("-")) {
         return args[i];

@@ -49,6 +49,15 @@ public final class Intarsia extends Command {
           "-v",
           "--verbose");
 
+  private final Argument<ProgressFormat> progressFormat =
+      option(
+          described(
+                  "--progress",
+                  "json",
+                  "Print progress and messages to standard error as lines of JSON.")
+              .type(ProgressFormat.class)
+              .scopeType(ScopeType.INHERIT));
+
   private final Streams streams;
   private final StoreAccess stores;
   private final CommandOutput output;
@@ -196,11 +205,20 @@ public final class Intarsia extends Command {
     return verbose.get();
   }
 
+  /** Whether progress and messages are printed as lines of JSON. */
+  public boolean hasJsonProgress() {
+    return progressFormat.orNull() == ProgressFormat.json;
+  }
+
   /** Checks in the file named in the request, or the image that the server supplied. */
   CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
     return context == null
         ? library.checkIn(request, progress())
         : context.checkIn(request, progress());
+  }
+
+  enum ProgressFormat {
+    json
   }
 
   /** Resolves store locations. */

@@ -241,10 +241,12 @@ final class BackupCommand extends LibraryCommand {
     if (!post.isAbsent()) {
       Signals.extendGracePeriod();
     }
+    program.progress().vm(each.name());
     Consumer<String> disks = log.get() ? program::hint : _ -> {};
     BackupOutcome outcome =
         new HookedBackup(runner, hooks(), program.progress(), disks, /* requiresVm= */ !all.get())
             .run(task(each));
+    program.progress().vm(null);
     if (!program.json()) {
       try (TextOutput text = text()) {
         BackupReport.text(text, outcome);

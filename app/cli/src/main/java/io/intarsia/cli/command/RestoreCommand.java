@@ -17,6 +17,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.process.Launcher;
+import io.intarsia.remote.protocol.Failure;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,9 @@ final class RestoreCommand extends LibraryCommand {
           "--trust",
           "Let the VM use all host files, devices and programs listed in its definition. Use this only for backups"
               + " that you trust, because a malicious definition can take over the host.");
+  private final Argument<Boolean> dryRun =
+      flag("--dry-run", "Show what would be done, or why it would be refused, and change nothing.");
+
   private final Argument<RateLimit> limit = rateOption("With --copy or --replace, process");
   private final Argument<String> connect =
       option(
@@ -169,24 +173,13 @@ final class RestoreCommand extends LibraryCommand {
     Signals.extendGracePeriod();
     program.progress().limit(limit.orElse(RateLimit.NONE));
     Virsh virsh = connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
+    if (dryRun.get()) {
+      return preview(library, virsh);
+    }
     if (replace.get()) {
       return replace(library, virsh);
     }
-    RestoreRequest.Disks disks =
-        copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get());
-    RestoreRequest request =
-        new RestoreRequest(
-            backup.get(),
-            name.orNull(),
-            definition.isAbsent() ? null : Files.readString(definition.get()),
-            networks,
-            disks,
-            moveTo.orNull(),
-            !noStart.get(),
-            trust.get());
-    Restored restored =
-        new Restore(library, virsh, program.streams().environment(), program.progress())
-            .run(request);
+    Restored restored = restore(library, virsh).run(request(library));
     RestoreReport report = new RestoreReport(restored, virsh.uri());
     printResult(report::json, text -> report.text(text, () -> serverStore(library)));
     if (restored.startError() != null) {
@@ -196,19 +189,58 @@ final class RestoreCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int replace(Library library, Virsh virsh) throws IOException {
+  private int preview(Library library, Virsh virsh) throws IOException {
+    RestorePreview preview;
+    try {
+      if (replace.get()) {
+        Replace rollback = rollback(library, virsh);
+        preview =
+            RestorePreview.of(
+                rollback.plan(backup.get(), program.streams().environment()), rollback.options());
+      } else {
+        RestoreRequest request = request(library);
+        preview = RestorePreview.of(restore(library, virsh).plan(request), request);
+      }
+    } catch (IOException e) {
+      printIfJson(json -> RestorePreview.refusal(json, replace.get(), Failure.of(e).message()));
+      throw e;
+    }
+    printResult(preview::json, preview::text);
+    return ExitStatus.DONE;
+  }
+
+  private Restore restore(Library library, Virsh virsh) {
+    return new Restore(library, virsh, program.streams().environment(), program.progress());
+  }
+
+  private RestoreRequest request(Library library) throws IOException {
+    return new RestoreRequest(
+        backup.get(),
+        name.orNull(),
+        definition.isAbsent() ? null : Files.readString(definition.get()),
+        networks,
+        copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get()),
+        moveTo.orNull(),
+        !noStart.get(),
+        trust.get());
+  }
+
+  private Replace rollback(Library library, Virsh virsh) {
     Replace.Options options =
         new Replace.Options(
             disk.get(), !noSafetyBackup.get(), allowDifferentDisk.get(), !noSpaceCheck.get());
+    return new Replace(
+        library,
+        virsh,
+        options,
+        this::confirm,
+        (version, targets) -> replaceCommand(version, targets, virsh),
+        program.progress());
+  }
+
+  private int replace(Library library, Virsh virsh) throws IOException {
     Replace.Result result =
-        new Replace(
-                library,
-                virsh,
-                options,
-                this::confirm,
-                (version, targets) -> replaceCommand(version, targets, virsh),
-                program.progress())
-            .run(backup.get(), program.streams().environment());
+        rollback(library, virsh).run(backup.get(), program.streams().environment());
     printResult(json -> RestoreReport.json(result, json), text -> RestoreReport.text(result, text));
     return ExitStatus.DONE;
   }
@@ -271,7 +303,7 @@ final class RestoreCommand extends LibraryCommand {
     }
     variables.keySet().retainAll(needed);
     MirrorAddress mirror = program.stores().mirror();
-    if (mirror != null) {
+    if (mirror != null && !dryRun.get()) {
       variables.putAll(
           MirrorOpening.handOver(mirror, library.directory(), program.streams().environment()));
     }

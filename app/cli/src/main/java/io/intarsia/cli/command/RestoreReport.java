@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -33,17 +34,8 @@ record RestoreReport(Restored restored, String uri) {
         .put("besideOriginal", vm.besideOriginal())
         .put("started", restored.started())
         .put("startError", restored.startError())
-        .put("autostart", restored.autostart())
-        .array("disks");
-    restored
-        .disks()
-        .forEach((target, source) ->
-            json.object()
-                .put("target", target)
-                .put("file", source instanceof DiskSource.File file ? file.path().toString() : null)
-                .put("live", source instanceof DiskSource.Live live ? live.name() : null)
-                .endObject());
-    json.endArray();
+        .put("autostart", restored.autostart());
+    disks(restored.disks(), json);
     Restored.Server server = restored.server();
     if (server != null) {
       json.object("server")
@@ -57,6 +49,17 @@ record RestoreReport(Restored restored, String uri) {
         .put("granted", restored.definition().granted())
         .put("notes", restored.definition().notes())
         .endObject();
+  }
+
+  static void disks(Map<String, DiskSource> disks, JsonOutput json) {
+    json.array("disks");
+    disks.forEach((target, source) ->
+        json.object()
+            .put("target", target)
+            .put("file", source instanceof DiskSource.File file ? file.path().toString() : null)
+            .put("live", source instanceof DiskSource.Live live ? live.name() : null)
+            .endObject());
+    json.endArray();
   }
 
   /**

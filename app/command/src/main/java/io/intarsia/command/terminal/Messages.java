@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the progress and the warnings of a command, and keeps the warnings for its JSON output. */
 public final class Messages implements Progress {
@@ -60,12 +61,34 @@ public final class Messages implements Progress {
         warnings.add(text);
       }
     }
-    inform(text);
+    lines.note(MessageLine.safe(text));
   }
 
   /** Prints a message that is not a warning. */
   public void inform(String text) {
-    lines.note(MessageLine.safe(text));
+    if (lines instanceof ProgressJson json) {
+      json.inform(text);
+    } else {
+      lines.note(MessageLine.safe(text));
+    }
+  }
+
+  /** Names the VM that the following steps belong to. Only JSON lines show it. */
+  public void vm(@Nullable String name) {
+    if (steps instanceof ProgressJson json) {
+      json.vm(name);
+    }
+  }
+
+  /**
+   * Reports a step that another process runs. Only JSON lines show it.
+   *
+   * @param totalBytes -1 if unknown
+   */
+  public void relay(@Nullable String vm, String step, long doneBytes, long totalBytes) {
+    if (steps instanceof ProgressJson json) {
+      json.report(vm, step, doneBytes, totalBytes);
+    }
   }
 
   /** The distinct warnings so far, oldest first. */

@@ -6,6 +6,7 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Platform;
+import io.intarsia.backup.take.Vm;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;
@@ -54,6 +55,19 @@ final class Hypervisor {
             .map(MatchResult::group)
             .collect(Collectors.toSet()),
         emulators());
+  }
+
+  /** The directory of a VM's first disk file, or libvirt's default if this host has none. */
+  Path diskDirectory(String uuid) throws IOException {
+    if (Vm.all(virsh).stream().anyMatch(vm -> vm.uuid().equalsIgnoreCase(uuid))) {
+      for (Xml disk : Xml.parse(virsh.run("dumpxml", uuid)).all("devices/disk")) {
+        Path directory = Path.of(disk.get("source", "file")).getParent();
+        if (directory != null && disk.get("device").equals("disk")) {
+          return directory;
+        }
+      }
+    }
+    return directories.images();
   }
 
   /** The ID of the user that QEMU runs as. */

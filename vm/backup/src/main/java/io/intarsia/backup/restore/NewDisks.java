@@ -12,6 +12,7 @@ import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,18 @@ record NewDisks(
     Set<String> taken = live.list().stream().map(LiveImage::name).collect(Collectors.toSet());
     return RestoreTargets.of(vm, machine, false, directories.sockets(), directories.variables())
         .free(taken::contains, service()::has);
+  }
+
+  /** Checks that files can be created in a directory, which need not exist yet. */
+  static void requireWritable(Path directory) throws LibraryException {
+    Path existing = directory.toAbsolutePath();
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+      throw new LibraryException(
+          "cannot create the disks: " + existing + " is not a writable directory");
+    }
   }
 
   private DiskService service() {

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,59 +60,150 @@ public record Replace(
 
   public record Disk(String target, Path path, long writtenBytes) {}
 
+  /**
+   * What a rollback would do.
+   *
+   * @param disks the images to overwrite, by target
+   * @param shared those that another host may be using
+   * @param whole whether the UEFI variables and the TPM state are included
+   * @param resumes whether an unfinished rollback has already begun to write
+   */
+  public record Plan(
+      ImageReference version,
+      Vm vm,
+      Map<String, Path> disks,
+      Set<Path> shared,
+      boolean whole,
+      boolean resumes) {}
+
+  /** A new or resumed rollback. {@code domain} is the VM's definition as it was found. */
+  private record Rollback(Vm vm, Xml domain, Xml record, VersionDetails target) {}
+
+  /** Makes the checks of {@link #run}, except those that read the disks in full. */
+  public Plan plan(String backup, Map<String, String> environment) throws IOException {
+    Directories directories = new Hypervisor(virsh, environment).directories();
+    VersionDetails target = new BackupFinder(library, progress::note).find(backup);
+    Vm vm = vmOf(target);
+    Path lockFile = workDirectory(directories, vm).resolve("lock");
+    if (Files.exists(lockFile)) {
+      try (RandomAccessFile file = new RandomAccessFile(lockFile.toFile(), "r")) {
+        lock(file, vm, /* shared= */ true);
+      }
+    }
+    Rollback rollback = select(vm, backup, target);
+    Path work = Files.createTempDirectory("intarsia");
+    try {
+      Set<Path> shared = new HashSet<>();
+      RollbackChecks checks = check(rollback, work.resolve("nbd"), shared::add);
+      if (rollback.target().summary().lost() > 0) {
+        progress.note(
+            checks.version()
+                + " is damaged; the rollback will be refused if the damage is in these disks");
+      }
+      Map<String, Path> disks = new LinkedHashMap<>();
+      checks.patches().forEach((name, patch) -> disks.put(name, patch.path()));
+      return new Plan(
+          checks.version(),
+          vm,
+          disks,
+          shared,
+          isWhole(rollback.record()),
+          isWriting(rollback.record()));
+    } finally {
+      Files.deleteIfExists(work.resolve("nbd"));
+      Files.delete(work);
+    }
+  }
+
   public Result run(String backup, Map<String, String> environment) throws IOException {
     Directories directories = new Hypervisor(virsh, environment).directories();
     VersionDetails target = new BackupFinder(library, progress::note).find(backup);
-    Vm vm = Vm.find(virsh, Xml.parse(Restore.machine(library, target).definition()).text("uuid"));
-    Path work = Files.createDirectories(directories.sockets().resolve("intarsia-" + vm.uuid()));
+    Vm vm = vmOf(target);
+    Path work = Files.createDirectories(workDirectory(directories, vm));
     Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwx------"));
-    try (RandomAccessFile lock = new RandomAccessFile(work.resolve("lock").toFile(), "rw")) {
-      if (lock.getChannel().tryLock() == null) {
-        throw new LibraryException("another process is already rolling back " + vm.name());
-      }
-      requireStopped(vm);
-      Xml domain = definition(vm);
-      Xml record = PendingRollback.of(domain);
-      List<String> wanted = options.disks();
-      if (record == null) {
-        record = PendingRollback.create().set("id", UUID.randomUUID().toString());
-        record.set("disks", String.join(" ", wanted)).set("whole", "" + wanted.isEmpty());
-        record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
-      } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
-        throw new LibraryException(
-            "an earlier 'restore --replace' did not finish, and it covered disks that you have not selected; repeat"
-                + " this command without --disk");
-      } else if (backup.equals(record.get("argument"))
-          || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
-        target = library.show(ImageReference.parse(record.get("version")));
-      }
-      record.set("argument", backup).set("image", target.summary().image());
-      record.set("version", target.summary().id());
+    try (RandomAccessFile file = new RandomAccessFile(work.resolve("lock").toFile(), "rw")) {
+      lock(file, vm, /* shared= */ false);
+      Rollback rollback = select(vm, backup, target);
       try {
-        return write(vm, domain, record, target, work.resolve("nbd"), directories);
+        return write(rollback, check(rollback, work.resolve("nbd"), mayWriteShared), directories);
       } catch (IOException | RuntimeException e) {
-        if (!record.get("writing").isEmpty()) {
-          progress.note(recoveryAdvice(vm, record));
+        if (isWriting(rollback.record())) {
+          progress.note(recoveryAdvice(vm, rollback.record()));
         }
         throw e;
       }
     }
   }
 
-  private Result write(
-      Vm vm, Xml domain, Xml record, VersionDetails target, Path socket, Directories directories)
+  private Vm vmOf(VersionDetails backup) throws IOException {
+    return Vm.find(virsh, Xml.parse(Restore.machine(library, backup).definition()).text("uuid"));
+  }
+
+  private static Path workDirectory(Directories directories, Vm vm) {
+    return directories.sockets().resolve("intarsia-" + vm.uuid());
+  }
+
+  private static void lock(RandomAccessFile file, Vm vm, boolean shared) throws IOException {
+    if (file.getChannel().tryLock(0, Long.MAX_VALUE, shared) == null) {
+      throw new LibraryException("another process is already rolling back " + vm.name());
+    }
+  }
+
+  /** A repeated command continues with the version and the disks of its first run. */
+  private Rollback select(Vm vm, String backup, VersionDetails found) throws IOException {
+    VersionDetails target = found;
+    requireStopped(vm);
+    Xml domain = definition(vm);
+    Xml record = PendingRollback.of(domain);
+    List<String> wanted = options.disks();
+    if (record == null) {
+      record = PendingRollback.create().set("id", UUID.randomUUID().toString());
+      record.set("disks", String.join(" ", wanted)).set("whole", "" + wanted.isEmpty());
+      record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
+    } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
+      throw new LibraryException(
+          "an earlier 'restore --replace' did not finish, and it covered disks that you have not selected; repeat"
+              + " this command without --disk");
+    } else if (backup.equals(record.get("argument"))
+        || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
+      target = library.show(ImageReference.parse(record.get("version")));
+    }
+    record.set("argument", backup).set("image", target.summary().image());
+    record.set("version", target.summary().id());
+    return new Rollback(vm, domain, record, target);
+  }
+
+  private RollbackChecks check(Rollback rollback, Path socket, Predicate<Path> confirm)
       throws IOException {
-    StoredMachine machine = Restore.machine(library, target);
-    Map<String, ImagePatch> patches = patches(domain, record, target, machine, socket);
-    RollbackChecks checks = new RollbackChecks(library, target, machine, patches, options);
-    checks.requireSameDisks(domain, progress::note);
-    if (target.summary().lost() > 0) {
+    StoredMachine machine = Restore.machine(library, rollback.target());
+    Map<String, ImagePatch> patches =
+        patches(rollback.domain(), rollback.record(), rollback.target(), machine, socket);
+    for (ImagePatch patch : patches.values()) {
+      Path path = patch.path();
+      if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !confirm.test(path)) {
+        throw new LibraryException(
+            path
+                + " may be in use on another host; if the VM is not running on any host, use --yes");
+      }
+    }
+    RollbackChecks checks =
+        new RollbackChecks(library, rollback.target(), machine, patches, options);
+    checks.requireSameDisks(rollback.domain(), progress::note);
+    return checks;
+  }
+
+  private Result write(Rollback rollback, RollbackChecks checks, Directories directories)
+      throws IOException {
+    Vm vm = rollback.vm();
+    Xml record = rollback.record();
+    Map<String, ImagePatch> patches = checks.patches();
+    if (rollback.target().summary().lost() > 0) {
       // Fails without a needless safety backup, unless the damage is outside these disks.
       checks.compare();
     }
     define(vm, record.set("disks", String.join(" ", patches.keySet())));
     virsh.run("autostart", "--disable", vm.uuid());
-    if (record.get("writing").isEmpty()) {
+    if (!isWriting(record)) {
       prepare(vm, record, checks);
       define(vm, record.set("writing", "true"));
     } else {
@@ -124,8 +216,8 @@ public record Replace(
       }
     }
     if (isWhole(record)) {
-      UefiVariables.of(machine).replace(domain, directories, progress::note);
-      NewDeviceFiles.replaceTpm(machine, domain, directories, progress::note);
+      UefiVariables.of(checks.machine()).replace(rollback.domain(), directories, progress::note);
+      NewDeviceFiles.replaceTpm(checks.machine(), rollback.domain(), directories, progress::note);
     }
     release(vm, record);
     return new Result(checks.version(), vm, written, record.get("safety"), undoCommand(record));
@@ -147,11 +239,6 @@ public record Replace(
       long size = target.disks().get(stored.indexOf(each.getKey())).virtualBytes();
       ImagePatch patch = new ImagePatch(new ServedImage(each.getValue(), socket), size, progress);
       patch.needsResize(); // fails before anything is changed
-      if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
-        throw new LibraryException(
-            path
-                + " may be in use on another host; if the VM is not running on any host, use --yes");
-      }
       patches.put(each.getKey(), patch);
     }
     return patches;
@@ -199,6 +286,10 @@ public record Replace(
     return record.get("safety").isEmpty()
         ? ""
         : command.apply(record.get("safety"), isWhole(record) ? List.of() : disks(record));
+  }
+
+  private static boolean isWriting(Xml record) {
+    return !record.get("writing").isEmpty();
   }
 
   private static boolean isWhole(Xml record) {

@@ -6,6 +6,7 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Definition;
+import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.restore.host.DomainDefiner;
@@ -18,6 +19,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +37,73 @@ import org.jspecify.annotations.Nullable;
 public record Restore(
     Library library, Virsh virsh, Map<String, String> environment, Progress progress) {
 
+  /**
+   * What a restore would create.
+   *
+   * @param notes what would be omitted or adapted
+   * @param suggestedDirectory a good place for copies of the disks
+   */
+  public record Plan(
+      ImageReference version,
+      Identity identity,
+      Definition definition,
+      List<String> notes,
+      Map<String, DiskSource> disks,
+      Path suggestedDirectory) {}
+
+  /** A backup that has been checked against the host, and adapted to it. */
+  private record Prepared(
+      ImageReference version,
+      StoredMachine machine,
+      Hypervisor hypervisor,
+      Xml domain,
+      Identity identity,
+      Definition definition,
+      RestoreTargets places,
+      NewDeviceFiles devices,
+      UefiVariables variables,
+      boolean variablesFit,
+      boolean autostart,
+      Findings findings) {
+    List<String> notes() {
+      return Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
+    }
+  }
+
+  /** Makes the checks of {@link #run} that change nothing. libvirt does not see the definition. */
+  public Plan plan(RestoreRequest request) throws IOException {
+    try (LiveService live = LiveService.of(library)) {
+      Prepared vm = prepare(request, live);
+      return new Plan(
+          vm.version(),
+          vm.identity(),
+          vm.definition(),
+          vm.notes(),
+          vm.places().disks(),
+          vm.hypervisor().diskDirectory(Xml.parse(vm.machine().definition()).text("uuid")));
+    }
+  }
+
   public Restored run(RestoreRequest request) throws IOException {
+    try (LiveService live = LiveService.of(library);
+        Undo undo = new Undo(progress::note);
+        Undo diskUndo = new Undo(progress::note)) {
+      Prepared vm = prepare(request, live);
+      if (request.moveTo() != null) {
+        undo.createDirectories(request.moveTo().toAbsolutePath());
+      }
+      define(vm.identity(), vm.definition(), vm.hypervisor().host(), vm.findings(), undo);
+      createVariables(vm, undo);
+      vm.devices().write(undo, progress::note);
+      Restored.Server server =
+          new NewDisks(library, live, vm.hypervisor(), request.disks())
+              .make(vm.version(), vm.places(), diskUndo, progress);
+      undo.keepAll();
+      return finish(request, vm, live, server, diskUndo.keepAll());
+    }
+  }
+
+  private Prepared prepare(RestoreRequest request, LiveService live) throws IOException {
     VersionDetails details = new BackupFinder(library, progress::note).find(request.backup());
     ImageReference version =
         new ImageReference(details.summary().image(), details.summary().version());
@@ -51,72 +119,97 @@ public record Restore(
     boolean variablesFit = hypervisor.adapt(domain, variables.size(), request.trusted(), findings);
     Networks networks = Networks.of(virsh);
     networks.map(domain, request.networks(), findings);
-    boolean isLive = request.disks() instanceof RestoreRequest.Program;
-    if (isLive && hypervisor.enforcesSelinux()) {
+    if (request.disks() instanceof RestoreRequest.Copies(Path directory)) {
+      NewDisks.requireWritable(directory);
+    } else if (hypervisor.enforcesSelinux()) {
       findings.obstacles().add("SELinux denies QEMU access to live images (use --copy DIR)");
     }
-    try (LiveService live = LiveService.of(library);
-        Undo undo = new Undo(progress::note);
-        Undo diskUndo = new Undo(progress::note)) {
-      NewDisks disks = new NewDisks(library, live, hypervisor, request.disks());
-      RestoreTargets places = disks.places(identity.name(), machine);
-      if (request.moveTo() != null) {
-        undo.createDirectories(request.moveTo().toAbsolutePath());
-      }
-      boolean hasVariables = UefiVariables.areUsedBy(domain);
-      NewDeviceFiles devices =
-          NewDeviceFiles.of(machine, domain, identity.uuid(), places, hypervisor.directories());
-      devices.check(virsh, findings);
-      Definition.Storage storage =
-          new Definition.Storage(
-              places.disks(), hasVariables ? places.variables() : null, devices.media());
-      Definition definition =
-          Definition.of(domain.toString(), identity, storage, host, request.trusted());
-      networks.check(Xml.parse(definition.text()), findings);
-      reportObstacles(findings, request.start());
-      define(identity, definition, hypervisor.host(), findings, undo);
-      if (hasVariables) {
-        if (variables.size() == 0) {
-          progress.note(
-              "the backup has no usable UEFI variables; the firmware starts with its defaults");
-        } else if (variablesFit) {
-          variables.create(places.variables(), domain, virsh, identity.uuid(), undo, findings);
-        }
-      }
-      devices.write(undo, progress::note);
-      Restored.Server server = disks.make(version, places, diskUndo, progress);
-      Undo diskRemoval = diskUndo.keepAll();
-      undo.keepAll();
+    RestoreTargets places =
+        new NewDisks(library, live, hypervisor, request.disks()).places(identity.name(), machine);
+    NewDeviceFiles devices =
+        NewDeviceFiles.of(machine, domain, identity.uuid(), places, hypervisor.directories());
+    devices.check(virsh, findings);
+    Definition.Storage storage =
+        new Definition.Storage(
+            places.disks(),
+            UefiVariables.areUsedBy(domain) ? places.variables() : null,
+            devices.media());
+    Definition definition =
+        Definition.of(domain.toString(), identity, storage, host, request.trusted());
+    networks.check(Xml.parse(definition.text()), findings);
+    reportObstacles(findings, request.start());
+    boolean autostart =
+        rollback == null ? machine.autostart() : rollback.get("autostart").equals("true");
+    return new Prepared(
+        version,
+        machine,
+        hypervisor,
+        domain,
+        identity,
+        definition,
+        places,
+        devices,
+        variables,
+        variablesFit,
+        autostart,
+        findings);
+  }
 
-      boolean autostart =
-          (rollback == null ? machine.autostart() : rollback.get("autostart").equals("true"))
-              && enableAutostart(identity, findings);
-      String error = request.start() ? start(identity) : null;
-      boolean started = request.start() && error == null;
-      if (!started && isLive && hypervisor.lacksAppArmorRule()) {
-        progress.note("AppArmor may deny QEMU access to live images; see docs/guides/restore.md");
-      }
-      if (started && server != null && request.moveTo() != null) {
-        RestoreRequest.Copies copies = new RestoreRequest.Copies(request.moveTo());
-        places = new NewDisks(library, live, hypervisor, copies).places(identity.name(), machine);
-        new DiskMove(virsh, identity.uuid(), progress).run(places.disks(), server);
-        diskRemoval.close();
-        server = null;
-      }
-      List<String> notes =
-          Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
-      return new Restored(
-          version,
-          identity,
-          new Definition(
-              definition.text(), definition.granted(), notes, definition.disconnectedMacs()),
-          places.disks(),
-          server,
-          hypervisor.directories().images(),
-          autostart,
-          started,
-          error);
+  private void createVariables(Prepared vm, Undo undo) throws IOException {
+    if (!UefiVariables.areUsedBy(vm.domain())) {
+      return;
     }
+    if (vm.variables().size() == 0) {
+      progress.note(
+          "the backup has no usable UEFI variables; the firmware starts with its defaults");
+    } else if (vm.variablesFit()) {
+      vm.variables()
+          .create(
+              vm.places().variables(),
+              vm.domain(),
+              virsh,
+              vm.identity().uuid(),
+              undo,
+              vm.findings());
+    }
+  }
+
+  /** Starts the VM and moves its disks, if requested. */
+  private Restored finish(
+      RestoreRequest request,
+      Prepared vm,
+      LiveService live,
+      Restored.@Nullable Server server,
+      Undo diskRemoval)
+      throws IOException {
+    Identity identity = vm.identity();
+    Hypervisor hypervisor = vm.hypervisor();
+    boolean autostart = vm.autostart() && enableAutostart(identity, vm.findings());
+    String error = request.start() ? start(identity) : null;
+    boolean started = request.start() && error == null;
+    if (!started && server != null && hypervisor.lacksAppArmorRule()) {
+      progress.note("AppArmor may deny QEMU access to live images; see docs/guides/restore.md");
+    }
+    RestoreTargets places = vm.places();
+    if (started && server != null && request.moveTo() != null) {
+      RestoreRequest.Copies copies = new RestoreRequest.Copies(request.moveTo());
+      places =
+          new NewDisks(library, live, hypervisor, copies).places(identity.name(), vm.machine());
+      new DiskMove(virsh, identity.uuid(), progress).run(places.disks(), server);
+      diskRemoval.close();
+    }
+    Definition definition = vm.definition();
+    return new Restored(
+        vm.version(),
+        identity,
+        new Definition(
+            definition.text(), definition.granted(), vm.notes(), definition.disconnectedMacs()),
+        places.disks(),
+        places.copies() ? null : server,
+        hypervisor.directories().images(),
+        autostart,
+        started,
+        error);
   }
 
   static StoredMachine machine(Library library, VersionDetails version) throws IOException {
