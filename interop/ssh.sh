@@ -104,4 +104,21 @@ echo "sent again: $again bytes"
 "$program" -q --store second checkout large large.back
 cmp large.raw large.back
 await far_side_is_gone
+
+# What 'nightly --set' prints is all that a new destination needs.
+printf 'IdentityFile %s/new/id_ed25519\nUserKnownHostsFile %s/new/known_hosts\n' "$work" "$work" >ssh_config
+export INTARSIA_SSH_COMMAND="ssh -F $work/ssh_config -o BatchMode=yes"
+nightly="$host$far \"2\""
+"$program" --json nightly --config nightly.toml --set "push=$nightly" >set.json
+fingerprint=$(ssh-keygen -lf host.pub | cut -d ' ' -f 2)
+[ "$(jq -r '.ssh[0].fingerprint' set.json)" = "$fingerprint" ] || fail "$(cat set.json)"
+PATH=$work/bin:$PATH sh -c "$(jq -r '.ssh[0].init' set.json)"
+jq -r '.ssh[0].authorizedKeys' set.json >>authorized_keys
+refused "Host key verification failed" --store "$nightly" list
+"$program" --json nightly --config nightly.toml --set "host-key=$fingerprint" | jq -e '.ssh[0] | .fingerprint == null and .error == null'
+"$program" --store "$nightly" list
+refused "does not permit" --store "$nightly" gc
+echo "[127.0.0.1]:$port $(cat full.pub)" >new/known_hosts
+refused "has changed" nightly --config nightly.toml --set "host-key=$fingerprint"
+await far_side_is_gone
 echo "ssh.sh: passed"

@@ -266,6 +266,8 @@ class JsonDocumentsTest {
     run("nightly", 1, "nightly", "--config", settings);
     run("backups --runs", 0, "backups", "--runs");
     run("backups --run", 0, "backups", "--run", "latest");
+    run("nightly --status", 0, "nightly", "--config", settings, "--status");
+    run("nightly --set", 0, "nightly", "--config", settings, "--set", "gc=false");
     run("backups --forget", 0, "backups", "--forget", "b");
   }
 

@@ -29,7 +29,7 @@ public final class HostMemory {
   }
 
   /** The ID of the store that the job last used at this location; empty if there was none. */
-  String storeId() throws IOException {
+  public String storeId() throws IOException {
     return String.join("", read(".store"));
   }
 

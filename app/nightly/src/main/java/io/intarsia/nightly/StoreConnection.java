@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The job's own access to the store. Calls run in another thread, so that a hung file system cannot
  * keep the job from ending and sending its notifications. Thread-safe.
  */
-final class StoreConnection implements AutoCloseable {
+public final class StoreConnection implements AutoCloseable {
   @FunctionalInterface
-  interface Call<T> {
+  public interface Call<T> {
     T run(Library library) throws IOException;
   }
 
@@ -36,14 +36,14 @@ final class StoreConnection implements AutoCloseable {
   private volatile @Nullable Future<?> overdue;
   private volatile @Nullable IOException unavailable;
 
-  StoreConnection(NightlyHost host, String store, Duration timeout) {
+  public StoreConnection(NightlyHost host, String store, Duration timeout) {
     this.host = host;
     this.store = store;
     this.timeout = timeout;
   }
 
   /** Opens the store at the first call. If that fails, so do all later calls. */
-  <T> T call(Call<T> call) throws IOException {
+  public <T> T call(Call<T> call) throws IOException {
     return bounded(() -> call.run(opened()));
   }
 
@@ -70,7 +70,7 @@ final class StoreConnection implements AutoCloseable {
   }
 
   /** Runs any work that may block on the store's file system. */
-  <T> T bounded(Callable<T> work) throws IOException {
+  public <T> T bounded(Callable<T> work) throws IOException {
     Future<?> late = overdue;
     if (late != null && !late.isDone()) {
       throw timedOut();

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The file systems of this host that hold a destination. There are none for a server or bucket. */
-final class LocalDisks {
+public final class LocalDisks {
   /** Generous, because a slow disk may have gigabytes of cached writes to catch up on. */
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(30);
 
@@ -35,7 +35,7 @@ final class LocalDisks {
   /** The device that each directory was on at first. */
   private final Map<Path, Object> devices = new HashMap<>();
 
-  LocalDisks(List<Path> directories) throws IOException {
+  public LocalDisks(List<Path> directories) throws IOException {
     this.directories = directories;
     for (Path directory : directories) {
       Path real = Remote.realPath(directory.toString());
@@ -98,7 +98,7 @@ final class LocalDisks {
   }
 
   /** A mount point above the destination that is in fstab and has nothing mounted on it. */
-  @Nullable Path unusedMountPoint(Path fstab) throws IOException {
+  public @Nullable Path unusedMountPoint(Path fstab) throws IOException {
     if (isEmpty()) {
       return null;
     }

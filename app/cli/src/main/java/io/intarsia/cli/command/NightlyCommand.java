@@ -20,6 +20,11 @@ import io.intarsia.nightly.LocalHost;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsDraft;
+import io.intarsia.nightly.setup.JobStatus;
+import io.intarsia.nightly.setup.Setup;
+import io.intarsia.nightly.setup.SetupReport;
+import io.intarsia.nightly.setup.SetupRequest;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +67,15 @@ final class NightlyCommand extends Subcommand {
           "--new-store",
           "Accept a new store in place of the one that this host has backed up to. Without this option, the job"
               + " fails, because the store's disk may not be mounted.");
+  private final Argument<Boolean> status =
+      flag("--status", "Show the store, the timer, the last run and each VM's backups.");
+  private final Argument<List<String>> changes =
+      options(
+          "--set",
+          "KEY=VALUE",
+          "Change a setting in the file, and create the store if it is new. Repeat a key for a list; an empty value"
+              + " removes it. Other keys are time, timer, encrypt, smtp-user and host-key. '--set -' reads a JSON"
+              + " object from standard input, which may also have smtp-password.");
 
   NightlyCommand(Intarsia program) {
     super(
@@ -79,6 +93,7 @@ final class NightlyCommand extends Subcommand {
         "The store is the first of --store, $INTARSIA_STORE, the setting 'store', the store in"
             + " /etc/intarsia/config.toml, and /var/lib/intarsia.");
     examples(
+        "sudo intarsia nightly --set store=/backup/intarsia --set timer=true",
         "sudo intarsia nightly --dry-run",
         "sudo intarsia nightly --jobs 2",
         "sudo intarsia nightly --config /etc/intarsia/weekly.toml");
@@ -86,6 +101,9 @@ final class NightlyCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
+    if (status.get() || !changes.get().isEmpty()) {
+      return statusOrSet();
+    }
     refuseIf(dryRun.get() && cleanup.get(), "--dry-run cannot be used with --cleanup");
     refuseIf(
         newStore.get() && (dryRun.get() || cleanup.get()),
@@ -154,6 +172,46 @@ final class NightlyCommand extends Subcommand {
       settings.set(Key.JOBS, Integer.toString(affordable), "--jobs");
     }
     return settings;
+  }
+
+  private int statusOrSet() throws IOException {
+    refuseIf(
+        Stream.of(dryRun, cleanup, newStore).anyMatch(Argument::get)
+            || !jobs.isAbsent()
+            || (status.get() && !changes.get().isEmpty()),
+        "--status and --set cannot be used with each other, or with the arguments for running the job");
+    return status.get() ? printStatus() : set();
+  }
+
+  private int printStatus() throws IOException {
+    NightlySettings settings = settings();
+    selectStore(settings);
+    JobStatus found = new JobStatus(host(settings, null));
+    settings.warnings().forEach(program::note);
+    printResult(found::json, found::text);
+    found.problems().forEach(program.progress()::inform);
+    return ExitStatus.DONE;
+  }
+
+  private int set() throws IOException {
+    refuseIf(
+        !program.stores().options().isEmpty(),
+        "--store and --key-file are not saved; use --set store=STORE and --set key-file=FILE");
+    SetupRequest request = new SetupRequest(changes.get(), program.streams().in());
+    SettingsDraft draft =
+        new SettingsDraft(
+            config.orElse(SETTINGS),
+            variablesFile(),
+            program.streams().environment(),
+            program.stores().hostStore());
+    SetupReport report = new Setup(draft, request, each -> host(each, null), program::note).run();
+    printReport(report.recoveryKey() == null, report::json, report::text);
+    report.requireSuccess();
+    return ExitStatus.DONE;
+  }
+
+  private @Nullable Path variablesFile() {
+    return envFile.isAbsent() && config.isAbsent() ? VARIABLES : envFile.orNull();
   }
 
   private void selectStore(NightlySettings settings) throws IOException {

@@ -88,7 +88,7 @@ public final class NightlyRunReport {
   }
 
   /** The keys of a run, without its settings and steps. */
-  static JsonOutput summary(JsonOutput json, NightlyRun run) {
+  public static JsonOutput summary(JsonOutput json, NightlyRun run) {
     return json.put("id", run.id())
         .put("host", run.host())
         .put("config", run.job().isEmpty() ? null : run.job())

@@ -74,7 +74,7 @@ public enum Key {
   PING_FAILURE(Scope.JOB, "", Values::url);
 
   /** A retention policy, in the order of {@link Retention#RULES}. */
-  static final List<Key> KEEP = rules("keep-");
+  public static final List<Key> KEEP = rules("keep-");
 
   static final List<Key> PUSH_KEEP = rules("push-keep-");
 
@@ -113,12 +113,12 @@ public enum Key {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  static List<String> names() {
+  public static List<String> names() {
     return Arrays.stream(values()).map(Key::text).toList();
   }
 
   /** Accepts any case, and underscores for hyphens. */
-  static @Nullable Key named(String name) {
+  public static @Nullable Key named(String name) {
     String text = name.toLowerCase(Locale.ROOT).replace('_', '-');
     return Arrays.stream(values()).filter(key -> key.text().equals(text)).findFirst().orElse(null);
   }

@@ -42,10 +42,15 @@ public final class NightlySettings {
    * @param variables a file like /etc/default/intarsia-backup, or null
    */
   public NightlySettings(Path toml, @Nullable Path variables, Map<String, String> environment) {
+    this(toml, TomlFile.read(toml), variables, environment);
+  }
+
+  NightlySettings(
+      Path toml, Assignments inToml, @Nullable Path variables, Map<String, String> environment) {
     Variables read = new Variables(variables, environment);
     this.environment = read.environment;
     this.job = job(toml, variables);
-    add(TomlFile.read(toml));
+    add(inToml);
     this.ofFile = List.copyOf(all);
     add(read.found);
     for (Assignment earlier : ofFile) {
@@ -245,6 +250,23 @@ public final class NightlySettings {
   public List<String> destinations(Key key) {
     List<String> values = isSet(key) ? find(key, null).getLast().values() : List.of();
     return values.stream().filter(value -> !value.isEmpty()).distinct().toList();
+  }
+
+  /** The values of a general setting of any kind; none if it is empty. */
+  public List<String> values(Key key) {
+    if (key.hasDestinations()) {
+      return destinations(key);
+    }
+    if (key.isList()) {
+      return list(key, null);
+    }
+    return get(key).isEmpty() ? List.of() : List.of(get(key));
+  }
+
+  /** The variable that takes precedence over the file, or null. */
+  @Nullable String overridingSource(Key key, @Nullable Vm vm) {
+    List<Assignment> found = vm == null ? find(key, null) : own(key, vm);
+    return found.isEmpty() || ofFile.contains(found.getLast()) ? null : found.getLast().source();
   }
 
   /** Whether a setting is neither empty nor {@code no}. */

@@ -28,11 +28,16 @@ public final class SettingsText {
     try {
       return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
           ? ""
-          : decode(file).replaceAll("\r\n?", "\n").replace('\u00A0', ' ');
+          : withPlainSpaces(decode(file).replaceAll("\r\n?", "\n"));
     } catch (IOException e) {
       String why = Failure.of(e).message();
       throw new IOException(why.startsWith(file.toString()) ? why : file + ": " + why, e);
     }
+  }
+
+  /** Text that was copied from a web page may have no-break spaces. */
+  static String withPlainSpaces(String text) {
+    return text.replace('\u00A0', ' ');
   }
 
   /** A comment in a legacy encoding must not make the whole file unreadable. */

@@ -24,8 +24,22 @@ final class TomlFile {
   private static final Pattern UNQUOTED_STORE =
       Pattern.compile("\\s*store\\s*[=:]\\s*[\"'“”‘’]?((?:/|\\w+:).*?)[\"'“”‘’]?(?:\\s+#.*|\\s*)");
 
+  /**
+   * Where a setting or the header of a table is.
+   *
+   * @param start the index of its first line
+   * @param end the index after its last line
+   * @param vm null for a general setting
+   * @param name null for a header
+   * @param isNested whether it has a dotted key or is in an inline table
+   */
+  record Position(
+      int start, int end, @Nullable String vm, @Nullable String name, boolean isNested) {}
+
+  final Assignments found = Assignments.withAbsolutePaths();
+  final List<Position> positions = new ArrayList<>();
+
   private final Path file;
-  private final Assignments found = Assignments.withAbsolutePaths();
   private final Map<List<String>, Integer> linesByKey = new HashMap<>();
 
   /** The current table; null below an invalid header, whose settings must not apply elsewhere. */
@@ -39,12 +53,27 @@ final class TomlFile {
 
   static Assignments read(Path file) {
     TomlFile reader = new TomlFile(file);
-    List<String> lines = SettingsText.read(file, reader.found).lines().toList();
-    for (int i = 0; i < lines.size(); ) {
-      reader.number = i + 1;
-      i += reader.statement(lines.subList(i, Math.min(lines.size(), i + MAX_STATEMENT_LINES)));
-    }
+    reader.statements(SettingsText.read(file, reader.found).lines().toList());
     return reader.found;
+  }
+
+  /** Reads lines as if they were in the file. */
+  static TomlFile of(Path file, List<String> lines) {
+    TomlFile reader = new TomlFile(file);
+    reader.statements(lines.stream().map(SettingsText::withPlainSpaces).toList());
+    return reader;
+  }
+
+  private void statements(List<String> lines) {
+    for (int i = 0; i < lines.size(); ) {
+      number = i + 1;
+      i += statement(lines.subList(i, Math.min(lines.size(), i + MAX_STATEMENT_LINES)));
+    }
+  }
+
+  boolean hasProblem(Position at) {
+    String source = file + ":" + (at.start() + 1) + ": ";
+    return found.problems.stream().anyMatch(problem -> problem.startsWith(source));
   }
 
   private String source() {
@@ -66,7 +95,7 @@ final class TomlFile {
       TomlTable parsed = parse(String.join("\n", lines.subList(0, count)));
       if (parsed != null) {
         if (table != null) {
-          assign(table, parsed);
+          assign(table, parsed, count);
         }
         return count;
       }
@@ -80,7 +109,7 @@ final class TomlFile {
     return 1;
   }
 
-  private static @Nullable TomlTable parse(String text) {
+  static @Nullable TomlTable parse(String text) {
     try {
       TomlParseResult result = Toml.parse(text + "\n");
       return result.hasErrors() ? null : result;
@@ -97,10 +126,12 @@ final class TomlFile {
       below = inner.get(List.of(path.getLast()));
     }
     table = below instanceof TomlTable && path.getFirst().equalsIgnoreCase("vm") ? path : null;
+    String vm = table != null && path.size() > 1 ? vm(path) : null;
+    positions.add(new Position(number - 1, number, vm, null, false));
     if (table == null) {
       found.problem(source(), "invalid table; expected [vm.NAME], or [vm.\"NAME WITH SPACES\"]");
-    } else if (path.size() > 1) {
-      found.requiredVms.putIfAbsent(vm(path), source());
+    } else if (vm != null) {
+      found.requiredVms.putIfAbsent(vm, source());
     }
   }
 
@@ -109,13 +140,13 @@ final class TomlFile {
     return String.join(".", table.subList(1, table.size()));
   }
 
-  private void assign(List<String> parent, TomlTable values) {
+  private void assign(List<String> parent, TomlTable values, int lineCount) {
     for (String name : values.keySet()) {
       List<String> path = new ArrayList<>(parent);
       path.add(name);
       Object value = Objects.requireNonNull(values.get(List.of(name)));
       if (value instanceof TomlTable inner) {
-        assign(path, inner);
+        assign(path, inner, lineCount);
         continue;
       }
       Integer earlier = linesByKey.putIfAbsent(path, number);
@@ -124,12 +155,14 @@ final class TomlFile {
       }
       List<?> items = value instanceof TomlArray array ? array.toList() : List.of(value);
       List<String> texts = items.stream().map(String::valueOf).toList();
-      if (parent.size() > 1 && parent.getFirst().equalsIgnoreCase("vm")) {
-        found.requiredVms.putIfAbsent(vm(parent), source());
-        found.add(vm(parent), name, texts, source());
-      } else {
-        found.add(null, String.join(".", path), texts, source());
+      String vm = parent.size() > 1 && parent.getFirst().equalsIgnoreCase("vm") ? vm(parent) : null;
+      if (vm != null) {
+        found.requiredVms.putIfAbsent(vm, source());
       }
+      String setting = vm == null ? String.join(".", path) : name;
+      found.add(vm, setting, texts, source());
+      positions.add(
+          new Position(number - 1, number - 1 + lineCount, vm, setting, !parent.equals(table)));
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  * Checks the values of settings, and spells them as the options of commands expect them. Each
  * method throws an exception whose message says what is wrong.
  */
-final class Values {
+public final class Values {
   static final String YES = "yes";
   static final String NO = "no";
 
@@ -49,6 +49,10 @@ final class Values {
       throw expected("true or false (or yes or no)", text);
     }
     return isYes(text) ? YES : NO;
+  }
+
+  public static boolean isTrue(String text) {
+    return yesOrNo(text).equals(YES);
   }
 
   static String checkpoint(String text) {

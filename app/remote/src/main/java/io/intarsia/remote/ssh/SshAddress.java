@@ -47,15 +47,22 @@ public record SshAddress(String login, int port, String path) {
 
   /** The arguments for ssh. */
   List<String> arguments() {
+    return arguments("intarsia --store '" + directory().replace("'", QUOTE) + "' serve-ssh");
+  }
+
+  /** The arguments with which ssh runs a shell command on the store's host. */
+  public List<String> arguments(String command) {
     List<String> words = new ArrayList<>(List.of("-T"));
     if (port != 0) {
       words.addAll(List.of("-p", Integer.toString(port)));
     }
-    String store = path.replaceFirst("^/~/", "./").replace("'", QUOTE);
-    words.addAll(
-        List.of(
-            "--", login.replaceAll("[\\[\\]]", ""), "intarsia --store '" + store + "' serve-ssh"));
+    words.addAll(List.of("--", login.replaceAll("[\\[\\]]", ""), command));
     return words;
+  }
+
+  /** The store's path, as the remote login names it. */
+  public String directory() {
+    return path.replaceFirst("^/~/", "./");
   }
 
   /** The store that a client's remote command names; null for any other command. */

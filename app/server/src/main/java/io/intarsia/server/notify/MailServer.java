@@ -28,7 +28,7 @@ public record MailServer(String host, String port, String user, boolean isTls) {
   }
 
   /** Adds the scheme to {@code [USER@]HOST[:PORT]}. */
-  static String withScheme(String text) {
+  public static String withScheme(String text) {
     return text.contains("://") ? text : (text.endsWith(TLS_PORT) ? "smtps://" : "smtp://") + text;
   }
 

@@ -17,7 +17,8 @@ import java.util.Set;
 public final class SafetyBackup {
   private SafetyBackup() {}
 
-  static String image(Library library, Vm vm) throws IOException {
+  /** The image for a VM's safety backups. It need not exist. */
+  public static String image(Library library, Vm vm) throws IOException {
     String stem = ImageName.plain(vm).replaceFirst("(.{120}).+", "$1");
     return ImageName.of(library, new Vm(vm.uuid(), stem + SafetyImage.SUFFIX));
   }

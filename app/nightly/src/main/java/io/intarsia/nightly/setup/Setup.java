@@ -1,0 +1,158 @@
+package io.intarsia.nightly.setup;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.NearestName;
+import io.intarsia.nightly.NightlyHost;
+import io.intarsia.nightly.StoreConnection;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsDraft;
+import io.intarsia.nightly.setup.SetupReport.Login;
+import io.intarsia.nightly.setup.SetupRequest.Setting;
+import io.intarsia.nightly.setup.SshDestination.HostKey;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.remote.ssh.SshAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out {@code nightly --set}. The whole request is checked before anything is written. */
+public record Setup(
+    SettingsDraft draft,
+    SetupRequest request,
+    Function<NightlySettings, NightlyHost> hosts,
+    Consumer<String> warnings) {
+
+  public SetupReport run() throws IOException {
+    for (Setting each : request.settings()) {
+      if (each.vm() == null && each.key() != Key.SMTP) {
+        draft.set(null, each.key(), each.values());
+      }
+    }
+    MailSetup mail = new MailSetup(draft, request);
+    mail.prepare();
+    StoreSetup store = new StoreSetup(draft, request, warnings);
+    boolean createsStore = store.prepare();
+    setForVms();
+    draft.check();
+    NightlySettings settings = draft.settings();
+    List<String> timerChanges = Schedule.of(settings).changes(request);
+    List<SshDestination> destinations = sshDestinations(settings);
+    Map<SshDestination, HostKey> hostKeys = confirmedHostKeys(destinations);
+
+    List<String> changed = new ArrayList<>(draft.changed());
+    for (Map.Entry<SshDestination, HostKey> each : hostKeys.entrySet()) {
+      each.getKey().accept(each.getValue());
+      changed.add(SetupRequest.HOST_KEY);
+    }
+    String recoveryKey = createsStore ? store.create() : null;
+    if (mail.savePassword()) {
+      changed.add(SetupRequest.SMTP_PASSWORD);
+    }
+    draft.save();
+    String timerError = setTimer(timerChanges, changed);
+    return new SetupReport(
+        changed,
+        createsStore ? settings.get(Key.STORE) : null,
+        recoveryKey,
+        destinations.stream().map(Login::prepare).toList(),
+        timerError);
+  }
+
+  /** Settings can be removed for any name, but a table for an unknown VM would fail the job. */
+  private void setForVms() throws IOException {
+    List<Setting> wanted = request.settings().stream().filter(each -> each.vm() != null).toList();
+    List<Vm> known = wanted.isEmpty() ? List.of() : knownVms(draft.settings());
+    List<String> names = known.stream().map(Vm::name).toList();
+    for (Setting each : wanted) {
+      String word = Objects.requireNonNull(each.vm());
+      Vm vm = known.stream().filter(it -> it.is(word)).findFirst().orElse(new Vm("", word));
+      boolean isShared = names.indexOf(vm.name()) != names.lastIndexOf(vm.name());
+      boolean hadTable = draft.hasTable(vm);
+      draft.set(isShared ? new Vm(vm.uuid(), word) : vm, each.key(), each.values());
+      if (!known.contains(vm) && !hadTable && draft.hasTable(vm)) {
+        throw new LibraryException(
+            "there is no VM '" + word + "'" + NearestName.question(word, names));
+      }
+    }
+  }
+
+  private List<Vm> knownVms(NightlySettings settings) {
+    NightlyHost host = hosts.apply(settings);
+    List<Vm> own = List.of();
+    try {
+      own = host.vms();
+    } catch (IOException e) {
+      warnings.accept(Failure.of(e).message());
+    }
+    try (StoreConnection store =
+        new StoreConnection(host, settings.get(Key.STORE), JobStatus.STORE_TIMEOUT)) {
+      return Vm.known(own, store.call(library -> library.backups().list()));
+    } catch (IOException e) {
+      return own; // the store may be new
+    }
+  }
+
+  private static List<SshDestination> sshDestinations(NightlySettings settings) throws IOException {
+    List<SshDestination> destinations = new ArrayList<>();
+    for (String url : settings.destinations(Key.PUSH)) {
+      SshAddress address = SshAddress.parse(url);
+      if (address != null) {
+        destinations.add(new SshDestination(address, settings.environment()));
+      }
+    }
+    return destinations;
+  }
+
+  /** The unknown host keys that have the fingerprints in the request. */
+  private Map<SshDestination, HostKey> confirmedHostKeys(List<SshDestination> destinations)
+      throws IOException {
+    List<String> wanted = request.list(SetupRequest.HOST_KEY);
+    Map<SshDestination, HostKey> keys = new HashMap<>();
+    for (SshDestination each : destinations) {
+      try {
+        HostKey key = wanted.isEmpty() ? null : each.unknownHostKey();
+        if (key != null && wanted.contains(key.fingerprint())) {
+          keys.put(each, key);
+        }
+      } catch (IOException e) {
+        warnings.accept(each.address() + ": " + Failure.of(e).message());
+      }
+    }
+    for (String fingerprint : wanted) {
+      if (keys.values().stream().noneMatch(key -> key.fingerprint().equals(fingerprint))) {
+        throw new LibraryException(
+            "nothing was changed, because no SSH destination has presented a new host key with the fingerprint "
+                + fingerprint);
+      }
+    }
+    return keys;
+  }
+
+  /**
+   * The timer comes last, because it may start the job at once. An error is returned, not thrown,
+   * so that a new recovery key is still shown.
+   */
+  private @Nullable String setTimer(List<String> wanted, List<String> changed) {
+    try {
+      for (String name : wanted) {
+        if (name.equals(SetupRequest.TIME)) {
+          Schedule.setTime(request.text(name));
+        } else {
+          Schedule.enable(request.isTrue(name));
+        }
+        changed.add(name);
+      }
+      return null;
+    } catch (IOException e) {
+      return "the settings were saved, but the timer was not set up: " + Failure.of(e).message();
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.intarsia.nightly.setup;
+
+import io.intarsia.command.terminal.KeyInput;
+import io.intarsia.command.terminal.Streams;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.mirror.LocalDisks;
+import io.intarsia.mirror.Remote;
+import io.intarsia.nightly.HostMemory;
+import io.intarsia.nightly.settings.EditedFile;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsDraft;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreOptions;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the job's store, or checks that an existing one suits the settings. */
+record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> warnings) {
+  private static final int KEY_BYTES = 32;
+
+  /** Whether the store is a directory that has yet to be created, rather than to be mounted. */
+  static boolean isNew(NightlySettings settings) throws IOException {
+    return isDirectory(settings)
+        && !Store.exists(path(settings))
+        && new HostMemory(settings).storeId().isEmpty();
+  }
+
+  private static boolean isDirectory(NightlySettings settings) {
+    return !settings.hasRemoteStore()
+        && !settings.get(Key.STORE).endsWith(".toml")
+        && !Files.isRegularFile(path(settings));
+  }
+
+  private static Path path(NightlySettings settings) {
+    return Path.of(settings.get(Key.STORE));
+  }
+
+  private static KeyInput key(NightlySettings settings) {
+    return new KeyInput(
+        settings.isOn(Key.KEY_FILE) ? Path.of(settings.get(Key.KEY_FILE)) : null,
+        Streams.silent(OutputStream.nullOutputStream(), settings.environment()));
+  }
+
+  /** Changes and checks the draft. Returns whether the store is to be created. */
+  boolean prepare() throws IOException {
+    NightlySettings settings = draft.settings();
+    boolean encrypts = request.isTrue(SetupRequest.ENCRYPT);
+    boolean isChosen = encrypts || draft.hasChanged(Key.STORE) || draft.hasChanged(Key.KEY_FILE);
+    if (!isDirectory(settings)) {
+      if (encrypts || settings.isOn(Key.MIRROR)) {
+        throw new LibraryException(
+            (encrypts ? "encrypt" : "mirror") + " requires a store that is a local directory");
+      }
+      return false;
+    }
+    boolean isNeeded =
+        isChosen || request.has(Key.STORE.text()) || request.isTrue(SetupRequest.TIMER);
+    boolean creates = isNeeded && isNew(settings);
+    if (creates && settings.isOn(Key.BEFORE_JOB)) {
+      if (isChosen) {
+        throw new LibraryException(
+            "before-job may mount a disk for %s; mount it, create the store with 'intarsia init', and try again"
+                .formatted(path(settings)));
+      }
+      return false;
+    }
+    if (creates) {
+      requireMounted(path(settings));
+      if (encrypts && !key(settings).isConfigured()) {
+        draft.set(Key.KEY_FILE, draft.path().resolveSibling("backup.key").toString());
+      }
+    } else if (isChosen) {
+      checkExisting(settings, encrypts);
+    }
+    if (draft.hasChanged(Key.MIRROR)
+        && !key(draft.settings()).isConfigured()
+        && !settings.destinations(Key.MIRROR).stream().allMatch(Remote::isLocal)) {
+      warnings.accept(
+          "the store is not encrypted, so the mirror's provider can read the backups, unless it is an rclone crypt remote");
+    }
+    return creates;
+  }
+
+  private static void requireMounted(Path store) throws IOException {
+    Path point = new LocalDisks(List.of(store)).unusedMountPoint(Path.of("/etc/fstab"));
+    if (point != null) {
+      throw new LibraryException(
+          "cannot create the store %s, because %s is not mounted".formatted(store, point));
+    }
+  }
+
+  private static void checkExisting(NightlySettings settings, boolean encrypts) throws IOException {
+    Path store = path(settings);
+    if (!Store.exists(store)) {
+      throw new LibraryException(
+          "this host has backed up to %s, but the store is missing; mount its disk, or choose another directory"
+              .formatted(store));
+    }
+    boolean isEncrypted = Store.header(StoreLocation.of(store)).isEncrypted();
+    if (encrypts && !isEncrypted) {
+      throw new LibraryException(
+          "the store %s exists, and cannot be encrypted in place; choose another directory"
+              .formatted(store));
+    }
+    if (isEncrypted && !key(settings).isConfigured()) {
+      throw new LibraryException(
+          "the store %s is encrypted; set key-file to a file with its key".formatted(store));
+    }
+    try (Library library = Libraries.open(store, key(settings))) {
+      library.list();
+    }
+  }
+
+  /** Returns the recovery key; null unless the settings have a key. */
+  @Nullable String create() throws IOException {
+    NightlySettings settings = draft.settings();
+    if (!key(settings).isConfigured()) {
+      Libraries.create(path(settings), StoreOptions.DEFAULT).close();
+      return null;
+    }
+    Path keyFile = Path.of(settings.get(Key.KEY_FILE));
+    if (request.isTrue(SetupRequest.ENCRYPT)
+        && settings.isOn(Key.KEY_FILE)
+        && Files.notExists(keyFile)) {
+      byte[] key = new byte[KEY_BYTES];
+      new SecureRandom().nextBytes(key);
+      new EditedFile(keyFile).save(HexFormat.of().formatHex(key) + "\n", EditedFile.PRIVATE);
+    }
+    Libraries.Encrypted created =
+        Libraries.createEncrypted(path(settings), StoreOptions.DEFAULT, key(settings).newSecret());
+    created.library().close();
+    return created.recoveryKey();
+  }
+}
