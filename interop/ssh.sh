@@ -70,6 +70,25 @@ refused "does not permit" --store "$vault" gc
 refused "does not permit" --store "$vault" rename small other
 refused "restricted to the store" --store "$host$far" list
 
+echo "nightly --test"
+tested() { # STATUS TEXT [SETTING]
+  printf "connect = 'test:///default'\npush = '%s'\n%s\n" "$vault" "${3-}" >nightly.toml
+  "$program" nightly --config nightly.toml --test --json >checks || true
+  jq -e --arg status "$1" --arg text "$2" \
+    '.[] | select(.check | startswith("push")) | .status == $status and (.remedy // "" | contains($text))' checks >/dev/null ||
+    fail "$*: $(cat checks)"
+}
+await far_side_is_gone
+find vault | sort >before
+tested ok ""
+await far_side_is_gone
+find vault | sort | diff before -
+tested failed "remove the push-keep settings" "push-keep-daily = 7"
+INTARSIA_SSH_COMMAND="ssh -F none -i $work/restricted -o UserKnownHostsFile=/dev/null" tested failed "accept the host key"
+use host
+tested failed authorized_keys
+use restricted
+
 echo "A push that is cut"
 head -c 200M /dev/urandom >large.raw
 "$program" -q checkin large.raw large

@@ -21,7 +21,7 @@
 @elseif(job != null)
 <dt>Nightly job</dt><dd><a href="${PageUrl.of("nightly", job.id()).toString()}">The last run</a> did not include this VM</dd>
 @endif
-<dt>Verified</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), isLong = true)</dd>
+<dt>Verified</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), sampledBy = job, isLong = true)</dd>
 <dt>Boot test</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED), isLong = true)</dd>
 <dt>Off-site copy</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), isLong = true)</dd>
 <dt>Verified off-site</dt><dd>@template.backup-check(check = vm.offsiteVerified(), isLong = true, hasVersion = false)</dd>

@@ -38,7 +38,7 @@
 <td class="nowrap wide" data-label="last good">@if(vm.lastGood() != null)<a href="${PageUrl.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}#restore">${Shown.time(vm.lastGood().time().toString())}</a>@else<span class="muted">none</span>@endif
 !{String retention = NightlyRun.retention(nightly, vm);}
 @if(retention != null)<div class="warning">keeps ${Shown.name(retention)}</div>@endif</td>
-<td data-label="verified">@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED))</td>
+<td data-label="verified">@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), sampledBy = NightlyRun.of(nightly, vm))</td>
 <td data-label="boot test">@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED))</td>
 <td data-label="off-site">@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE))
 @if(vm.offsiteVerified() != null)<div class="warning" title="Verified in the off-site store">@template.backup-check(check = vm.offsiteVerified()) verified</div>@endif</td>

@@ -14,7 +14,8 @@
 !{var mail = settings.mail(); var relay = mail == null ? MailServer.NONE : MailServer.of(mail);}
 @template.layout(frame = frame, content = @`
 @if(!error.isEmpty())<p class="problem" role="alert">Nothing was saved: ${error}. If you entered a password, enter it again.</p>@endif
-<p>The server can send the alerts on the <a href="${PageUrl.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) No recipient is configured yet.@endif</p>
+<p>The server can send the alerts on the <a href="${PageUrl.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) No recipient is configured for them yet.@endif</p>
+<p class="muted">The nightly job sends its own result to the recipients in its host's <code>nightly.toml</code>. Test those there with <code>intarsia nightly --test</code>.</p>
 @if(!channels.isEmpty())
 <table class="cards">
 <thead><tr><th scope="col">Channel</th><th scope="col">Recipient</th><th scope="col">Last message</th></tr></thead>

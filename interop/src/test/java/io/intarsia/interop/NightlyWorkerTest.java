@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,47 @@ class NightlyWorkerTest {
       assertThat(night.status()).as(night.err()).isEqualTo(3);
       assertThat(new String(night.out(), StandardCharsets.UTF_8))
           .containsSubsequence("a@2", "in full: a@1 is damaged");
+    }
+  }
+
+  @Test
+  void reportsProgressAndLeavesNoJobWhenCancelled() throws Exception {
+    Cli cli = Cli.create(work.resolve("store"));
+    Path settings =
+        Files.writeString(
+            work.resolve("nightly.toml"),
+            "verify = false\nlimit-rate = '500KB'\npost-command = 'echo $INTARSIA_VM=$INTARSIA_RESULT'");
+    Path disk = work.resolve("a.raw");
+    Tool.run("truncate", "-s", "64M", disk);
+    try (Libvirt libvirt = Libvirt.start()) {
+      libvirt.define("a", disk);
+      libvirt.virsh("start", "--paused", "a");
+      libvirt.write("a", 0, 1, 0, 64 << 20);
+      Cli.Running running =
+          cli.start(libvirt.environment(), "nightly", "--config", settings, "--progress=json");
+      while (!cli.json("backups", "--runs").toString().matches(".*\"message\":\"\\d+% \\(.*")) {
+        assertThat(running.process().waitFor(1, TimeUnit.SECONDS))
+            .as(Files.readString(running.err()))
+            .isFalse();
+      }
+      running.process().destroy();
+      assertThat(Cli.end(running).err())
+          .containsSubsequence(
+              "shares a disk with the VM a",
+              "\"vm\":\"a\"",
+              "\"totalBytes\":67108864",
+              "a=failed",
+              "\"type\":\"error\"");
+      assertThat(libvirt.tryVirsh("backup-dumpxml", "a").text()).contains("no domain backup job");
+
+      Files.writeString(settings, "");
+      Cli.Outcome retry =
+          Cli.end(cli.start(libvirt.environment(), "nightly", "--config", settings, "-q", "a"));
+      assertThat(retry.status()).as(retry.err()).isZero();
+      assertThat(retry.out()).isEmpty();
+      assertThat(retry.err()).isEmpty();
+      cli.good("checkout", "a", work.resolve("back.raw"));
+      Tool.run("cmp", disk, work.resolve("back.raw"));
     }
   }
 

@@ -79,7 +79,8 @@ final class TrainingNight {
     LocalHost host = new LocalHost(settings, new Intarsia(streams), null);
     System.setProperty(LAUNCHER, mockWorker);
     try {
-      return new NightlyJob(settings, host, new JobOutput(_ -> {}, streams.err()::println))
+      return new NightlyJob(
+              settings, host, new JobOutput(_ -> {}, streams.err()::println, (_, _) -> {}))
           .run()
           .status();
     } finally {

@@ -263,6 +263,7 @@ class JsonDocumentsTest {
         "store = '%s/.intarsia'\nverify = false\nconnect = 'test:///default'\nskip = true\ngc = 2";
     String settings = Files.writeString(home.resolve("nightly.toml"), toml.formatted(home)) + "";
     run("nightly --dry-run", 1, "nightly", "--config", settings, "--dry-run");
+    run("nightly --test", 1, "nightly", "--config", settings, "--test");
     run("nightly", 1, "nightly", "--config", settings);
     run("backups --runs", 0, "backups", "--runs");
     run("backups --run", 0, "backups", "--run", "latest");

@@ -1,6 +1,8 @@
 package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.backup.take.Vm;
@@ -12,6 +14,8 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.JobLock;
+import io.intarsia.nightly.JobOutput;
+import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.NightlyJob.Result;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.store.StoreLocation;
@@ -29,6 +33,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,13 +105,65 @@ class NightlyJobTest {
     assertThat(versions("db")).containsExactly(1, 2);
     assertThat(versions("web")).containsExactly(2);
     assertThat(Run.good(home, "backups").text())
-        .containsSubsequence("db", "good", "2 last", "web", "good", "1 last", "kvm1", "succeeded");
+        .containsSubsequence(
+            "db", "good", "5% of store", "2 last", "web", "good", "1 last", "kvm1", "succeeded");
     assertThat(Run.good(home, "backups", "--run", "latest").text())
         .containsSubsequence(
             "vm.db.keep-last", "verify: ok", "backup web: ok", "web@1", "pushed web@2", "gc: ok")
         .doesNotContain("sesame");
     assertThat(Run.json(home, "backups", "--runs")).hasSize(2);
     Run.good(home, "undelete", "web@1");
+  }
+
+  private Result runOnly(String toml, String... vms) throws IOException {
+    NightlySettings settings = settings(toml);
+    JobOutput output = new JobOutput(host.log::add, host.log::add, (_, _) -> {});
+    return new NightlyJob(settings, host.with(settings), output, List.of(vms)).run();
+  }
+
+  @Test
+  void backsUpNamedVmsWithoutReplacingTheJobsResult() throws IOException {
+    runJob("after-job = 'false'");
+    String runs = Run.json(home, "backups", "--runs").toString();
+    String toml =
+        """
+        keep-last = 1
+        gc = true
+        ping = 'http://127.0.0.1:1/never'
+        pre-command = 'echo pre $INTARSIA_VM'
+        after-job = 'echo after $INTARSIA_RUN'
+        [vm.web]
+        skip = true
+        """;
+    assertThat(runOnly(toml, DB).run().steps())
+        .map(NightlyStep::name)
+        .containsExactly("settings", "store", "list VMs", "backup db", "after-job");
+    assertThat(host.log).containsSubsequence("pre db", "after partial");
+    assertThat(runOnly(toml, "web").status()).isZero();
+    assertThat(runOnly(toml, "db", "wbe").status()).isOne();
+    assertThat(versions("db")).containsExactly(2);
+    assertThat(versions("web")).containsExactly(1, 2);
+    assertThat(Run.json(home, "backups", "--runs")).hasToString(runs);
+  }
+
+  @Test
+  void theWholeJobWaitsOnlyForAPartialRun() throws IOException {
+    String store = store().toString();
+    Map<String, String> environment = Map.of("HOME", home.toString());
+    JobLock partial =
+        Objects.requireNonNull(JobLock.tryLock(store, environment, true, () -> false));
+    partial.markRunning(List.of());
+    assertThat(JobLock.tryLock(store, environment)).isNull();
+    BooleanSupplier endPartialRun =
+        () -> {
+          assertThatCode(partial::close).doesNotThrowAnyException();
+          return true;
+        };
+    try (JobLock whole = JobLock.tryLock(store, environment, false, endPartialRun)) {
+      assertThat(Objects.requireNonNull(whole).wasPartial()).isTrue();
+      assertThat(JobLock.tryLock(store, environment, true, () -> fail("waited"))).isNull();
+      assertThat(JobLock.tryLock(store, environment, false, () -> fail("waited"))).isNull();
+    }
   }
 
   @Test

@@ -97,6 +97,7 @@ public final class DryRun {
       List<Vm> vms = host.vms();
       SettingsCheck check = new SettingsCheck(settings, host, store);
       check.run(vms);
+      check.warnOfSharedDisk(vms, warnings::add);
       if (hasStore) {
         check.respectOtherJobs(vms, false);
         new RecentBackups(settings, host, store, vms).find(List.of()).forEach(this::report);

@@ -20,7 +20,8 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
    */
   void open(Step step, boolean mayCreate) throws IOException {
     if (mayCreate && isYetToBeCreated()) {
-      create(step);
+      requireNoKey();
+      new StepCommands(settings, host).require(step, List.of("init"));
     }
     String id = check();
     try {
@@ -47,7 +48,8 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
     return true;
   }
 
-  private void create(Step step) throws IOException {
+  /** The job creates only unencrypted stores. */
+  void requireNoKey() throws LibraryException {
     if (settings.isOn(Key.KEY_FILE)
         || !settings.environment().getOrDefault("INTARSIA_KEY_COMMAND", "").isEmpty()) {
       throw new LibraryException(
@@ -55,7 +57,6 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
               + settings.get(Key.STORE)
               + "; create one with 'intarsia init --encrypt'");
     }
-    new StepCommands(settings, host).require(step, List.of("init"));
   }
 
   /** Returns the store's ID, or fails if the store is new to this host and another was here. */

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +20,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobLock implements AutoCloseable {
   private static final String RUNNING = "running";
+  private static final String PARTIAL = "partial";
+
+  /** Locked by the whole job, even while it waits for a partial run. */
+  private static final int JOB_BYTE = 0;
+
+  /** Locked by the run that is at work. */
+  private static final int WORK_BYTE = 1;
 
   /** Unlike a channel, it is not closed when a thread is interrupted. */
   private final RandomAccessFile file;
 
-  private JobLock(RandomAccessFile file) {
+  private final boolean isPartial;
+
+  private JobLock(RandomAccessFile file, boolean isPartial) {
+    this.isPartial = isPartial;
     this.file = file;
   }
 
   /** Returns null if another job holds the lock. */
   public static @Nullable JobLock tryLock(String store, Map<String, String> environment)
+      throws IOException {
+    return tryLock(store, environment, false, () -> false);
+  }
+
+  /**
+   * @param isPartial whether the run backs up only some VMs
+   * @param pause is called while a partial run holds the lock, and returns whether to try again
+   */
+  public static @Nullable JobLock tryLock(
+      String store, Map<String, String> environment, boolean isPartial, BooleanSupplier pause)
       throws IOException {
     Path directory =
         Files.isWritable(Path.of("/run"))
@@ -40,17 +61,33 @@ public final class JobLock implements AutoCloseable {
     try {
       // Anyone who can read the file can lock it.
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-      if (file.getChannel().tryLock() != null) {
-        return new JobLock(file);
+      if (isPartial || tryLockByte(file, JOB_BYTE)) {
+        do {
+          if (tryLockByte(file, WORK_BYTE)) {
+            return new JobLock(file, isPartial);
+          }
+        } while (!isPartial && pause.getAsBoolean());
       }
-    } catch (OverlappingFileLockException e) {
-      // Another thread holds it.
     } catch (IOException e) {
       file.close();
       throw e;
     }
     file.close();
     return null;
+  }
+
+  private static boolean tryLockByte(RandomAccessFile file, int position) throws IOException {
+    try {
+      return file.getChannel().tryLock(position, 1, false) != null;
+    } catch (OverlappingFileLockException e) {
+      return false; // another thread holds it
+    }
+  }
+
+  /** Whether the {@link #leftovers} are those of a partial run. */
+  public synchronized boolean wasPartial() throws IOException {
+    file.seek(0);
+    return PARTIAL.equals(file.readLine());
   }
 
   /** The VMs that a killed job was working on; null if the last job ended in order. */
@@ -70,7 +107,7 @@ public final class JobLock implements AutoCloseable {
 
   /** Marks the job as unfinished until {@link #markEnded}. */
   public void markRunning(List<Vm> active) {
-    StringBuilder text = new StringBuilder(RUNNING + "\n");
+    StringBuilder text = new StringBuilder((isPartial ? PARTIAL : RUNNING) + "\n");
     active.forEach(vm -> text.append(vm.uuid()).append(' ').append(vm.name()).append('\n'));
     write(text.toString());
   }

@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.Budget;
 import io.intarsia.command.Intarsia;
@@ -80,6 +81,14 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
+  public @Nullable String sharedDisk(List<Vm> vms) {
+    List<Vm> included = vms.stream().filter(vm -> !settings.isOn(Key.SKIP, vm)).toList();
+    return settings.hasRemoteStore()
+        ? null
+        : SharedDisk.warning(virsh(), Path.of(settings.get(Key.STORE)), included);
+  }
+
+  @Override
   public Library openStore() throws IOException {
     String store = settings.get(Key.STORE);
     ServerAddress server = ServerAddress.parse(store);
@@ -126,6 +135,7 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   private Map<String, String> environment() {
     Map<String, String> environment = settings.environment();
     environment.put(ProgressTicks.VARIABLE, "1");
+    environment.putIfAbsent("SSH_AUTH_SOCK", ""); // or a test would inherit the caller's agent
     return environment;
   }
 

@@ -32,6 +32,11 @@ public interface NightlyHost {
   /** The target names of a VM's disks, such as {@code vda}. */
   List<String> diskTargets(Vm vm) throws IOException;
 
+  /** A warning if the store shares a disk with one of these VMs, or null. */
+  default @Nullable String sharedDisk(List<Vm> vms) {
+    return null;
+  }
+
   Library openStore() throws IOException;
 
   /**

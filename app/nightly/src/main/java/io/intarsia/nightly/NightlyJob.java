@@ -4,9 +4,12 @@ import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyRun.State;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.NearestName;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.SupervisedProcess;
 import io.intarsia.nightly.settings.Key;
@@ -38,6 +41,9 @@ public final class NightlyJob {
   /** For a store that the job's own commands may not have made available yet, or any more. */
   private static final Duration ABSENT_STORE_TIMEOUT = Duration.ofSeconds(30);
 
+  /** How often changing progress is recorded. */
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+
   /** The job's result, and its exit status. */
   public record Result(NightlyRun run, int status) {}
 
@@ -52,14 +58,32 @@ public final class NightlyJob {
   private final JobOutput output;
   private final RunRecorder recorder;
   private final Notifier notifier;
+  private final @Nullable List<String> selection;
   private volatile boolean isStoreOpen;
 
   public NightlyJob(NightlySettings settings, NightlyHost host, JobOutput output) {
+    this(settings, host, output, null);
+  }
+
+  /**
+   * @param selection null for the whole job; otherwise the names or UUIDs of the VMs for a partial
+   *     run, which has only the hooks and these backups, and is neither recorded nor notified
+   */
+  public NightlyJob(
+      NightlySettings settings,
+      NightlyHost host,
+      JobOutput output,
+      @Nullable List<String> selection) {
+    this.selection = selection;
     this.settings = settings;
     this.host = host;
     this.output = output;
-    this.recorder = new RunRecorder(settings, host, output);
+    this.recorder = new RunRecorder(settings, host, output, isPartial());
     this.notifier = new Notifier(settings);
+  }
+
+  private boolean isPartial() {
+    return selection != null;
   }
 
   public Result run() {
@@ -138,9 +162,16 @@ public final class NightlyJob {
 
   private void beat(StoreConnection store) {
     try {
-      while (true) {
-        Thread.sleep(NightlyRun.HEARTBEAT);
-        if (isStoreOpen) {
+      List<String> recorded = List.of();
+      for (long tick = 1; ; tick++) {
+        Thread.sleep(PROGRESS_INTERVAL);
+        if (tick % NightlyRun.HEARTBEAT.dividedBy(PROGRESS_INTERVAL) != 0) {
+          List<String> progress = recorder.progress();
+          if (isStoreOpen && !progress.equals(recorded)) {
+            recorder.update(store);
+            recorded = progress;
+          }
+        } else if (isStoreOpen) {
           recorder.beat(store);
         } else if (recorder.wasRecorded()) {
           recordEarly();
@@ -162,11 +193,23 @@ public final class NightlyJob {
       recorder.update(store);
     }
     boolean isListed =
-        isStoreOpen && start(recorder.add("list VMs"), step -> listVms(step, store, vms));
+        isStoreOpen
+            && start(
+                recorder.add("list VMs"),
+                step -> {
+                  if (selection == null) {
+                    listVms(step, store, vms);
+                  } else {
+                    vms.addAll(select(selection, step, store));
+                  }
+                });
     check.run(this::reportSettings);
-    if (isStoreOpen) {
+    if (isPartial()) {
+      new VmSteps(vms, settings, host, store, recorder).run();
+    } else if (isStoreOpen) {
+      List<Vm> included = vms.stream().filter(vm -> !settings.isOn(Key.SKIP, vm)).toList();
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
-      VmSteps backups = new VmSteps(vms, settings, host, store, recorder);
+      VmSteps backups = new VmSteps(included, settings, host, store, recorder);
       Duration limit = settings.duration(Key.TIMEOUT, null);
       EarlyCopies early = new EarlyCopies(storeSteps.copies(isPrepared), limit, recorder);
       planned.add(() -> early.during(backups::run));
@@ -229,6 +272,7 @@ public final class NightlyJob {
       throws IOException {
     Map<String, String> environment = settings.environment();
     environment.put("INTARSIA_RESULT", result);
+    environment.put("INTARSIA_RUN", isPartial() ? "partial" : "full");
     new SupervisedProcess("the command", kind, settings.duration(Key.HOOK_TIMEOUT, null))
         .runShell(settings.get(key), environment, step::err);
   }
@@ -240,15 +284,36 @@ public final class NightlyJob {
     }
     for (Vm vm : vms) {
       if (settings.isOn(Key.SKIP, vm)) {
-        step.note(vm.name() + ": skipped, because the settings exclude it");
+        step.out(MessageLine.safe(vm.name() + ": skipped, because the settings exclude it"));
       }
     }
+    checkSettings(step, store, vms);
+    Map<String, Long> millis = durationsInStoppedRun(store);
+    vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
+  }
+
+  private List<Vm> select(List<String> words, Step step, StoreConnection store) throws IOException {
+    List<Vm> all = host.vms();
+    for (String word : words) {
+      if (all.stream().noneMatch(vm -> vm.is(word))) {
+        List<String> names = all.stream().map(Vm::name).toList();
+        throw new LibraryException(
+            "there is no VM '" + word + "'" + NearestName.question(word, names));
+      }
+    }
+    checkSettings(step, store, all);
+    return all.stream().filter(vm -> words.stream().anyMatch(vm::is)).toList();
+  }
+
+  private void checkSettings(Step step, StoreConnection store, List<Vm> vms) {
     new RecentBackups(settings, host, store, vms).rememberTransientVms(step);
     SettingsCheck check = new SettingsCheck(settings, host, store);
     check.run(vms);
-    check.respectOtherJobs(vms, recorder.wasRecorded() || !settings.hasRemoteStore());
-    Map<String, Long> millis = durationsInStoppedRun(store);
-    vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
+    check.respectOtherJobs(
+        vms, isPartial() || recorder.wasRecorded() || !settings.hasRemoteStore());
+    if (check.isFirstUse()) {
+      check.warnOfSharedDisk(vms, step::note);
+    }
   }
 
   /** A VM that used up the previous run's time goes last, so that the others get their turn. */
@@ -299,13 +364,15 @@ public final class NightlyJob {
    * @param store receives the steps that follow the end of the run; null to record nothing
    */
   private Result finish(List<String> warnings, @Nullable StoreConnection store) {
-    notifier.send(recorder, warnings);
+    if (!isPartial()) {
+      notifier.send(recorder, warnings);
+    }
     if (store != null && (notifier.isConfigured() || settings.isOn(Key.AFTER_JOB))) {
       recordIfReachable(store);
     }
     NightlyRun run = recorder.snapshot();
     if (run.state().isFailure()) {
-      output.note("the nightly job " + run.summary());
+      output.note((isPartial() ? "the backup " : "the nightly job ") + run.summary());
     }
     return new Result(run, recorder.exitStatus());
   }

@@ -12,9 +12,11 @@ import io.intarsia.server.notify.Mail;
 import io.intarsia.server.notify.Message;
 import io.intarsia.server.notify.Webhook;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -69,20 +71,65 @@ final class Notifier {
   void send(RunRecorder recorder, List<String> warnings) {
     NightlyRun run = recorder.snapshot();
     if (run.state().isFailure() || settings.get(Key.NOTIFY).equals("always")) {
-      Message message = Message.of(run, warnings);
+      Message message = Message.of(run, warnings, recorder.wasRecorded());
       if (settings.isOn(Key.WEBHOOK)) {
         Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
-        deliver(recorder.add("webhook"), _ -> webhook.send(message, outward));
+        recorder.add("webhook").run(withDeadline(_ -> webhook.send(message, outward)));
       }
       if (mail != null) {
         Mail channel = mail;
-        deliver(recorder.add("mail"), _ -> channel.send(message, outward));
+        recorder.add("mail").run(withDeadline(_ -> channel.send(message, outward)));
       }
     }
     String url = recorder.snapshot().state().isFailure() ? failureUrl() : settings.get(Key.PING);
     if (!url.isEmpty()) {
-      deliver(recorder.add("ping"), _ -> ping(new Webhook(url)));
+      recorder.add("ping").run(withDeadline(_ -> ping(new Webhook(url))));
     }
+  }
+
+  /** Sends a test message to each channel. Any ping would count as the result of a run. */
+  void test(Checklist checks) throws InterruptedIOException {
+    Message message = new Message(List.of(), null, Set.of());
+    if (mail != null) {
+      Mail channel = mail;
+      checks.run(
+          "mail",
+          "sent a test message to " + channel.target(),
+          _ ->
+              "check that the mail server "
+                  + channel.server()
+                  + " is running and accepts this sender and login, or change the setting 'smtp'",
+          withDeadline(_ -> channel.send(message, outward)));
+    }
+    if (settings.isOn(Key.WEBHOOK)) {
+      Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
+      checks.run(
+          "webhook",
+          "sent a test message to " + webhook.target(),
+          _ -> urlRemedy(Key.WEBHOOK),
+          withDeadline(_ -> webhook.send(message, outward)));
+    }
+    for (Key key : List.of(Key.PING, Key.PING_FAILURE)) {
+      if (settings.isOn(key)) {
+        Webhook monitor = new Webhook(settings.get(key));
+        checks.run(
+            key.text(),
+            "connected to " + monitor.target() + " without requesting the URL",
+            _ -> urlRemedy(key),
+            withDeadline(_ -> monitor.connect(outward)));
+      }
+    }
+    if (!isConfigured()) {
+      checks.add(
+          "notifications",
+          Checklist.Status.WARNING,
+          "nobody is notified if the job fails",
+          "set 'mail', 'webhook' or 'ping'");
+    }
+  }
+
+  private String urlRemedy(Key key) {
+    return "check the URL at " + settings.source(key) + ", and that this host can reach it";
   }
 
   /** Healthchecks and compatible services treat a request for URL/fail as a failure. */
@@ -108,8 +155,8 @@ final class Notifier {
   }
 
   /** Enforces an overall deadline, since a slow response never trips the connection's timeouts. */
-  private static void deliver(Step step, Step.Work work) {
-    step.run(_ -> {
+  private static Step.Work withDeadline(Step.Work work) {
+    return step -> {
       FutureTask<Boolean> sending =
           new FutureTask<>(() -> {
             work.run(step);
@@ -123,6 +170,6 @@ final class Notifier {
       } catch (TimeoutException | InterruptedException e) {
         throw new LibraryException("the recipient did not respond in time", e);
       }
-    });
+    };
   }
 }

@@ -16,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the steps of a run, and records them in the store. Thread-safe. */
@@ -27,12 +28,19 @@ final class RunRecorder {
   private final NightlySettings settings;
   private final String host;
   private final JobOutput output;
+  private final boolean isPartial;
+  private final List<NightlyRun.Setting> cockpit;
   private final @Nullable Instant next;
   private volatile State state = State.RUNNING;
   private volatile boolean wasRecorded;
   private volatile boolean hasFailed;
 
-  RunRecorder(NightlySettings settings, NightlyHost host, JobOutput output) {
+  /**
+   * @param isPartial such a run is never recorded, because it would replace the whole job's result
+   */
+  RunRecorder(NightlySettings settings, NightlyHost host, JobOutput output, boolean isPartial) {
+    this.isPartial = isPartial;
+    this.cockpit = CockpitPage.settings(host.name());
     this.settings = settings;
     this.host = host.name();
     boolean hasTimer = settings.job().equals(NightlyRun.DEFAULT_JOB) || SystemdTimer.isItsService();
@@ -71,8 +79,8 @@ final class RunRecorder {
             .toList();
     boolean hasFailure = all.stream().anyMatch(step -> step.outcome() == Outcome.FAILED);
     State result = now == State.SUCCEEDED && hasFailure ? State.FAILED : now;
-    return new NightlyRun(
-        id, host, process, started, now(), result, next, settings.inForce(false), all);
+    var inForce = Stream.concat(settings.inForce(false).stream(), cockpit.stream()).toList();
+    return new NightlyRun(id, host, process, started, now(), result, next, inForce, all);
   }
 
   /** 3 if any step has found damage, and 1 after any other failure. */
@@ -83,7 +91,19 @@ final class RunRecorder {
     return snapshot().state().isFailure() ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 
+  /** The progress of the running steps that report any. */
+  List<String> progress() {
+    return steps.stream()
+        .filter(step -> step.outcome() == Outcome.RUNNING)
+        .map(Step::message)
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
   void record(StoreConnection store) throws IOException {
+    if (isPartial) {
+      return;
+    }
     store.call(library -> {
       library.backups().recordRun(snapshot());
       return true;

@@ -1,11 +1,13 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Checks the settings against libvirt and the store. */
 record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection store) {
@@ -37,6 +39,22 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
       if (mustRead) {
         settings.addProblem("cannot read what other jobs keep: " + Failure.of(e).message());
       }
+    }
+  }
+
+  /** Whether the store has no VM backups yet. */
+  boolean isFirstUse() {
+    try {
+      return store.call(library -> library.backups().list()).isEmpty();
+    } catch (IOException e) {
+      return false; // the backups report that
+    }
+  }
+
+  void warnOfSharedDisk(List<Vm> vms, Consumer<String> warnings) {
+    String warning = store.hasTimedOut() ? null : host.sharedDisk(vms);
+    if (warning != null) {
+      warnings.accept(warning + "; " + SharedDisk.REMEDY);
     }
   }
 

@@ -5,6 +5,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
+import io.intarsia.nightly.worker.TaskProgress;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
@@ -27,6 +28,7 @@ final class Step {
   private Outcome outcome = Outcome.PENDING;
   private String message = "";
   private String lastError = "";
+  private String progress = "";
   private int status = ExitStatus.DONE;
   private long startNanos;
   private long millis;
@@ -44,6 +46,7 @@ final class Step {
       outcome = Outcome.RUNNING;
       startNanos = System.nanoTime();
     }
+    progress(new TaskProgress(name, 0, -1));
     try {
       work.run(this);
     } catch (IOException e) {
@@ -74,6 +77,13 @@ final class Step {
     append(line);
     synchronized (this) {
       lastError = line.startsWith(PREFIX) ? line.substring(PREFIX.length()) : lastError;
+    }
+  }
+
+  void progress(TaskProgress now) {
+    output.progress().accept(vm == null ? null : vm.name(), now);
+    synchronized (this) {
+      progress = now.text();
     }
   }
 
@@ -119,7 +129,7 @@ final class Step {
   }
 
   synchronized String message() {
-    return message;
+    return outcome == Outcome.RUNNING ? progress : message;
   }
 
   /** The exit status that this step calls for. */
@@ -134,7 +144,7 @@ final class Step {
         retention,
         outcome,
         outcome == Outcome.RUNNING ? elapsedMillis() : millis,
-        withoutSecrets.apply(message),
+        withoutSecrets.apply(message()),
         withoutSecrets.apply(log.toString()));
   }
 }

@@ -25,6 +25,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     return words;
   }
 
+  /** A skipped VM is backed up only on request, and the policy was not written for it. */
   BackupTask backup(Vm vm) {
     Tracking tracking = settings.isOn(Key.CHECKPOINT, vm) ? Tracking.CHECKPOINT : Tracking.NONE;
     RateLimit limit =
@@ -40,7 +41,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
         settings.isOn(Key.FREEZE, vm),
         limit.bytesPerSecond(),
         false,
-        settings.retention(vm));
+        settings.isOn(Key.SKIP, vm) ? Retention.NOTHING : settings.retention(vm));
   }
 
   List<String> push(String destination) {

@@ -89,6 +89,11 @@ public final class StoreConnection implements AutoCloseable {
     }
   }
 
+  /** Makes all later calls fail, without an attempt to open the store. */
+  void giveUp() {
+    unavailable = new LibraryException("the store is unavailable");
+  }
+
   /** Whether any call has exceeded the time limit. */
   boolean hasTimedOut() {
     return overdue != null;

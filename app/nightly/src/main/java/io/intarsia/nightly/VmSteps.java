@@ -39,7 +39,7 @@ final class VmSteps {
   private final List<Vm> active = new ArrayList<>();
   private final AtomicBoolean hasFoundDamage = new AtomicBoolean();
 
-  /** Plans a step for each VM that is not to be skipped. */
+  /** Plans a step for each VM. */
   VmSteps(
       List<Vm> vms,
       NightlySettings settings,
@@ -51,9 +51,8 @@ final class VmSteps {
     this.store = store;
     this.recorder = recorder;
     for (Vm vm : vms) {
-      if (!settings.isOn(Key.SKIP, vm)) {
-        steps.put(vm, recorder.add("backup " + vm.name(), vm, settings.retentionText(vm)));
-      }
+      String kept = settings.isOn(Key.SKIP, vm) ? "all" : settings.retentionText(vm);
+      steps.put(vm, recorder.add("backup " + vm.name(), vm, kept));
     }
   }
 
@@ -150,7 +149,9 @@ final class VmSteps {
     BackupOutcome outcome;
     try {
       hooks.before(vm);
-      outcome = worker.backUp(new StepCommands(settings, host).backup(vm), step::out, step::err);
+      outcome =
+          worker.backUp(
+              new StepCommands(settings, host).backup(vm), step::out, step::err, step::progress);
     } catch (IOException e) {
       outcome = BackupOutcome.failed(vm, host.name(), message(e));
     }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Brings a mirror up to date, while other commands use the store.
@@ -63,6 +64,25 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     }
   }
 
+  /**
+   * Fails if an update would refuse the destination, or could not write to it. It records nothing,
+   * and takes no lock that would make a concurrent update fail.
+   */
+  public void probe() throws IOException {
+    workspace.requireWritable();
+    LocalDisks.requireUnchangedName(workspace.directory());
+    Path scratch = workspace.directory().resolve("tmp/probe-" + UUID.randomUUID());
+    try {
+      Snapshot snapshot = Snapshot.take(workspace.store(), scratch.resolve("own"));
+      MirrorState state = examine(snapshot, scratch.resolve("theirs"));
+      new Ancestry(workspace.store(), state).require();
+      checkDisk(state.isMirror());
+      WriteProbe.run(remote, scratch);
+    } finally {
+      FileTrees.delete(scratch);
+    }
+  }
+
   private static LibraryException needsRepair(DamagedException damage) {
     return MirrorUpdate.needsRepair(damage.file(), String.valueOf(damage.getMessage()));
   }
@@ -96,15 +116,13 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
 
   private Updated update(Snapshot snapshot, List<String> sampledPacks, StatusKeeper status)
       throws IOException {
-    Path samples = scratch().resolve("theirs");
-    FileTrees.delete(samples);
-    DirectoryOwner.createDirectories(samples);
-    MirrorState before = new MirrorState(remote, snapshot, samples);
-    remote.disks().requireUnchangedNames();
-    remote.disks().requireNoLinks();
+    MirrorState before = examine(snapshot, scratch().resolve("theirs"));
     Ancestry ancestry = new Ancestry(workspace.store(), before);
     ancestry.require();
     checkDisk(before.isMirror());
+    if (before.isMirror()) {
+      known().add(remote.path());
+    }
     MirrorDamage damage = new MirrorDamage(workspace.store(), before, status.wasComplete());
     MirrorUpdate update = new MirrorUpdate(workspace, before, damage, progress);
     MirrorResult result = update.run(ancestry, status.damaged(), sampledPacks);
@@ -113,11 +131,19 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     return new Updated(update, result);
   }
 
+  private MirrorState examine(Snapshot snapshot, Path samples) throws IOException {
+    FileTrees.delete(samples);
+    DirectoryOwner.createDirectories(samples);
+    MirrorState state = new MirrorState(remote, snapshot, samples);
+    remote.disks().requireUnchangedNames();
+    remote.disks().requireNoLinks();
+    return state;
+  }
+
   /** An empty mount point looks like any other empty directory. */
   private void checkDisk(boolean isMirror) throws IOException {
     Path unmounted = remote.disks().unusedMountPoint(Path.of("/etc/fstab"));
     if (isMirror) {
-      known().add(remote.path());
       if (unmounted != null) {
         progress.note(
             "%s is in /etc/fstab but is not mounted, so the mirror %s is not on that disk"

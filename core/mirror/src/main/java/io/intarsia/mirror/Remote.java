@@ -272,6 +272,27 @@ public final class Remote {
     }
   }
 
+  /** The directories that a write here would create, innermost first. A bucket counts as one. */
+  List<String> missingDirectories() throws IOException {
+    List<String> missing = new ArrayList<>();
+    String directory = path;
+    while (!directory.isEmpty()
+        && !missing.contains(directory)
+        && rclone.run(command("lsf", List.of(), directory), Progress.none()).status()
+            == Rclone.DIRECTORY_NOT_FOUND) {
+      missing.add(directory);
+      directory = directory.replaceFirst("[^/:]+/*$", "");
+    }
+    return missing;
+  }
+
+  /** Removes those of the directories that exist and are empty. */
+  void removeIfEmpty(List<String> directories) throws IOException {
+    for (String directory : directories) {
+      rclone.run(command("rmdir", List.of("--retries=1"), directory), Progress.none());
+    }
+  }
+
   String at(String file) {
     return join(path, file);
   }

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code intarsia mirror}, which copies the store's files to an rclone remote, and back. */
 final class MirrorCommand extends LibraryCommand {
@@ -56,6 +57,11 @@ final class MirrorCommand extends LibraryCommand {
                       + " damaged, the exit status is 3.")
               .converters(Converters.percentage(100)));
   private final Argument<RateLimit> limit = rateOption("Transfer");
+  private final Argument<Boolean> probe =
+      flag(
+          OptionSpec.builder("--probe")
+              .hidden(true)
+              .description("Only check the destination, for 'nightly --test'."));
   private final long startNanos = System.nanoTime();
   private @Nullable MirrorResult restored;
 
@@ -166,9 +172,12 @@ final class MirrorCommand extends LibraryCommand {
     MirrorResult result;
     try (Workspace workspace =
         new Workspace(program.stores().storeDirectory(), program.stores().keys())) {
-      result =
-          new Mirror(workspace, remote(), startAgain.get(), program.progress())
-              .updateAndVerify(sample.orElse(0.0));
+      Mirror mirror = new Mirror(workspace, remote(), startAgain.get(), program.progress());
+      if (probe.get()) {
+        mirror.probe();
+        return ExitStatus.DONE;
+      }
+      result = mirror.updateAndVerify(sample.orElse(0.0));
     }
     if (!result.repaired().isEmpty()) {
       program.note(result.repairText() + "; check the storage of " + remote());

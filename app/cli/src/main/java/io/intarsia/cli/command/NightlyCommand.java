@@ -10,14 +10,17 @@ import io.intarsia.command.Subcommand;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.ProgressJson;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.nightly.Checklist;
 import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.HostMemory;
 import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.LocalHost;
 import io.intarsia.nightly.NightlyJob;
+import io.intarsia.nightly.Preflight;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
@@ -30,8 +33,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +47,11 @@ final class NightlyCommand extends Subcommand {
   private static final Path SETTINGS = Path.of(NightlyRun.DEFAULT_JOB);
   private static final Path VARIABLES = NightlySettings.VARIABLES;
 
+  private final Argument<List<String>> vms =
+      optionalParameters(
+          "VM",
+          "Back up only these VMs, by name or UUID, with their hooks and retention. The other steps and the"
+              + " notifications are left out, and this does not count as a run of the job.");
   private final Argument<Path> config =
       fileOption("--config", "Read the settings from FILE. Default: " + SETTINGS + ".");
   private final Argument<Path> envFile =
@@ -51,6 +64,11 @@ final class NightlyCommand extends Subcommand {
       flag(
           "--dry-run",
           "Print the settings in force, and what would be backed up and removed. Change nothing.");
+  private final Argument<Boolean> test =
+      flag(
+          "--test",
+          "Check the settings, the store, libvirt and each destination, and send a test notification. Make no"
+              + " backup, and run no hook.");
   private final Argument<Integer> jobs =
       option(
           "--jobs",
@@ -95,7 +113,8 @@ final class NightlyCommand extends Subcommand {
     examples(
         "sudo intarsia nightly --set store=/backup/intarsia --set timer=true",
         "sudo intarsia nightly --dry-run",
-        "sudo intarsia nightly --jobs 2",
+        "sudo intarsia nightly --test",
+        "sudo intarsia nightly db",
         "sudo intarsia nightly --config /etc/intarsia/weekly.toml");
   }
 
@@ -108,6 +127,12 @@ final class NightlyCommand extends Subcommand {
     refuseIf(
         newStore.get() && (dryRun.get() || cleanup.get()),
         "--new-store cannot be used with --dry-run or --cleanup");
+    refuseIf(
+        test.get() && (dryRun.get() || cleanup.get() || newStore.get()),
+        "--test cannot be used with --dry-run, --cleanup or --new-store");
+    refuseIf(
+        selection() != null && (test.get() || dryRun.get() || cleanup.get()),
+        "VMs cannot be named with --test, --dry-run or --cleanup");
     for (Path file : Stream.of(config, envFile).map(Argument::orNull).toList()) {
       refuseIf(file != null && Files.notExists(file), file + ": no such file");
     }
@@ -115,28 +140,83 @@ final class NightlyCommand extends Subcommand {
     try {
       selectStore(settings);
     } catch (IOException e) {
-      if (dryRun.get() || cleanup.get()) {
+      if (dryRun.get() || cleanup.get() || test.get()) {
         throw e;
       }
-      NightlyJob job = new NightlyJob(settings, host(settings, null), output());
+      NightlyJob job = new NightlyJob(settings, host(settings, null), output(), selection());
       return print(job.refuse(String.valueOf(e.getMessage())));
     }
     if (dryRun.get()) {
       return print(new DryRun(settings, host(settings, null)));
     }
     Signals.extendGracePeriod();
-    String store = settings.get(Key.STORE);
-    try (JobLock lock = JobLock.tryLock(store, settings.environment())) {
-      LocalHost host = host(settings, lock);
-      NightlyJob job = new NightlyJob(settings, host, output());
-      if (cleanup.get()) {
-        List<Vm> active = lock == null ? null : lock.leftovers();
-        if (lock != null && active != null) {
-          job.cleanUp(active, vm -> Leftovers.remove(host.virsh(), vm));
-          lock.markEnded();
-        }
-        return ExitStatus.DONE;
+    if (test.get()) {
+      return test(settings);
+    }
+    return cleanup.get() ? cleanUp(settings) : run(settings);
+  }
+
+  /** Null for the whole job. */
+  private @Nullable List<String> selection() {
+    return vms.get().isEmpty() ? null : vms.get();
+  }
+
+  private int test(NightlySettings settings) throws IOException {
+    if (!settings.isSet(Key.STEP_TIMEOUT)) {
+      settings.set(Key.STEP_TIMEOUT, "2m", "--test");
+    }
+    Checklist checks =
+        new Preflight(
+                settings,
+                host(settings, null),
+                check -> {
+                  if (program.streams().errIsTerminal()) {
+                    program.hint("testing " + check);
+                  }
+                })
+            .run();
+    printResult(checks::json, text -> checks.text(text, program.isQuiet()));
+    return checks.hasFailed() ? ExitStatus.FAILED : ExitStatus.DONE;
+  }
+
+  private int cleanUp(NightlySettings settings) throws IOException {
+    try (JobLock lock = JobLock.tryLock(settings.get(Key.STORE), settings.environment())) {
+      List<Vm> active = lock == null ? null : lock.leftovers();
+      if (lock != null && active != null) {
+        LocalHost host = host(settings, lock);
+        new NightlyJob(settings, host, output(), lock.wasPartial() ? List.of() : null)
+            .cleanUp(active, vm -> Leftovers.remove(host.virsh(), vm));
+        lock.markEnded();
       }
+      return ExitStatus.DONE;
+    }
+  }
+
+  /** The backup of one VM must not cost the others their night, so the whole job waits for it. */
+  private @Nullable JobLock lock(NightlySettings settings) throws IOException {
+    long maxSeconds = settings.duration(Key.TIMEOUT, null).toSeconds() / 4;
+    AtomicLong seconds = new AtomicLong();
+    return JobLock.tryLock(
+        settings.get(Key.STORE),
+        settings.environment(),
+        selection() != null,
+        () -> {
+          if (seconds.getAndIncrement() == 0) {
+            program.hint("waiting for a running 'intarsia nightly VM' to finish");
+          }
+          try {
+            Thread.sleep(Duration.ofSeconds(1));
+            return seconds.get() <= maxSeconds;
+          } catch (InterruptedException e) {
+            return false; // the job fails, and still notifies
+          }
+        });
+  }
+
+  private int run(NightlySettings settings) throws IOException {
+    String store = settings.get(Key.STORE);
+    try (JobLock lock = lock(settings)) {
+      NightlyJob job = new NightlyJob(settings, host(settings, lock), output(), selection());
       if (lock == null) {
         return print(job.refuse("another nightly job is still backing up to " + store));
       }
@@ -157,8 +237,11 @@ final class NightlyCommand extends Subcommand {
 
   private NightlySettings settings() {
     Path variables = envFile.isAbsent() && config.isAbsent() ? VARIABLES : envFile.orNull();
-    NightlySettings settings =
-        new NightlySettings(config.orElse(SETTINGS), variables, program.streams().environment());
+    Map<String, String> environment = new HashMap<>(program.streams().environment());
+    if (test.get() && config.isAbsent()) {
+      environment.remove("SSH_AUTH_SOCK"); // the service cannot use the caller's agent
+    }
+    NightlySettings settings = new NightlySettings(config.orElse(SETTINGS), variables, environment);
     if (program.stores().keyFile() != null) {
       settings.set(Key.KEY_FILE, program.stores().keyFile().toString(), "--key-file");
     }
@@ -176,7 +259,8 @@ final class NightlyCommand extends Subcommand {
 
   private int statusOrSet() throws IOException {
     refuseIf(
-        Stream.of(dryRun, cleanup, newStore).anyMatch(Argument::get)
+        Stream.of(dryRun, cleanup, newStore, test).anyMatch(Argument::get)
+            || selection() != null
             || !jobs.isAbsent()
             || (status.get() && !changes.get().isEmpty()),
         "--status and --set cannot be used with each other, or with the arguments for running the job");
@@ -240,11 +324,34 @@ final class NightlyCommand extends Subcommand {
             ? err
             : new PrintStream(program.streams().out(), true, StandardCharsets.UTF_8);
     Consumer<String> results = program.isQuiet() ? _ -> {} : out::println;
-    return new JobOutput(results, err::println);
+    if (!program.hasJsonProgress()) {
+      return new JobOutput(results, err::println, (_, _) -> {});
+    }
+    return new JobOutput(
+        program.json() ? program::hint : results,
+        this::relay,
+        (vm, now) -> program.progress().relay(vm, now.what(), now.doneBytes(), now.totalBytes()));
+  }
+
+  /** Lines without Intarsia's prefix are the output of hooks. */
+  private void relay(String line) {
+    String text = line.replaceFirst("^intarsia: ", "");
+    if (text.equals(line)) {
+      program.progress().inform(text);
+    } else {
+      program.note(text);
+    }
   }
 
   private int print(NightlyJob.Result result) throws IOException {
     printIfJson(json -> NightlyRunReport.json(json, result.run()));
+    if (program.hasJsonProgress() && result.status() != ExitStatus.DONE) {
+      new ProgressJson(program.streams().err())
+          .error(
+              result.run().failures().stream()
+                  .map(step -> step.name() + ": " + step.message())
+                  .collect(Collectors.joining("; ")));
+    }
     return result.status();
   }
 

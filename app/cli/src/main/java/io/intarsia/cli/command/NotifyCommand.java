@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 final class NotifyCommand extends LibraryCommand {
   private static final String OFF = "off";
+  private static final String NIGHTLY =
+      "The nightly job has its own recipients, in nightly.toml; test them with 'intarsia nightly --test'";
 
   private final Argument<String> webhook =
       option("--webhook", "URL|off", "POST each notification to this URL as JSON.");
@@ -60,7 +62,7 @@ final class NotifyCommand extends LibraryCommand {
         "Once a minute, 'intarsia serve' checks the backups, the free space, the cluster nodes and the results of"
             + " 'intarsia scan'. It also checks for corrupt data, and for images whose base image has a newer"
             + " version. The server sends one notification per problem.",
-        "Without options, the command shows the current settings.");
+        "Without options, the command shows the current settings. " + NIGHTLY + ".");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",
         "intarsia notify --mail ops@example.org --smtp smtp://mail.example.org --test",
@@ -81,7 +83,8 @@ final class NotifyCommand extends LibraryCommand {
     }
     if ((test.get() || send.get()) && notifications.settings().channels().isEmpty()) {
       throw new LibraryException(
-          "no recipient is configured; add --webhook URL, or --mail ADDRESS --smtp URL");
+          "no recipient is configured for the server's alerts; add --webhook URL, or --mail ADDRESS --smtp URL. "
+              + NIGHTLY);
     }
     List<State> tries = new ArrayList<>(test.get() ? notifications.test(Instant.now()) : List.of());
     tries.addAll(send.get() ? notifications.send(null, Instant.now()) : List.of());
@@ -145,6 +148,7 @@ final class NotifyCommand extends LibraryCommand {
   private static void text(TextOutput text, List<State> states) throws IOException {
     if (states.isEmpty()) {
       text.line("notifications are off; enable them with --webhook or --mail");
+      text.line(NIGHTLY);
     }
     for (State state : states) {
       text.line(

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
@@ -73,6 +74,7 @@ final class TransferCommand extends LibraryCommand {
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
+  private final Supplier<Boolean> probe;
   private final Supplier<Retention> retention;
   private final Supplier<Double> verifyPercent;
 
@@ -106,6 +108,14 @@ final class TransferCommand extends LibraryCommand {
             + " NAME[@V] with this option. With --backups, you can use the --keep options to remove old backups from"
             + " the destination. 'intarsia backups' on the source shows the status of the copies.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
+    probe =
+        isPush
+            ? flag(
+                    OptionSpec.builder("--probe")
+                        .hidden(true)
+                        .description("Only check the destination, for 'nightly --test'."))
+                ::get
+            : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     verifyPercent = isPush ? verifyOption() : () -> 0.0;
     synopsis("[NAME[@V]] STORE");
@@ -160,6 +170,7 @@ final class TransferCommand extends LibraryCommand {
         backups.get()
             ? "--backups cannot be used with --all or --as"
             : "the --keep options require --backups");
+    refuseIf(!backups.get() && probe.get(), "--probe requires --backups");
     refuseIf(!backups.get() && verifyPercent.get() > 0, "--verify requires --backups");
     refuseIf(
         words.get().size() != (all.get() || backups.get() ? 1 : 2),
@@ -192,6 +203,13 @@ final class TransferCommand extends LibraryCommand {
                 rate,
                 progress,
                 done);
+        if (probe.get()) {
+          copy.probe();
+          if (SshAddress.parse(store) != null && !retention.get().equals(Retention.NOTHING)) {
+            requireFullAccess(other);
+          }
+          return ExitStatus.DONE;
+        }
         status =
             switch (copy.run(retention.get(), verifyPercent.get())) {
               case DONE -> ExitStatus.DONE;
@@ -234,6 +252,17 @@ final class TransferCommand extends LibraryCommand {
     double seconds = (System.nanoTime() - start) / 1e9;
     printReport(json -> json(json, done, seconds), text -> text(text, done));
     return status;
+  }
+
+  /** An SSH key is either append-only or an administrator's. */
+  private static void requireFullAccess(Library destination) throws IOException {
+    try {
+      destination.settings();
+    } catch (NotAllowedException e) {
+      throw new LibraryException(
+          "the SSH key is append-only, so it cannot remove old backups; remove the push-keep settings, and apply retention on the other host",
+          e);
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.nightly.worker.ProcessSize;
+import io.intarsia.nightly.worker.TaskProgress;
 import io.intarsia.nightly.worker.WorkerReplies;
 import io.intarsia.remote.protocol.Wire;
 import java.io.ByteArrayOutputStream;
@@ -22,19 +23,27 @@ import org.jspecify.annotations.Nullable;
 /** {@code backup --worker}: runs the tasks that the nightly job sends to standard input. */
 final class WorkerLoop implements Progress {
   private static final long MAX_TASK_BYTES = 1 << 20;
+  private static final long REPORT_NANOS = 1_000_000_000L;
 
   private final BackupRunner runner;
-  private final Progress ticks;
+  private final Progress fallback;
   private final Supplier<@Nullable GcResult> gcIfDue;
   private final Wire job;
+  private String what = "";
+  private long doneBytes;
+  private long totalBytes = -1;
+  private long reportedNanos = System.nanoTime();
 
   /**
-   * @param ticks reports progress to the job
+   * @param fallback receives the messages that cannot be sent to the job
    */
   WorkerLoop(
-      BackupRunner runner, Streams streams, Progress ticks, Supplier<@Nullable GcResult> gcIfDue) {
+      BackupRunner runner,
+      Streams streams,
+      Progress fallback,
+      Supplier<@Nullable GcResult> gcIfDue) {
     this.runner = runner;
-    this.ticks = ticks;
+    this.fallback = fallback;
     this.gcIfDue = gcIfDue;
     this.job = new Wire(streams.in(), streams.out(), MAX_TASK_BYTES);
   }
@@ -56,7 +65,7 @@ final class WorkerLoop implements Progress {
   }
 
   private BackupOutcome backUp(BackupTask task) throws IOException {
-    BackupOutcome outcome = runner.run(task, () -> {}, this, this::note);
+    BackupOutcome outcome = runner.run(task, () -> {}, this, this::log);
     if (!runner.library().damages().isEmpty()) {
       outcome = outcome.withDamageFound();
     }
@@ -81,15 +90,43 @@ final class WorkerLoop implements Progress {
   }
 
   @Override
-  public void begin(String what, long totalBytes) {}
-
-  @Override
-  public void advance(long bytes) {
-    ticks.advance(bytes);
+  public synchronized void begin(String what, long totalBytes) {
+    this.what = what;
+    this.totalBytes = totalBytes;
+    doneBytes = 0;
+    report();
   }
 
   @Override
-  public void end() {}
+  public synchronized void advance(long bytes) {
+    doneBytes += bytes;
+    if (bytes > 0 && System.nanoTime() - reportedNanos > REPORT_NANOS) {
+      report();
+    }
+  }
+
+  @Override
+  public synchronized void end() {
+    report();
+  }
+
+  /** Each report also tells the job that this process is not hung. */
+  private void report() {
+    reportedNanos = System.nanoTime();
+    try {
+      send(WorkerReplies.PROGRESS, new TaskProgress(what, doneBytes, totalBytes));
+    } catch (IOException e) {
+      // The job has died, and its watchdog ends this process.
+    }
+  }
+
+  private void log(String text) {
+    try {
+      send(WorkerReplies.OUT, MessageLine.safe(text));
+    } catch (IOException e) {
+      fallback.note(text);
+    }
+  }
 
   /** On standard error, a line could arrive after the job has turned to the next VM. */
   @Override
@@ -97,7 +134,7 @@ final class WorkerLoop implements Progress {
     try {
       send(WorkerReplies.ERR, "intarsia: " + MessageLine.safe(text));
     } catch (IOException e) {
-      ticks.note(text);
+      fallback.note(text);
     }
   }
 }

@@ -2,10 +2,13 @@ package io.intarsia.cli.doctor;
 
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.take.SharedDisk;
+import io.intarsia.backup.take.Vm;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -62,6 +65,7 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
       for (Map.Entry<String, Probe> probe : probes.entrySet()) {
         findings.put(probe.getKey(), Scope.of(probe.getKey()).explain(probe.getValue().await()));
       }
+      warnOfSharedDisk(findings);
       if (!wantsBackups && isNotSetUpForBackups(findings, probes)) {
         NEEDED_ONLY_BY_BACKUPS.forEach(
             name -> findings.computeIfPresent(name, (_, finding) -> finding.atMostWarning()));
@@ -69,6 +73,35 @@ public record Doctor(Intarsia program, Virsh virsh, @Nullable Path scratch, Dura
       return findings;
     } finally {
       probes.values().forEach(Probe::stop);
+    }
+  }
+
+  private void warnOfSharedDisk(Map<String, Finding> findings) throws IOException {
+    Finding store = Objects.requireNonNull(findings.get("store"));
+    Finding.Status libvirt = Objects.requireNonNull(findings.get("libvirt")).status();
+    if (store.status() != Finding.Status.OK
+        || libvirt == Finding.Status.FAILED
+        || program.stores().server() != null) {
+      return;
+    }
+    Path directory = program.stores().storeDirectory();
+    Probe probe =
+        new Probe(
+            () -> {
+              String warning =
+                  Files.isDirectory(directory)
+                      ? SharedDisk.warning(virsh, directory, Vm.all(virsh))
+                      : null;
+              return warning == null
+                  ? store
+                  : Finding.warning(store.summary() + "; " + warning, SharedDisk.REMEDY);
+            },
+            timeout);
+    try {
+      Finding found = probe.await();
+      findings.put("store", found.status() == Finding.Status.WARNING ? found : store);
+    } finally {
+      probe.stop();
     }
   }
 

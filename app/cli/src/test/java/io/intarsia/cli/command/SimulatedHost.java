@@ -31,6 +31,7 @@ import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
+import io.intarsia.nightly.worker.TaskProgress;
 import io.intarsia.nightly.worker.WorkerReplies;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
@@ -98,7 +99,8 @@ public final class SimulatedHost implements VmHost {
 
   public NightlyJob job(NightlySettings settings) {
     log.clear();
-    return new NightlyJob(settings, with(settings), new JobOutput(log::add, log::add));
+    return new NightlyJob(
+        settings, with(settings), new JobOutput(log::add, log::add, (_, _) -> {}));
   }
 
   public NightlyHost with(NightlySettings settings) {
@@ -150,10 +152,14 @@ public final class SimulatedHost implements VmHost {
       public BackupWorker newWorker() {
         return new BackupWorker() {
           @Override
-          public BackupOutcome backUp(BackupTask task, Consumer<String> out, Consumer<String> err)
+          public BackupOutcome backUp(
+              BackupTask task,
+              Consumer<String> out,
+              Consumer<String> err,
+              Consumer<TaskProgress> progress)
               throws IOException {
             interceptor.before(List.of("backup", task.vm().uuid()));
-            WorkerReplies replies = new WorkerReplies(out, err);
+            WorkerReplies replies = new WorkerReplies(out, err, progress);
             Wire sent = work(List.of(task), settings.environment(), replies::standardError);
             for (String kind = sent.next(); kind != null; kind = sent.next()) {
               replies.receive(kind, sent);

@@ -78,7 +78,7 @@ public record BackupsReport(
         .left("TIME (UTC)", vm -> vm.lastGood() == null ? "-" : Times.text(vm.lastGood().time()))
         .left(
             "CONSISTENCY", vm -> MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")))
-        .left("VERIFIED", vm -> check(vm, Kind.VERIFIED))
+        .left("VERIFIED", this::verified)
         .left("BOOTED", vm -> check(vm, Kind.BOOTED))
         .left("OFF-SITE", BackupsReport::offsite)
         .left(
@@ -101,6 +101,13 @@ public record BackupsReport(
         text.line(MessageLine.of("warning: " + vm.vm() + ": " + warning));
       }
     }
+  }
+
+  private String verified(BackupStatus vm) {
+    NightlyRun run = NightlyRun.of(runs, vm);
+    return vm.check(Kind.VERIFIED) == null && run != null && run.hasVerifiedSample()
+        ? MessageLine.of(run.setting("verify") + " of store")
+        : check(vm, Kind.VERIFIED);
   }
 
   private static String offsite(BackupStatus vm) {

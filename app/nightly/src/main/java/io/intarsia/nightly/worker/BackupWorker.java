@@ -11,7 +11,8 @@ public interface BackupWorker extends AutoCloseable {
    * @param out receives the lines of the report, and {@code err} the warnings
    * @throws IOException if the worker has failed without an outcome
    */
-  BackupOutcome backUp(BackupTask task, Consumer<String> out, Consumer<String> err)
+  BackupOutcome backUp(
+      BackupTask task, Consumer<String> out, Consumer<String> err, Consumer<TaskProgress> progress)
       throws IOException;
 
   /** Releases the store. */

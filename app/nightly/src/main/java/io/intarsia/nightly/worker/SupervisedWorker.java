@@ -24,7 +24,7 @@ public final class SupervisedWorker implements BackupWorker {
   private final Duration timeout;
   private final String host;
   private @Nullable WorkerProcess process;
-  private volatile WorkerReplies replies = new WorkerReplies(_ -> {}, _ -> {});
+  private volatile WorkerReplies replies = new WorkerReplies(_ -> {}, _ -> {}, _ -> {});
 
   /**
    * @param timeout the longest time without progress
@@ -39,16 +39,17 @@ public final class SupervisedWorker implements BackupWorker {
   }
 
   @Override
-  public BackupOutcome backUp(BackupTask task, Consumer<String> out, Consumer<String> err)
+  public BackupOutcome backUp(
+      BackupTask task, Consumer<String> out, Consumer<String> err, Consumer<TaskProgress> progress)
       throws IOException {
-    replies = new WorkerReplies(out, err);
+    replies = new WorkerReplies(out, err, progress);
     if (process != null) {
       BackupOutcome outcome = run(process, task);
       // A process that died or hung while it was idle must not cost this VM its backup.
       if (replies.hasStarted() || Thread.currentThread().isInterrupted()) {
         return outcome;
       }
-      replies = new WorkerReplies(out, err);
+      replies = new WorkerReplies(out, err, progress);
     }
     return run(start(), task);
   }

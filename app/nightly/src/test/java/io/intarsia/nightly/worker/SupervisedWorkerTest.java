@@ -63,7 +63,7 @@ class SupervisedWorkerTest {
             1,
             false,
             Retention.NOTHING);
-    return worker.backUp(task, pids::add, _ -> {});
+    return worker.backUp(task, pids::add, _ -> {}, _ -> {});
   }
 
   @AfterEach

@@ -79,6 +79,11 @@ public final class OutboundConnections {
     return send(url, headers, body, TIMEOUT);
   }
 
+  /** Connects and disconnects, with a TLS handshake for HTTPS, but sends no request. */
+  public void connect(URL url) throws IOException {
+    open(url, Map.of(), null, TIMEOUT, false).disconnect();
+  }
+
   /** Makes later requests start with another address, after an unusable response from this one. */
   public void preferNextAddress() {
     preferred.replaceAll((_, position) -> position + 1);
@@ -86,6 +91,16 @@ public final class OutboundConnections {
 
   private HttpURLConnection send(
       URL url, Map<String, String> headers, byte @Nullable [] body, Duration timeout)
+      throws IOException {
+    return open(url, headers, body, timeout, true);
+  }
+
+  private HttpURLConnection open(
+      URL url,
+      Map<String, String> headers,
+      byte @Nullable [] body,
+      Duration timeout,
+      boolean sendsRequest)
       throws IOException {
     String server = url.getHost().replaceAll("[\\[\\]]", "");
     WebProxy proxy = WebProxy.of(environment, url.getProtocol().equals("https"), server);
@@ -104,7 +119,9 @@ public final class OutboundConnections {
       try {
         connection.connect();
         isConnected = true;
-        exchange(connection, body);
+        if (sendsRequest) {
+          exchange(connection, body);
+        }
         return connection;
       } catch (IOException e) {
         connection.disconnect();

@@ -119,7 +119,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
       mail.setHeader("Auto-Submitted", "auto-generated");
       mail.setSubject(message.title(), "UTF-8");
       String link = message.address(List.of());
-      mail.setText(message.text() + (link == null ? "" : "\n" + link + "\n"), "UTF-8");
+      mail.setText(message.mailText() + (link == null ? "" : "\n" + link + "\n"), "UTF-8");
       Address[] rest =
           Stream.of(mail.getAllRecipients())
               .filter(each -> !message.reached().contains(each.toString()))

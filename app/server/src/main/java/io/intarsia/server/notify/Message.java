@@ -29,9 +29,10 @@ public record Message(
    * The summary of a run of the nightly job.
    *
    * @param warnings those of its VMs
+   * @param isRecorded whether the store has the run
    */
-  public static Message of(NightlyRun run, List<String> warnings) {
-    return new Message(List.of(), null, Set.of(), new RunSummary(run, warnings));
+  public static Message of(NightlyRun run, List<String> warnings, boolean isRecorded) {
+    return new Message(List.of(), null, Set.of(), new RunSummary(run, warnings, isRecorded));
   }
 
   boolean isTest() {
@@ -74,6 +75,11 @@ public record Message(
                   : "\n");
         });
     return text.toString().strip() + "\n";
+  }
+
+  /** The body of an e-mail. Unlike a chat message, it may quote logs. */
+  String mailText() {
+    return summary == null ? text() : text() + summary.logs();
   }
 
   /** The URL of a page, or null. Image names need no encoding. */

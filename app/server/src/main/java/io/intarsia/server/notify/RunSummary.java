@@ -1,5 +1,6 @@
 package io.intarsia.server.notify;
 
+import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -7,14 +8,18 @@ import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The text of a message about a run of the nightly job. It leaves out the logs.
+ * The text of a message about a run of the nightly job.
  *
  * @param warnings those of the run's VMs
+ * @param isRecorded whether the store has the run
  */
-public record RunSummary(NightlyRun run, List<String> warnings) {
+public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecorded) {
+  private static final int MAX_LOG_LINES = 10;
+
   String title() {
     String result = run.state().isFailure() ? "failed" : "succeeded";
     String job = run.isDefaultJob() ? "" : " (" + run.job() + ")";
@@ -28,7 +33,37 @@ public record RunSummary(NightlyRun run, List<String> warnings) {
     section(text, "Warnings", warnings);
     section(text, "Skipped", steps(Outcome.SKIPPED));
     section(text, "Succeeded", steps(Outcome.OK));
-    return text + "\nFor the logs, see 'intarsia backups --runs' or the journal.\n";
+    return text
+        + (isRecorded
+            ? "\nFor the full logs, run this as the job's user:\n  " + command() + "\n"
+            : "\nThe store has no record of this run. For the full logs, see the journal.\n");
+  }
+
+  private String command() {
+    List<String> words = new ArrayList<>(List.of("intarsia"));
+    for (String option : List.of("store", "key-file")) {
+      if (!run.setting(option).isEmpty()) {
+        words.addAll(List.of("--" + option, run.setting(option)));
+      }
+    }
+    words.addAll(List.of("backups", "--run", run.id()));
+    return ShellQuoting.of(words);
+  }
+
+  /** The last lines that each failed step has printed, apart from its own message. */
+  String logs() {
+    StringBuilder text = new StringBuilder();
+    for (NightlyStep step : run.failures()) {
+      List<String> lines =
+          step.log().lines().filter(line -> !line.endsWith(step.message())).toList();
+      if (!lines.isEmpty()) {
+        text.append("\nLast output of ").append(MessageLine.of(step.name())).append(":\n");
+        lines.stream()
+            .skip(Math.max(0, lines.size() - MAX_LOG_LINES))
+            .forEach(line -> text.append("  ").append(MessageLine.printable(line)).append('\n'));
+      }
+    }
+    return text.toString();
   }
 
   private List<String> steps(Outcome outcome) {

@@ -57,6 +57,23 @@ public record Webhook(String url) implements Channel {
     request("the monitoring service", null, outward);
   }
 
+  /** Checks that the monitoring service is reachable, without sending a request. */
+  public void connect(OutboundConnections outward) throws IOException {
+    URL to = URI.create(target()).toURL();
+    try {
+      outward.connect(to);
+    } catch (IOException e) {
+      throw unreachable("the monitoring service", to, e);
+    }
+  }
+
+  private LibraryException unreachable(String peer, URL to, IOException e) {
+    String why =
+        e instanceof UnknownHostException ? "unknown host" : OutboundConnections.reason(to, e);
+    return new LibraryException(
+        peer + " is not responding: " + why.replace(to.toString(), target()), e);
+  }
+
   private void request(String peer, byte @Nullable [] body, OutboundConnections outward)
       throws IOException {
     URI uri = URI.create(url);
@@ -82,10 +99,7 @@ public record Webhook(String url) implements Channel {
     } catch (LibraryException e) {
       throw e;
     } catch (IOException e) {
-      String why =
-          e instanceof UnknownHostException ? "unknown host" : OutboundConnections.reason(to, e);
-      throw new LibraryException(
-          peer + " is not responding: " + why.replace(to.toString(), target()), e);
+      throw unreachable(peer, to, e);
     }
     if (status / 100 != 2) {
       throw new LibraryException(peer + " returned status " + status + ": " + explanation);

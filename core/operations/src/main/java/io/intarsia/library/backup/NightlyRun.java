@@ -100,8 +100,13 @@ public record NightlyRun(
 
   /** The settings file that identifies this job on its host; empty if it was not recorded. */
   public String job() {
+    return setting(JOB_SETTING);
+  }
+
+  /** The first value of a setting; empty if it was not recorded. */
+  public String setting(String name) {
     return settings.stream()
-        .filter(setting -> setting.name().equals(JOB_SETTING))
+        .filter(setting -> setting.name().equals(name))
         .map(Setting::value)
         .findFirst()
         .orElse("");
@@ -134,6 +139,12 @@ public record NightlyRun(
    */
   public boolean isCurrent(List<NightlyRun> latest) {
     return latest.stream().takeWhile(run -> !equals(run)).noneMatch(run -> run.supersedes(this));
+  }
+
+  /** Whether this run has verified a sample of the store, and found it intact. */
+  public boolean hasVerifiedSample() {
+    return steps.stream()
+        .anyMatch(step -> step.name().equals("verify") && step.outcome() == NightlyStep.Outcome.OK);
   }
 
   /** The steps that failed. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param vm the UUID of the VM that the step backs up; null for other steps
  * @param retention that VM's policy in words, such as {@code 7 daily, 4 weekly} or {@code all}
  * @param millis how long the step took
- * @param message why it failed or was skipped; otherwise empty
+ * @param message why it failed or was skipped, or its progress while it runs; may be empty
  * @param log what it printed; untrusted text whose only control character is the line feed
  */
 public record NightlyStep(

@@ -95,6 +95,9 @@ final class SentNames {
 
   /** Records entries whose data is durable. */
   synchronized void save(Store store, List<Entry> entries) throws IOException {
+    if (entries.isEmpty()) {
+      return;
+    }
     String key =
         FOLDER
             + user

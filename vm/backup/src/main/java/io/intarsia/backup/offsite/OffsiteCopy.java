@@ -121,6 +121,18 @@ public final class OffsiteCopy {
     return hasFoundDamage ? Result.DAMAGE_FOUND : complete ? Result.DONE : Result.FAILED;
   }
 
+  /** Fails unless the destination accepts data for these VMs. It sends and records nothing. */
+  public void probe() throws IOException {
+    requireAnotherStore();
+    PushVersion.requireWritable(to.transfer());
+    for (BackupStatus vm : from.backups().list()) {
+      GoodBackup good = vm.lastGood();
+      if (good != null) {
+        read(good.image()).requireSameImage();
+      }
+    }
+  }
+
   /** Retention at the destination would otherwise remove the originals. */
   private void requireAnotherStore() throws IOException {
     BackupRecords local = from.backups();

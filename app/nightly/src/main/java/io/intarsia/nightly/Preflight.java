@@ -1,0 +1,165 @@
+package io.intarsia.nightly;
+
+import io.intarsia.backup.take.SharedDisk;
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.transfer.PushVersion;
+import io.intarsia.nightly.Checklist.Status;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Tests what the job needs, without making a backup or recording anything. It runs no hook, because
+ * a hook may stop a service or report to a monitor.
+ */
+public final class Preflight {
+  private static final long FULL_BYTES = 32L << 20;
+  private static final long LOW_BYTES = 1L << 30;
+
+  private final NightlySettings settings;
+  private final NightlyHost host;
+  private final Checklist checks;
+  private boolean isStoreNew;
+
+  /**
+   * @param starting receives the name of each check that may take a while
+   */
+  public Preflight(NightlySettings settings, NightlyHost host, Consumer<String> starting) {
+    this.settings = settings;
+    this.host = host;
+    this.checks = new Checklist(settings, starting);
+  }
+
+  public Checklist run() throws IOException {
+    Notifier notifier = new Notifier(settings);
+    DestinationChecks destinations = new DestinationChecks(settings, host, checks);
+    List<Vm> vms = new ArrayList<>();
+    boolean hasStore;
+    try (StoreConnection store = NightlyJob.link(settings, host, NightlyJob.STORE_TIMEOUT)) {
+      String name = settings.get(Key.STORE);
+      hasStore =
+          checks.run(
+              "store",
+              name + " is writable",
+              new Remedies(Key.STORE, name)::of,
+              step -> checkStore(step, store));
+      if (!hasStore) {
+        store.giveUp();
+      }
+      if (checks.run(
+          "libvirt",
+          "the connection works",
+          _ -> "start libvirt, run the command as root, or change the setting 'connect'",
+          step -> listVms(step, vms))) {
+        new SettingsCheck(settings, host, store).run(vms);
+      }
+    }
+    reportSettings();
+    String sharedDisk = hasStore ? host.sharedDisk(vms) : null;
+    if (sharedDisk != null) {
+      checks.add("disk", Status.WARNING, sharedDisk, SharedDisk.REMEDY);
+    }
+    if (hasStore) {
+      destinations.run(isStoreNew);
+    } else {
+      destinations.skip();
+    }
+    notifier.test(checks);
+    reportHooks(vms);
+    checkTimer();
+    return checks;
+  }
+
+  private void checkStore(Step step, StoreConnection store) throws IOException {
+    ExpectedStore expected = new ExpectedStore(settings, host, store);
+    isStoreNew = expected.isYetToBeCreated();
+    if (isStoreNew) {
+      expected.requireNoKey();
+      step.note("it has no store yet; the first run creates one");
+    } else {
+      // Unlike this process, a command has no terminal on which to ask for a passphrase.
+      if (new StepCommands(settings, host).require(step, List.of("backups", "--runs", "--quiet"))
+          != ExitStatus.DONE) {
+        return;
+      }
+      expected.check();
+      store.call(library -> {
+        PushVersion.requireWritable(library.transfer());
+        return true;
+      });
+    }
+    if (!settings.hasRemoteStore()) {
+      store.bounded(() -> {
+        checkSpace(step, Path.of(settings.get(Key.STORE)));
+        return true;
+      });
+    }
+  }
+
+  private static void checkSpace(Step step, Path path) throws IOException {
+    Path parent = path.getParent();
+    if (parent != null && Files.notExists(path)) {
+      checkSpace(step, parent);
+    } else if (!Files.isRegularFile(path)) {
+      long freeBytes = path.toFile().getUsableSpace();
+      if (!Files.isWritable(path)) {
+        throw new LibraryException("cannot write to " + path);
+      } else if (freeBytes < FULL_BYTES) {
+        throw new LibraryException("the file system of " + path + " is full");
+      } else if (freeBytes < LOW_BYTES) {
+        step.note("it has only " + Sizes.text(freeBytes) + " free");
+      }
+    }
+  }
+
+  private void listVms(Step step, List<Vm> vms) throws IOException {
+    vms.addAll(host.vms());
+    if (vms.stream().allMatch(vm -> settings.isOn(Key.SKIP, vm))) {
+      step.note("there is no VM to back up");
+    }
+  }
+
+  private void reportSettings() {
+    for (String problem : settings.problems()) {
+      checks.add("settings", Status.FAILED, problem, "correct or remove this setting");
+    }
+    settings.warnings().forEach(text -> checks.add("settings", Status.WARNING, text, null));
+    if (settings.problems().isEmpty()) {
+      checks.add("settings", Status.OK, "all are valid", null);
+    }
+  }
+
+  private void reportHooks(List<Vm> vms) {
+    if (Stream.of(Key.BEFORE_JOB, Key.PRE_COMMAND, Key.POST_COMMAND, Key.AFTER_JOB)
+        .anyMatch(
+            key -> settings.isOn(key) || vms.stream().anyMatch(vm -> settings.isOn(key, vm)))) {
+      checks.add(
+          "hooks",
+          Status.SKIPPED,
+          "a test runs no hooks",
+          checks.hasFailed() && settings.isOn(Key.BEFORE_JOB)
+              ? "if a failed check needs before-job, run that command yourself, and test again"
+              : null);
+    }
+  }
+
+  private void checkTimer() {
+    if (settings.job().equals(NightlyRun.DEFAULT_JOB) && host.nextRun() == null) {
+      checks.add(
+          "timer",
+          Status.WARNING,
+          "intarsia-backup.timer is not active",
+          "run 'systemctl enable --now intarsia-backup.timer'");
+    }
+  }
+}
