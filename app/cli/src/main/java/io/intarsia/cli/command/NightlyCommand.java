@@ -236,12 +236,12 @@ final class NightlyCommand extends Subcommand {
   }
 
   private NightlySettings settings() {
-    Path variables = envFile.isAbsent() && config.isAbsent() ? VARIABLES : envFile.orNull();
     Map<String, String> environment = new HashMap<>(program.streams().environment());
     if (test.get() && config.isAbsent()) {
       environment.remove("SSH_AUTH_SOCK"); // the service cannot use the caller's agent
     }
-    NightlySettings settings = new NightlySettings(config.orElse(SETTINGS), variables, environment);
+    NightlySettings settings =
+        new NightlySettings(config.orElse(SETTINGS), variablesFile(), environment);
     if (program.stores().keyFile() != null) {
       settings.set(Key.KEY_FILE, program.stores().keyFile().toString(), "--key-file");
     }

@@ -51,6 +51,7 @@ public final class JobStatus {
   private final Map<Vm, List<VersionSummary>> points = new HashMap<>();
   private Schedule schedule = Schedule.NONE;
   private String storeState = "unavailable";
+  private boolean hasLibvirt;
   private boolean isEncrypted;
   private @Nullable NightlyRun lastRun;
 
@@ -77,6 +78,7 @@ public final class JobStatus {
 
   private void readVms() throws IOException {
     defined.addAll(host.vms());
+    hasLibvirt = true;
     host.virsh().lines("list", "--uuid").forEach(line -> running.add(line.strip()));
   }
 
@@ -151,7 +153,7 @@ public final class JobStatus {
   }
 
   private String note(Vm vm) {
-    if (!defined.contains(vm)) {
+    if (hasLibvirt && !defined.contains(vm)) {
       return "not on this host";
     }
     return settings.isOn(Key.SKIP, vm) ? "skipped" : "-";
