@@ -6,6 +6,6 @@
 @param List<Alert> alerts
 <ul class="plain alerts">
 @for(Alert each : alerts)
-<li><span><a href="${PageUrl.of(each.page().toArray()).toString()}">${Shown.name(each.subject())}</a> ${Shown.name(each.text())}</span> <code class="command">${Shown.name(frame.invocation().complete(each).command())}</code></li>
+<li><span><a href="${PageUrl.of(each.page().toArray()).toString()}">${Shown.name(each.subject())}</a> ${Shown.name(each.text())}</span> <code class="command">@template.command(text = frame.invocation().complete(each).command())</code></li>
 @endfor
 </ul>

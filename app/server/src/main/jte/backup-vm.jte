@@ -8,8 +8,10 @@
 @param BootOutput boot
 @param java.util.List<NightlyRun> nightly
 @param boolean mayProtect
+@param java.util.List<io.intarsia.server.start.RunProgress> running
 !{NightlyRun job = NightlyRun.of(nightly, vm); String retention = NightlyRun.retention(nightly, vm);}
 @template.layout(frame = frame, content = @`
+@template.nightly-progress(running = running)
 <dl class="facts">
 <dt>State</dt><dd>!{var state = vm.state(BackupStatus.USUAL_MAX_AGE);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></dd>
 <dt>Host</dt><dd>${Shown.name(vm.host())} <span class="muted">· UUID ${vm.uuid()}</span></dd>
@@ -27,8 +29,9 @@
 <dt>Verified off-site</dt><dd>@template.backup-check(check = vm.offsiteVerified(), isLong = true, hasVersion = false)</dd>
 </dl>
 @for(var missing : vm.missingListings())<p class="warning">Warning: ${Shown.name(missing.warning(vm.lastGood().image() + "@" + vm.lastGood().version()))}</p>@endfor
-<p>To back it up now, without the nightly job's settings and hooks, run this on its host:</p>
-<pre class="command">${Shown.name(frame.invocation().complete(io.intarsia.server.alert.AlertRules.backupCommand(vm), vm.host()))}</pre>
+!{CockpitLink cockpit = CockpitLink.of(nightly, vm);}
+<p>To back it up now, ${job == null ? "without" : "with"} the nightly job's settings and hooks, @if(cockpit != null)<a href="${cockpit.url()}" rel="noreferrer">open Cockpit on ${cockpit.host()}</a> or @endif run this on its host:</p>
+<pre class="command">@template.command(text = frame.invocation().complete(io.intarsia.server.alert.AlertRules.backupCommand(vm, nightly), vm.host()))</pre>
 @if(boot != null)
 <details class="boot" open="${vm.bootFailed()}"><summary>Screen and console of the last boot test</summary>
 @if(boot.screenshot().length > 0)<img src="${PageUrl.of("backups", vm.image(), "screenshot").with("uuid", vm.uuid()).toString()}" alt="The guest's screen at the end of the test">@endif

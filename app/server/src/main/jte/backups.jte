@@ -6,7 +6,9 @@
 @param Nights nights
 @param java.util.List<NightlyRun> nightly
 @param java.util.List<io.intarsia.library.mirror.MirrorStatus> mirrors
+@param java.util.List<io.intarsia.server.start.RunProgress> running
 @template.layout(frame = frame, content = @`
+@template.nightly-progress(running = running)
 @if(vms.total() == 0)
 !{String server = io.intarsia.bytes.ShellQuoting.of(frame.server());}
 <p>No VM has been backed up to an image that you can read.</p>

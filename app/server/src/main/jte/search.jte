@@ -1,6 +1,5 @@
 @import io.intarsia.library.coverage.Unexamined
 @import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.SearchResultView
 @import io.intarsia.server.page.Shown
 @import io.intarsia.server.search.Kind
@@ -26,13 +25,19 @@
 </dl>
 @else
 <nav class="tabs" aria-label="Result type">
-<a href="${PageUrl.of("search").with("q", text.typed()).toString()}" aria-current="${only == null ? "page" : null}">Top results</a>
+<a href="${SearchResultView.address(text, null).toString()}" aria-current="${only == null ? "page" : null}">Top results</a>
 @for(Kind kind : Kind.values())
 @if(kind == only || text.kinds().contains(kind))
 <a href="${SearchResultView.address(text, kind).toString()}" aria-current="${kind == only ? "page" : null}">${kind.title()}@for(SearchResultView each : found)@if(each.kind() == kind && row.isEmpty() && each.answer() != null && each.answer().isSearched()) <span class="count">${Shown.count(each.total())}</span>@endif@endfor</a>
 @endif
 @endfor
 </nav>
+@if(text.sha256() == null && found.stream().anyMatch(each -> each.kind() == Kind.FILES))
+<nav class="bar" aria-label="Versions to search"><span class="muted">File names in:</span>
+<a href="${SearchResultView.address(new SearchText(text.typed(), false), only).toString()}" aria-current="${text.allVersions() ? null : "page"}">default versions</a> ·
+<a href="${SearchResultView.address(new SearchText(text.typed(), true), only).toString()}" aria-current="${text.allVersions() ? "page" : null}">all versions and older backups</a>
+</nav>
+@endif
 @for(SearchResultView each : found)
 @if(each.answer() == null)
 <p class="notice" role="status">${each.kind().title()} are still being searched. This page refreshes automatically.</p>
@@ -66,8 +71,10 @@
 @template.unexamined(parts = unexamined)
 @if(text.sha256() != null)
 <p class="muted">A SHA-256 search covers all versions that you can read, and the file contents of default versions. A disk is found only after <code>intarsia digest</code> has computed its hash.</p>
+@elseif(found.stream().anyMatch(SearchResultView::hasAllVersions))
+<p class="muted">This search covers the file names of all versions that you can read, and the packages and file contents of default versions. A file that is in several versions links to its history.</p>
 @elseif(only != Kind.IMAGES)
-<p class="muted">This search covers the default versions of the images that you can read. Use <code>intarsia search</code> to search all versions.</p>
+<p class="muted">This search covers the default versions of the images that you can read.@if(text.kinds().contains(Kind.FILES)) To find a deleted file, <a href="${SearchResultView.address(new SearchText(text.typed(), true), Kind.FILES).toString()}">search all versions</a>.@endif</p>
 @endif
 @endif
 `)

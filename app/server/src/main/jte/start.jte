@@ -10,6 +10,7 @@
 @param List<String> failures
 @param boolean mayNotify
 @param io.intarsia.server.start.Dashboard dashboard = null
+@param java.util.List<io.intarsia.server.start.RunProgress> running = List.of()
 @param String problem = null
 @template.layout(frame = frame, heading = @`
 <div class="title">
@@ -47,6 +48,7 @@
 <p class="muted">Run a backup on the VM's host, and other commands on the store's. A command with this server's URL needs <code>intarsia login</code> first, run by the same user.
 @if(mayNotify)<a href="${PageUrl.of("notifications").toString()}">Notifications</a> can deliver these alerts by webhook or e-mail.@endif</p>
 @endif
+@template.nightly-progress(running = running)
 @if(problem != null)
 <p class="problem">The dashboard is unavailable: ${problem}</p>
 @elseif(dashboard == null)

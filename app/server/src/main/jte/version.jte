@@ -14,7 +14,7 @@
 @param InstalledSoftware software
 @param Downloads downloads
 @param String before
-@param io.intarsia.store.StoreLocation store
+@param io.intarsia.server.page.RestoreSection restore
 @param List<Unexamined> unexamined
 !{String reference = details.summary().image() + "@" + details.summary().version();}
 !{var system = software == null ? null : software.system();}
@@ -50,7 +50,7 @@
 <a class="button danger" href="${head.of("remove").toString()}">Remove…</a>
 @endif
 </div>
-@if(details.attachments().stream().anyMatch(file -> new String(file.path(), java.nio.charset.StandardCharsets.UTF_8).equals("/backup.xml")))@template.restore-point(frame = frame, directory = store.directory().toAbsolutePath().toString(), head = head)@endif
+@if(restore != null)@template.restore-point(frame = frame, head = head, restore = restore)@endif
 @if(downloads != null)@template.downloads(downloads = downloads)@endif
 <dl class="facts">
 @if(system != null)
@@ -94,7 +94,8 @@
 @for(String problem : disk.problems())<p class="notice">${Shown.name(problem)}</p>@endfor
 @endfor
 
-<h2>Command line</h2>
+<details class="other-commands" open="${restore == null}">
+<summary><h2>${restore == null ? "Command line" : "Other commands"}</h2></summary>
 <p class="muted">Click a command to select it. Commands with this server's URL need <kbd>intarsia login ${frame.server()}</kbd> first, with a <a href="${PageUrl.of("account").toString()}">token</a>.@if(frame.isLoopback()) That address works only on this host.@endif</p>
 @template.run-command(frame = frame, image = reference)
 <p>Check out to a file:</p>
@@ -106,4 +107,5 @@
 <pre class="command">${frame.invocation().complete("intarsia nbd --listen unix:/tmp/nbd.sock")}</pre>
 <pre class="command">sudo qemu-img info 'nbd+unix:///${reference}?socket=/tmp/nbd.sock'</pre>
 @endif
+</details>
 `)

@@ -2,8 +2,10 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.FileSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
@@ -11,6 +13,9 @@ import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,9 +97,93 @@ class BackupPagesTest {
     library.backups().report(new BackupAttempt("web", WEB, "kvm1.invalid", "web", null, "broken"));
     try (PageVisitor root = new PageVisitor(library, ROOT)) {
       assertThat(root.page("/"))
-          .contains("1 with warnings, 0 succeeded", "href=\"/backups/web\"", ">backup</span> web@1")
-          .containsPattern("sudo intarsia --store http\\S+ backup web");
+          .contains(
+              "1 with warnings, 0 succeeded", "href=\"/backups/web\"", ">backup</span> web@1");
+      assertThat(root.text("/")).containsPattern("sudo intarsia --store http\\S+ backup web");
       assertThat(root.page("/images")).contains("VM backup");
+    }
+  }
+
+  private void recordRunning(String setting, String value) throws IOException {
+    Instant now = Instant.now();
+    List<NightlyStep> steps =
+        List.of(
+            new NightlyStep("backup web", WEB, "all", Outcome.RUNNING, 9000, "42% (of 3 GB)", ""),
+            new NightlyStep("backup payroll", "other", "all", Outcome.PENDING, 0, "", ""));
+    var settings = List.of(new NightlyRun.Setting(setting, value, ""));
+    var state = NightlyRun.State.RUNNING;
+    var run = new NightlyRun("03", "kvm1", "", now, now, state, null, settings, steps);
+    library.backups().recordRun(run);
+  }
+
+  @Test
+  void showsProgressWhileTheJobRuns() throws Exception {
+    recordRunning("jobs", "1");
+    try (PageVisitor root = new PageVisitor(library, ROOT);
+        PageVisitor anna = new PageVisitor(library, new Principal("anna.test", Set.of(), false))) {
+      for (String page : List.of("/", "/backups", "/backups/web", "/nightly/03")) {
+        var response = root.get(page);
+        assertThat(response.body()).contains("<progress max=\"100\" value=\"42\"", "of 3 GB");
+        assertThat(response.headers().firstValue("Refresh")).isPresent();
+        assertThat(anna.get(page).body()).doesNotContain("of 3 GB");
+      }
+      assertThat(root.text("/")).contains("1 VM waiting");
+
+      record("03", NightlyRun.State.SUCCEEDED, Outcome.OK);
+      assertThat(root.page("/")).doesNotContain("is running");
+      assertThat(root.get("/backups").headers().firstValue("Refresh")).isEmpty();
+    }
+  }
+
+  @Test
+  void suggestsRetryingThroughTheNightlyJob() throws Exception {
+    library.backups().report(new BackupAttempt("my web", WEB, "kvm1", "web", null, "hook failed"));
+    try (PageVisitor root = new PageVisitor(library, ROOT)) {
+      record("02", NightlyRun.State.FAILED, Outcome.FAILED);
+      assertThat(root.text("/")).contains("sudo intarsia nightly 'my web'");
+      recordRunning(NightlyRun.JOB_SETTING, "/etc/my job.toml");
+      assertThat(root.text("/backups/web"))
+          .contains("sudo intarsia nightly --config '/etc/my job.toml' 'my web'");
+    }
+  }
+
+  private void addRestorePoint() throws IOException {
+    try (FileSource disk = FileSource.open(home.resolve("disk.raw"))) {
+      var files = List.of(new Attachment("backup.xml", new byte[1]));
+      var machine = new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, null)), files, null);
+      library.checkIn(machine, CheckInRequest.of(home, "web").withoutPaths(), Progress.none());
+    }
+  }
+
+  @Test
+  void showsOneRestoreCommandForTheChosenMethod() throws Exception {
+    addRestorePoint();
+    try (PageVisitor root = new PageVisitor(library, ROOT);
+        PageVisitor anna = new PageVisitor(library, new Principal("anna.test", Set.of(), false))) {
+      assertThat(root.text("/images/web/2?restore=replace"))
+          .containsOnlyOnce("restore web@2")
+          .contains("on kvm1: sudo intarsia --store " + root.url() + " restore web@2 --replace");
+      assertThat(root.text("/images/web/2?restore=instant"))
+          .contains(library.directory() + " restore web@2")
+          .doesNotContain("--copy", "--replace");
+      assertThat(anna.text("/images/web/2?restore=instant"))
+          .contains("sudo intarsia --store " + anna.url() + " restore web@2 --copy")
+          .doesNotContain(home.toString());
+    }
+  }
+
+  @Test
+  void linksToCockpitOnlyOnTheHostOfTheVm() throws Exception {
+    addRestorePoint();
+    try (PageVisitor root = new PageVisitor(library, ROOT)) {
+      recordRunning("cockpit", "https://kvm1:9090/intarsia");
+      assertThat(root.page("/images/web/2"))
+          .contains("href=\"https://kvm1:9090/intarsia#/?restore=" + WEB + "\"");
+      for (String url :
+          List.of("javascript://kvm1/", "https://kvm1.invalid/", "https://kvm1@x.invalid/")) {
+        recordRunning("cockpit", url);
+        assertThat(root.page("/images/web/2")).doesNotContain("Cockpit");
+      }
     }
   }
 

@@ -211,6 +211,28 @@ class GuestPathsTest {
         .contains("boot/efi/Loader");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "srv/www/index, present",
+    "srv/hidden, absent",
+    "excluded/file, not examined",
+    "nfs/file, not examined"
+  })
+  void historyFollowsMounts(String path, String state) throws Exception {
+    assertThat(visitor.finishedPage("/images/web/history/" + path)).contains(">" + state + "<");
+  }
+
+  @Test
+  void historyDoesNotCallTheFilesOfAnExcludedDiskDeleted() throws Exception {
+    checkIn("shrunk", DOMAIN, backup("vda", "vdd", "vde"), "vda", "vdd", "vde");
+    checkIn("shrunk", DOMAIN, backup("vda", "vde"), "vda", "vde");
+    for (String path : List.of("www/index?part=d1/p0", "srv/www/index")) {
+      assertThat(visitor.finishedPage("/images/shrunk/history/" + path))
+          .contains(">present<")
+          .doesNotContain("deleted");
+    }
+  }
+
   @Test
   void ignoresMountsForAnExplicitPartition() {
     Run run = Run.good(home, "ls", "-R", "web:p0:/");

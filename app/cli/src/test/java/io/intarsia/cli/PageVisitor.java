@@ -70,6 +70,15 @@ final class PageVisitor implements AutoCloseable {
     return response.body();
   }
 
+  /** Reloads a page until its background work has ended. */
+  String finishedPage(String address) throws Exception {
+    String page = page(address);
+    while (page.contains("This page refreshes automatically")) {
+      page = page(address);
+    }
+    return page;
+  }
+
   /** A page's text, without markup. */
   String text(String address) throws Exception {
     return page(address).replaceAll("(?s)^.*<main|<[^>]*>", " ").replaceAll("\\s+", " ");

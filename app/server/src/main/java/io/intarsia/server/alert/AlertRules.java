@@ -6,6 +6,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
@@ -74,7 +75,7 @@ public final class AlertRules {
   }
 
   /** The cause lasts until the VM has a new good backup, whether attempts fail or never run. */
-  static List<Alert> backups(List<BackupStatus> vms, Instant now) {
+  static List<Alert> backups(List<BackupStatus> vms, List<NightlyRun> latest, Instant now) {
     List<Alert> alerts = new ArrayList<>();
     for (BackupStatus vm : vms) {
       BackupStatus.State state = vm.state(now.minus(BackupStatus.USUAL_MAX_AGE));
@@ -105,15 +106,22 @@ public final class AlertRules {
                 boot || damaged
                     ? (boot ? "intarsia test-boot " : "intarsia verify ")
                         + ShellQuoting.of(vm.image())
-                    : backupCommand(vm),
+                    : backupCommand(vm, latest),
                 boot || damaged ? "" : vm.host()));
       }
     }
     return alerts;
   }
 
-  public static String backupCommand(BackupStatus vm) {
-    return "intarsia backup " + ShellQuoting.of(vm.vm().startsWith("-") ? vm.uuid() : vm.vm());
+  /** The command that backs up a VM now: through the nightly job, if its host has one. */
+  public static String backupCommand(BackupStatus vm, List<NightlyRun> latest) {
+    String name = ShellQuoting.of(vm.vm().startsWith("-") ? vm.uuid() : vm.vm());
+    NightlyRun job = NightlyRun.of(latest, vm);
+    if (job == null) {
+      return "intarsia backup " + name;
+    }
+    String config = job.isDefaultJob() ? "" : "--config " + ShellQuoting.of(job.job()) + " ";
+    return "intarsia nightly " + config + name;
   }
 
   static List<Alert> disk(DiskSpace space) {

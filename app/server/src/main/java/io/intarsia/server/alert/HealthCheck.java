@@ -4,6 +4,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
@@ -67,7 +68,9 @@ public record HealthCheck(
       Results results = new Results(new ArrayList<>(), EnumSet.of(Kind.UNREADABLE));
       results.add(Kind.DAMAGE, AlertRules.damage(overview));
       results.check(
-          Kind.BACKUP, "The list of backups", () -> AlertRules.backups(Threads.await(vms), now));
+          Kind.BACKUP,
+          "The list of backups",
+          () -> AlertRules.backups(Threads.await(vms), runsIfReadable(library), now));
       List<BackupStatus> known =
           results.checked.contains(Kind.BACKUP) ? Threads.await(vms) : List.of();
       results.check(
@@ -88,6 +91,14 @@ public record HealthCheck(
         }
       }
       return new HealthCheck(results.alerts, results.checked, overview.images().size(), known, use);
+    }
+  }
+
+  private static List<NightlyRun> runsIfReadable(Library library) {
+    try {
+      return library.backups().latestRuns();
+    } catch (IOException e) {
+      return List.of(); // the check of the nightly job reports it
     }
   }
 

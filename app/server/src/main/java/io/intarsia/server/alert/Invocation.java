@@ -39,7 +39,10 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
   /** {@code host} is where the command must run as root; empty if it need not. */
   public String complete(String command, String host) {
     String rest = command.substring(PROGRAM.length());
-    if (directory != null && (host.isEmpty() || isThisHost(host))) {
+    if (rest.startsWith("nightly ")) {
+      return "sudo " + command; // its settings name the store
+    }
+    if (directory != null && isDirectOn(host)) {
       return "sudo " + PROGRAM + "--store " + ShellQuoting.of(directory) + " " + rest;
     }
     if (server == null || DIRECT.contains(rest.split(" ", 2)[0]) || rest.contains(" --with ")) {
@@ -52,6 +55,11 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
   public Alert complete(Alert it) {
     String command = complete(it.command(), it.host());
     return new Alert(it.kind(), it.cause(), it.subject(), it.text(), it.page(), command, it.host());
+  }
+
+  /** Whether commands on a host use the store's directory; "" stands for the store's own host. */
+  public boolean isDirectOn(String host) {
+    return directory != null && (host.isEmpty() || isThisHost(host));
   }
 
   /** libvirt may add the domain to the host's name. */

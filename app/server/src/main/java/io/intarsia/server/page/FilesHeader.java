@@ -1,7 +1,11 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.history.VersionSummary;
+import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The location within a version that a file page shows.
@@ -10,13 +14,47 @@ import java.util.List;
  * @param parts all available parts
  * @param names the path's segments, from the root
  * @param unexamined the parts of the version that may affect what the page shows
+ * @param versions those of the image, oldest first
  */
 public record FilesHeader(
     ImageHeader image,
     String part,
     List<String> parts,
     List<String> names,
-    List<Unexamined> unexamined) {
+    List<Unexamined> unexamined,
+    List<VersionSummary> versions) {
+  private static final int NEARBY_VERSIONS = 50;
+
+  /** The header for the path in the URL, which need not exist. */
+  static FilesHeader unresolved(Visit visit, ImageHeader image, List<VersionSummary> versions)
+      throws IOException {
+    List<String> names =
+        Stream.of(visit.part("path").split("/")).filter(name -> !name.isEmpty()).toList();
+    return new FilesHeader(image, visit.value("part"), List.of(), names, List.of(), versions);
+  }
+
+  /** The versions to offer, newest first: those near the one shown, the newest and the oldest. */
+  public List<VersionSummary> choices() {
+    int shown = versions.stream().map(VersionSummary::version).toList().indexOf(image.version());
+    return IntStream.range(0, versions.size())
+        .filter(i -> i == 0 || i == versions.size() - 1 || Math.abs(i - shown) <= NEARBY_VERSIONS)
+        .mapToObj(versions::get)
+        .toList()
+        .reversed();
+  }
+
+  public PageUrl history() {
+    return inPart(PageUrl.of("images", image.image().name(), "history").path(path()));
+  }
+
+  /** This path in another version; {@code kind} is {@code files} or {@code raw}. */
+  public PageUrl inVersion(int version, String kind) {
+    return inPart(PageUrl.of("images", image.image().name(), version, kind).path(path()));
+  }
+
+  String title() {
+    return "/" + Shown.name(path()) + " in " + image.image().name();
+  }
 
   /** The page of the ancestor at this depth; 0 for the root. */
   public PageUrl to(int depth) {
@@ -40,11 +78,15 @@ public record FilesHeader(
   }
 
   private PageUrl in(String kind, String path) {
-    PageUrl address = image.of(kind).path(path);
+    return inPart(image.of(kind).path(path));
+  }
+
+  private PageUrl inPart(PageUrl address) {
     return part.isEmpty() ? address : address.with("part", part);
   }
 
-  private String path() {
+  /** Without a leading slash. */
+  public String path() {
     return String.join("/", names);
   }
 }

@@ -3,13 +3,17 @@ package io.intarsia.server.page;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.PathState;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.TreeEntry;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,29 +51,51 @@ final class FilesPage {
   }
 
   static void show(Visit visit) throws IOException {
-    open(
-        visit,
-        (version, path) -> {
-          List<String> parts = new ArrayList<>(version.partitions());
-          parts.addAll(version.inFiles());
-          String name = version.name();
-          int number = Integer.parseInt(name.substring(name.indexOf('@') + 1));
-          ImageHeader image = ImageHeader.of(visit, ImageHeader.FILES, number);
-          List<Unexamined> unexamined = Coverage.of(visit.library()).ofPath(requested(visit));
-          FilesHeader head =
-              new FilesHeader(image, visit.value("part"), parts, path.names(), unexamined);
-          if (path.entry().type() == FileType.DIRECTORY) {
-            showDirectory(visit, head, path);
-          } else {
-            FileRow file = new FileRow(path.names().getLast(), path.entry());
-            var values = Map.of("head", head, "file", file, "preview", FilePreview.of(path));
-            visit.show(title(head), "file.jte", values);
-          }
-        });
+    try (OpenTrees trees = visit.library().openTrees()) {
+      StoredVersion version = trees.version(visit.version());
+      String name = version.name();
+      int number = Integer.parseInt(name.substring(name.indexOf('@') + 1));
+      ImageHeader image = ImageHeader.of(visit, ImageHeader.FILES, number);
+      List<VersionSummary> versions = visit.library().versions(image.image().name());
+      FilesHeader asked = FilesHeader.unresolved(visit, image, versions);
+      if (visit.number("version") > 0) { // from the selector: a form cannot build a URL's path
+        visit.redirect(asked.inVersion(visit.number("version"), "files"));
+        return;
+      }
+      StoredPath path;
+      try {
+        path = StoredPath.find(version, requested(visit));
+      } catch (LibraryException e) {
+        showMissing(visit, asked, PathState.of(trees, requested(visit)), Failure.of(e));
+        return;
+      }
+      List<String> parts = new ArrayList<>(version.partitions());
+      parts.addAll(version.inFiles());
+      List<Unexamined> unexamined = Coverage.of(visit.library()).ofPath(requested(visit));
+      var head = new FilesHeader(image, asked.part(), parts, path.names(), unexamined, versions);
+      if (path.entry().type() == FileType.DIRECTORY) {
+        showDirectory(visit, head, path);
+      } else {
+        showFile(visit, head, path);
+      }
+    }
   }
 
-  private static String title(FilesHeader head) {
-    return "/" + Shown.name(String.join("/", head.names())) + " in " + head.image().image().name();
+  /** Keeps the selector and the history within reach, since another version may have the path. */
+  private static void showMissing(Visit visit, FilesHeader head, PathState state, Failure failure)
+      throws IOException {
+    String problem =
+        state instanceof PathState.Absent
+            ? "This version has no such file or directory."
+            : "This path cannot be shown: " + failure.message();
+    visit.response().setStatus(failure.kind().status());
+    visit.show(head.title(), "file-missing.jte", Map.of("head", head, "problem", problem));
+  }
+
+  private static void showFile(Visit visit, FilesHeader head, StoredPath path) throws IOException {
+    FileRow file = new FileRow(path.names().getLast(), path.entry());
+    var values = Map.of("head", head, "file", file, "preview", FilePreview.of(path));
+    visit.show(head.title(), "file.jte", values);
   }
 
   private static void showDirectory(Visit visit, FilesHeader head, StoredPath path)
@@ -106,6 +132,6 @@ final class FilesPage {
     String problem =
         head.unexamined().stream().anyMatch(part -> part.repeats(ofMount)) ? "" : ofMount;
     var values = Map.of("head", head, "rows", rows, "from", from, "next", next, "problem", problem);
-    visit.show(title(head), "directory.jte", values);
+    visit.show(head.title(), "directory.jte", values);
   }
 }

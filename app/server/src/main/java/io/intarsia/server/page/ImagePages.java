@@ -11,6 +11,7 @@ public final class ImagePages {
           Page.get("search", SearchPage::show),
           Page.get("images/{image}", VersionsPage::show),
           Page.get("images/{image}/derived", VersionsPage::derived),
+          Page.get("images/{image}/history/{path...}", HistoryPage::show),
           Page.get("images/{image}/settings", ImageActions::showSettings),
           Page.get("images/{image}/access", ImageActions::showAccess),
           Page.post("images/{image}/access", ImageActions::grant),

@@ -30,7 +30,7 @@ final class SearchPage {
   private SearchPage() {}
 
   static void show(Visit visit) throws IOException {
-    SearchText text = new SearchText(visit.value("q"));
+    SearchText text = new SearchText(visit.value("q"), visit.value("versions").equals("all"));
     Kind only = only(visit);
     String row = only == null ? "" : Objects.requireNonNullElse(visit.query("of"), "");
     Map<String, Object> values = new HashMap<>();
@@ -45,11 +45,13 @@ final class SearchPage {
     visit.show(title(text), "search.jte", values);
   }
 
-  /** Package databases count once they have been searched, which may take longer than the page. */
+  /** Package databases and other versions count once their search, which may be slow, has ended. */
   private static List<Unexamined> unexamined(Visit visit, List<SearchResultView> found)
       throws IOException {
     Coverage coverage = Coverage.of(visit.library());
-    List<Unexamined> parts = new ArrayList<>(coverage.ofImages(null, false));
+    boolean allVersions =
+        found.stream().anyMatch(each -> each.hasAllVersions() && each.answer() != null);
+    List<Unexamined> parts = new ArrayList<>(coverage.ofImages(null, allVersions));
     if (found.stream().anyMatch(each -> each.kind() == Kind.PACKAGES && each.answer() != null)) {
       parts.addAll(coverage.ofPackages(null, false));
     }
@@ -81,7 +83,9 @@ final class SearchPage {
     // the key includes the readable images, so no cached result outlives a permission
     Object key = List.of(text, kinds, row, search.limit(), ids(images));
     List<Callable<SearchResult>> searches =
-        slow.stream().<Callable<SearchResult>>map(kind -> () -> search.find(kind)).toList();
+        slow.stream()
+            .<Callable<SearchResult>>map(kind -> () -> inBackground(search, kind))
+            .toList();
     SearchResult imageResult = kinds.contains(Kind.IMAGES) ? search.find(Kind.IMAGES) : null;
     List<Optional<SearchResult>> results =
         slow.isEmpty()
@@ -95,6 +99,13 @@ final class SearchPage {
       found.add(new SearchResultView(text, kind, answer, Paginated.of(visit, hits, PAGE_SIZE)));
     }
     return found;
+  }
+
+  private static SearchResult inBackground(Search search, Kind kind) throws IOException {
+    if (kind == Kind.FILES && search.text().allVersions()) {
+      Coverage.of(search.library()).ofImages(null, true); // fills the cache that the page reads
+    }
+    return search.find(kind);
   }
 
   private static List<Long> ids(List<ImageSummary> images) {

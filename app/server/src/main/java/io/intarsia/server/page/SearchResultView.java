@@ -40,9 +40,24 @@ public record SearchResultView(
     return address(text, kind);
   }
 
-  /** The page with all hits of a kind. */
-  public static PageUrl address(SearchText text, Kind kind) {
-    return PageUrl.of("search").with("q", text.typed()).with("in", kind.key());
+  /** Whether these are files from all versions, at the user's request. */
+  public boolean hasAllVersions() {
+    return kind == Kind.FILES && text.allVersions();
+  }
+
+  public static PageUrl history(SearchHit hit) {
+    return PageUrl.of("images", hit.image(), "history")
+        .path(NameBytes.decode(hit.file().path()))
+        .with("part", hit.partition());
+  }
+
+  /** The page with all hits of a kind, or with the top hits of each kind for null. */
+  public static PageUrl address(SearchText text, @Nullable Kind kind) {
+    PageUrl address = PageUrl.of("search").with("q", text.typed());
+    if (kind != null) {
+      address.with("in", kind.key());
+    }
+    return text.allVersions() ? address.with("versions", "all") : address;
   }
 
   public static PageUrl address(SearchHit hit) {
@@ -51,12 +66,10 @@ public record SearchResultView(
         .with("part", hit.partition());
   }
 
-  /**
-   * The text for a hit that other versions have too. A SHA-256 search counts versions, others
-   * images.
-   */
+  /** The text for a hit that other versions have too. Default versions count as images. */
   public String others(int versions) {
-    String unit = kind == Kind.FILES && text.sha256() != null ? "version" : "image";
+    String unit =
+        kind == Kind.FILES && (text.allVersions() || text.sha256() != null) ? "version" : "image";
     return Shown.count(versions - 1) + " more " + unit + (versions == 2 ? "" : "s");
   }
 

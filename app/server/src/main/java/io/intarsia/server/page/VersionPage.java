@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -26,7 +25,7 @@ final class VersionPage {
     ImageHeader head = ImageHeader.of(visit, ImageHeader.VERSIONS, version.version());
     Map<String, Object> values = new HashMap<>(Map.of("head", head, "details", details));
     values.put("downloads", Downloads.of(visit.library(), head));
-    values.put("store", ((StoredBackups) visit.library().backups()).workspaces().location());
+    values.put("restore", RestoreSection.of(visit, details));
     values.put("software", software(visit, version));
     values.put("unexamined", Coverage.of(visit.library()).ofVersion(visit.version()));
     values.put("before", before(visit, version));

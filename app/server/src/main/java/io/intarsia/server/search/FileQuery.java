@@ -18,7 +18,7 @@ record FileQuery(SearchQuery query, PathRanking ranking) {
   /** Matches any byte in a key, because URLs hold only UTF-8. */
   private static final String ANY_BYTE = "\uFFFD";
 
-  /** Matches a SHA-256 in all versions, or else a name in default versions. */
+  /** Matches a SHA-256 in all versions, or else a name. */
   static FileQuery named(SearchText text) {
     if (text.sha256() != null) {
       return new FileQuery(new SearchQuery(null, text.sha256(), null, true), _ -> 0);
@@ -29,13 +29,14 @@ record FileQuery(SearchQuery query, PathRanking ranking) {
     }
     if (text.isPattern()) {
       boolean isRelative = typed.contains("/") && !typed.matches("[/*].*");
-      return new FileQuery(byName(isRelative ? "*/" + typed : typed), _ -> 0);
+      return new FileQuery(byName(isRelative ? "*/" + typed : typed, text), _ -> 0);
     }
     String whole = SearchText.lowerCase(typed).replaceFirst("(?<=[^/])/+$", "");
     List<String> words = SearchText.words(whole);
     String last = baseName(words.getLast());
     return new FileQuery(
-        byName("*" + SearchText.literal(last) + "*"), path -> rank(lowerCase(path), whole, words));
+        byName("*" + SearchText.literal(last) + "*", text),
+        path -> rank(lowerCase(path), whole, words));
   }
 
   /**
@@ -50,8 +51,8 @@ record FileQuery(SearchQuery query, PathRanking ranking) {
         path -> SearchText.rank(baseName(lowerCase(path)), wanted));
   }
 
-  private static SearchQuery byName(String glob) {
-    return new SearchQuery(NameBytes.encode(glob), null, null, false, true);
+  private static SearchQuery byName(String glob, SearchText text) {
+    return new SearchQuery(NameBytes.encode(glob), null, null, text.allVersions(), true);
   }
 
   private static int rank(String path, String whole, List<String> words) {

@@ -6,8 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The trimmed search query. */
-public record SearchText(String typed) {
+/**
+ * The trimmed search query.
+ *
+ * @param allVersions whether file names are searched in all versions instead of the default ones
+ */
+public record SearchText(String typed, boolean allVersions) {
   /** The rank of a name that does not contain the text. */
   static final int NO_MATCH = 3;
 

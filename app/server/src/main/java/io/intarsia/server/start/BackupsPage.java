@@ -6,6 +6,7 @@ import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Lists the backups of each VM, starting with those that need attention. */
@@ -23,10 +24,10 @@ final class BackupsPage {
     Paginated<BackupStatus> shown = Paginated.of(visit, vms, PAGE_SIZE);
     Nights nights = Nights.of(visit.library(), shown.items(), Instant.now());
     var nightly = visit.library().backups().latestRuns();
-    var mirrors = visit.library().backups().mirrors();
-    visit.show(
-        "Backups",
-        "backups.jte",
-        Map.of("vms", shown, "nights", nights, "nightly", nightly, "mirrors", mirrors));
+    var values = new HashMap<String, Object>(Map.of("vms", shown, "nights", nights));
+    values.put("nightly", nightly);
+    values.put("mirrors", visit.library().backups().mirrors());
+    values.put("running", RunProgress.watch(visit, nightly));
+    visit.show("Backups", "backups.jte", values);
   }
 }

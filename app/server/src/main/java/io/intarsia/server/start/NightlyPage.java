@@ -12,8 +12,6 @@ import java.util.Map;
 
 /** One run of the nightly job. The library shows it only to its user and to administrators. */
 final class NightlyPage {
-  private static final long REFRESH_SECONDS = 15;
-
   private NightlyPage() {}
 
   static void show(Visit visit) throws IOException {
@@ -30,9 +28,7 @@ final class NightlyPage {
       List<NightlyRun> runs = records.runsOn(host);
       for (NightlyRun run : runs) {
         if (run.id().equals(id)) {
-          if (run.state() == NightlyRun.State.RUNNING) {
-            visit.response().getHeaders().put("Refresh", REFRESH_SECONDS);
-          }
+          RunProgress.watch(visit, List.of(run));
           String title = "Nightly job on " + Shown.name(host);
           visit.show(title, "nightly-run.jte", Map.of("run", run, "runs", runs));
           return;

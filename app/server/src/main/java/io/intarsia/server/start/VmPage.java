@@ -51,7 +51,10 @@ final class VmPage {
     var values =
         new HashMap<String, Object>(Map.of("vm", vm, "nights", nights, "versions", versions));
     values.put("runs", Paginated.of(visit, runs, PAGE_SIZE));
-    values.put("nightly", visit.library().backups().latestRuns());
+    var nightly = visit.library().backups().latestRuns();
+    values.put("nightly", nightly);
+    var onItsHost = nightly.stream().filter(run -> run.isOnHostOf(vm)).toList();
+    values.put("running", RunProgress.watch(visit, onItsHost));
     values.put("mayProtect", !versions.isEmpty() && mayProtect(visit, vm.image()));
     values.put("boot", ((StoredBackups) visit.library().backups()).bootOutput(vm));
     visit.show(Shown.name(vm.vm()), "backup-vm.jte", values);

@@ -267,6 +267,8 @@ class HostileImageTest {
             "/images/odd/1/remove",
             "/images/odd/1/packages?filter=%22%3E%3Cscript%3E",
             "/images/odd/1/files",
+            "/images/odd/history/link",
+            "/images/odd/history/%3Cscript%3E?part=%22%3E%3Cscript%3E",
             "/images/odd/1/files/%3Cb%3Edir/text")) {
       page(address);
     }

@@ -134,6 +134,10 @@ public final class StoredVersion {
     return paths.reader();
   }
 
+  VersionTree paths() {
+    return paths;
+  }
+
   OpenTrees trees() {
     return trees;
   }

@@ -50,7 +50,7 @@ public final class VersionTree {
   }
 
   /** The problem of a mount that may explain why a path does not exist, or null. */
-  @Nullable String whyMissing(PathReference path) throws IOException {
+  public @Nullable String whyMissing(PathReference path) throws IOException {
     return walks(path).getFirst().whyMissing(path.path());
   }
 
