@@ -290,6 +290,38 @@ class BackupTest {
     assertVersionMatches("mail@2", system);
   }
 
+  @Test
+  void aCancelledBackupCleansUpBeforeItExits() throws Exception {
+    Path system = disk("system.qcow2");
+    libvirt.define("shop", system);
+    libvirt.virsh("start", "--paused", "shop");
+    backUp("shop");
+    libvirt.write("shop", 0, 1, MIB, CLUSTER);
+
+    // The signal arrives while the guest is frozen and a slow libvirt is starting the job.
+    List<String> cancelling =
+        withVirsh(
+            """
+            case $* in
+            *domfsfreeze* | *--state-paused*) ;;
+            *backup-begin*) kill $PPID; sleep 1; /usr/bin/virsh "$@" && echo begun >>calls ;;
+            *domfsthaw*) sleep 1; echo thawed >>calls ;;
+            *checkpoint-delete*) sleep 1; exec /usr/bin/virsh "$@" ;;
+            *" dumpxml "*) /usr/bin/virsh "$@" |
+              sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
+            *) exec /usr/bin/virsh "$@" ;;
+            esac
+            """);
+    Cli.Outcome cancelled = Cli.end(cli.start(cancelling, "backup", "shop", "--checkpoint"));
+    assertThat(cancelled.status()).as(cancelled.err()).isEqualTo(143);
+    assertThat(Files.readAllLines(work.resolve("calls"))).containsExactly("begun", "thawed");
+    assertThat(checkpoints("shop")).isEmpty();
+    assertNothingLeft("shop");
+
+    backUp("shop");
+    assertVersionMatches("shop@2", system);
+  }
+
   /** Some QEMU builds abort when an NBD client of a disk with an I/O thread disconnects. */
   @Test
   void aVmWithAnIoThreadSurvivesAKilledBackup() throws Exception {

@@ -188,6 +188,49 @@ class RestoreTest {
     assertThat(run(cli, "live")).isEmpty();
   }
 
+  @Test
+  void aCancelledRollbackChangesNothingOrSaysHowToFinish() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    Path system = disk("system.qcow2", 1);
+    libvirt.define("web", system);
+    libvirt.virsh("autostart", "web");
+    String definition = libvirt.virsh("dumpxml", "web");
+    run(cli, "backup", "web");
+    Tool.run("qemu-io", "-c", "write -P 2 0 1M", system);
+
+    assertThat(cancelRollback(cli, "virsh", "--disable")).contains("no disk was changed\n");
+    assertThat(libvirt.virsh("dumpxml", "web")).isEqualTo(definition);
+    assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
+    assertSame(system, disk("changed.qcow2", 2));
+
+    assertThat(cancelRollback(cli, "qemu-nbd", "--detect-zeroes"))
+        .contains("finish the rollback with: ", "intarsia restore web@1 --replace --store " + work);
+    assertThat(run(cli, "restore", "web@1", "--replace", "--dry-run").at("/plan/0").asString())
+        .startsWith("Finish rolling web back");
+    run(cli, "restore", "web@1", "--replace");
+    assertSame(system, disk("original.qcow2", 1));
+    assertThat(libvirt.virsh("dumpxml", "web")).isEqualTo(definition);
+  }
+
+  /** Sends SIGTERM when the rollback runs a program with an option. Returns its messages. */
+  private String cancelRollback(Cli cli, String program, String option) throws IOException {
+    Path wrapper = Files.createDirectory(work.resolve(program)).resolve(program);
+    Files.writeString(
+        wrapper,
+        """
+        #!/bin/sh
+        case $* in *%s*) kill $PPID; sleep 2 ;; esac
+        exec /usr/bin/%s "$@"
+        """
+            .formatted(option, program));
+    Tool.run("chmod", "+x", wrapper);
+    List<String> environment = new ArrayList<>(libvirt.environment());
+    environment.add("PATH=" + wrapper.getParent() + ":" + System.getenv("PATH"));
+    Cli.Outcome cancelled = Cli.end(cli.start(environment, "restore", "web", "--replace"));
+    assertThat(cancelled.status()).as(cancelled.err()).isEqualTo(143);
+    return cancelled.err();
+  }
+
   /** A disk that starts with 1 MiB of one value. */
   private Path disk(String name, int value) {
     Path file = work.resolve(name);

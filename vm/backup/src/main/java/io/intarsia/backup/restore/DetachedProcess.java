@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
@@ -34,7 +35,7 @@ final class DetachedProcess implements DiskService {
       undo.createFile(log);
     }
     ProcessBuilder builder =
-        new ProcessBuilder(words)
+        OwnScope.of(words)
             .redirectInput(new File("/dev/null"))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));

@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Host;
@@ -8,13 +9,16 @@ import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Platform;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,7 +43,23 @@ final class Hypervisor {
     }
     this.virsh = virsh;
     this.directories = new Directories(virsh.uri(), environment);
+    if (!directories.isSystem() && OwnScope.isNeeded()) {
+      startSessionDaemon(virsh);
+    }
     this.capabilities = Xml.parse(virsh.run("capabilities"));
+  }
+
+  /**
+   * The first client starts the daemon, whose VMs would otherwise end with the client's service.
+   */
+  private static void startSessionDaemon(Virsh virsh) throws IOException {
+    List<String> command = new ArrayList<>(virsh.program());
+    command.add("uri");
+    try {
+      HostProgram.await(OwnScope.of(command).start(), "", Virsh.TIMEOUT);
+    } catch (TimeoutException e) {
+      throw Virsh.timedOut("uri");
+    }
   }
 
   Host host() throws IOException {

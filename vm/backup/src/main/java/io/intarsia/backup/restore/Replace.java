@@ -3,6 +3,7 @@ package io.intarsia.backup.restore;
 import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.DiskFiles;
@@ -128,7 +129,12 @@ public record Replace(
         return write(rollback, check(rollback, work.resolve("nbd"), mayWriteShared), directories);
       } catch (IOException | RuntimeException e) {
         if (isWriting(rollback.record())) {
-          progress.note(recoveryAdvice(vm, rollback.record()));
+          progress.note(recoveryAdvice(rollback));
+          String undo = undoCommand(rollback.record());
+          progress.note(
+              undo.isEmpty()
+                  ? "there is no safety backup to return to"
+                  : "to return to the safety backup instead, run: " + undo);
         }
         throw e;
       }
@@ -201,12 +207,12 @@ public record Replace(
       // Fails without a needless safety backup, unless the damage is outside these disks.
       checks.compare();
     }
-    define(vm, record.set("disks", String.join(" ", patches.keySet())));
-    virsh.run("autostart", "--disable", vm.uuid());
+    record.set("disks", String.join(" ", patches.keySet()));
     if (!isWriting(record)) {
       prepare(vm, record, checks);
       define(vm, record.set("writing", "true"));
     } else {
+      block(vm, record);
       checks.compare();
     }
     List<Disk> written = new ArrayList<>();
@@ -219,7 +225,7 @@ public record Replace(
       UefiVariables.of(checks.machine()).replace(rollback.domain(), directories, progress::note);
       NewDeviceFiles.replaceTpm(checks.machine(), rollback.domain(), directories, progress::note);
     }
-    release(vm, record);
+    Uninterrupted.run(() -> release(vm, record));
     return new Result(checks.version(), vm, written, record.get("safety"), undoCommand(record));
   }
 
@@ -251,8 +257,8 @@ public record Replace(
   private void prepare(Vm vm, Xml record, RollbackChecks checks) throws IOException {
     try (Undo undo = new Undo(progress::note)) {
       undo.add("the rollback marker", () -> release(vm, record));
+      block(vm, record);
       requireStopped(vm); // it may have been started before the record was in place
-      undo.add("", () -> progress.note(unchanged(record)));
       if (options.safetyBackup()) {
         record.set(
             "safety",
@@ -263,6 +269,9 @@ public record Replace(
       }
       checks.compare();
       undo.keepAll();
+    } catch (IOException | RuntimeException e) {
+      progress.note(unchanged(record));
+      throw e;
     }
   }
 
@@ -270,16 +279,20 @@ public record Replace(
     if (!record.get("safety").isEmpty()) {
       return "no disk was changed; the safety backup is " + record.get("safety");
     }
-    return options.safetyBackup()
+    return options.safetyBackup() && !Thread.currentThread().isInterrupted()
         ? "no disk was changed; use --no-safety-backup to skip the safety backup"
         : "no disk was changed";
   }
 
-  private String recoveryAdvice(Vm vm, Xml record) {
-    String state = vm.name() + " is partly restored and cannot start; repeat this restore";
-    return record.get("safety").isEmpty()
-        ? state + ", or restore another backup with --replace. There is no safety backup"
-        : state + ", or return to the safety backup with: " + undoCommand(record);
+  private String recoveryAdvice(Rollback rollback) {
+    Xml record = rollback.record();
+    String version = record.get("image") + "@" + rollback.target().summary().version();
+    return rollback.vm().name()
+        + " is partly restored and cannot start; finish the rollback with: "
+        + command.apply(version, isWhole(record) ? List.of() : disks(record))
+        + (options.safetyBackup() ? "" : " --no-safety-backup")
+        + (options.allowsDifferentDisk() ? " --allow-different-disk" : "")
+        + (options.checksSpace() ? "" : " --no-space-check");
   }
 
   private String undoCommand(Xml record) {
@@ -320,6 +333,14 @@ public record Replace(
       }
       awaitUnused(path, seconds - 1);
     }
+  }
+
+  /** Keeps the VM from starting. */
+  private void block(Vm vm, Xml record) throws IOException {
+    Uninterrupted.run(() -> {
+      define(vm, record);
+      virsh.run("autostart", "--disable", vm.uuid());
+    });
   }
 
   private void release(Vm vm, Xml record) throws IOException {

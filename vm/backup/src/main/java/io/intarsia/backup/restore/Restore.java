@@ -3,6 +3,7 @@ package io.intarsia.backup.restore;
 import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.LibvirtException;
+import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Definition;
@@ -99,7 +100,18 @@ public record Restore(
           new NewDisks(library, live, vm.hypervisor(), request.disks())
               .make(vm.version(), vm.places(), diskUndo, progress);
       undo.keepAll();
-      return finish(request, vm, live, server, diskUndo.keepAll());
+      try {
+        return finish(request, vm, live, server, diskUndo.keepAll());
+      } catch (IOException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          progress.note(
+              e instanceof LibraryException
+                  ? String.valueOf(e.getMessage())
+                  : vm.identity().name()
+                      + " was already restored, and is kept; it may not have been started");
+        }
+        throw e;
+      }
     }
   }
 
@@ -245,7 +257,7 @@ public record Restore(
               + "' was defined by another process during the restore; run the command again to restore the backup as a separate VM");
     }
     undo.add("the VM " + identity.uuid(), () -> undefine(identity.uuid()));
-    new DomainDefiner(virsh, definition.text(), findings).define();
+    Uninterrupted.run(new DomainDefiner(virsh, definition.text(), findings)::define);
   }
 
   private void undefine(String uuid) throws IOException {

@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Selinux;
+import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.nbd.NbdAddress;
@@ -156,7 +157,7 @@ final class BackupJob implements AutoCloseable {
       }
     } finally {
       vm.guard().endJob();
-      scratch.release();
+      Uninterrupted.run(scratch::release);
     }
   }
 }

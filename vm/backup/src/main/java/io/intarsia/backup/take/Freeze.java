@@ -1,8 +1,9 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.LibvirtException;
+import io.intarsia.backup.libvirt.OwnScope;
+import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.library.host.HostProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -67,25 +68,17 @@ final class Freeze implements AutoCloseable {
 
   /** Returns when the guest is frozen, the agent has refused, or the time is up. */
   static Freeze begin(LockedVm vm, Consumer<String> warnings) throws IOException {
-    List<String> command = new ArrayList<>(outsideOfService());
-    // systemd-run would expand the script's variables if it were an argument.
-    command.addAll(List.of("setsid", "sh", "-c", "eval \"$SCRIPT\"", "intarsia-freeze"));
+    List<String> command =
+        new ArrayList<>(List.of("setsid", "sh", "-c", "eval \"$SCRIPT\"", "intarsia-freeze"));
     command.addAll(List.of(vm.virsh().uri(), vm.uuid(), vm.directory().toString()));
     command.add(Integer.toString(TIMEOUT_SECONDS));
-    ProcessBuilder builder = HostProgram.untranslated(command);
+    ProcessBuilder builder = OwnScope.of(command);
     builder.environment().put("SCRIPT", Scripts.text("freeze.sh"));
 
     Freeze freeze =
         new Freeze(builder.redirectError(ProcessBuilder.Redirect.DISCARD).start(), warnings);
-    freeze.awaitFreeze();
+    Uninterrupted.run(freeze::awaitFreeze);
     return freeze;
-  }
-
-  /** systemd kills what a service leaves running, unless it is in a scope of its own. */
-  private static List<String> outsideOfService() {
-    String scope = "systemd-run --quiet --scope --no-ask-password";
-    String script = scope + " true </dev/null >/dev/null && exec " + scope + " \"$@\"; exec \"$@\"";
-    return System.getenv("INVOCATION_ID") == null ? List.of() : List.of("sh", "-c", script, "sh");
   }
 
   private void awaitFreeze() throws IOException {
@@ -127,9 +120,13 @@ final class Freeze implements AutoCloseable {
     return outcome;
   }
 
-  /** Thaws the guest. */
+  /** Thaws the guest, and waits for that even after an interrupt. */
   @Override
   public void close() throws IOException {
+    Uninterrupted.run(this::thaw);
+  }
+
+  private void thaw() throws IOException {
     process.getOutputStream().close();
     String reply = agentIsBusy ? "thawed" : nextReply();
     if (reply.equals("thawed")) {

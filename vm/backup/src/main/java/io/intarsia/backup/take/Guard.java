@@ -5,7 +5,6 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.library.error.LibraryException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -138,19 +137,20 @@ final class Guard implements AutoCloseable {
     commands.flush();
   }
 
-  /** Waits until the guard has cleaned up and released the lock. */
+  /**
+   * Waits until the guard has cleaned up and released the lock, even after an interrupt: systemd
+   * kills what a stopped service leaves running.
+   */
   @Override
   public void close() throws IOException {
     try (commands) {
-      send("orderly");
+      // Ctrl-C also kills virsh, so libvirt may still be starting the job.
+      if (!Thread.currentThread().isInterrupted()) {
+        send("orderly");
+      }
     } catch (IOException e) {
       // It has already exited.
     }
-    try {
-      process.waitFor();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
+    process.onExit().join();
   }
 }

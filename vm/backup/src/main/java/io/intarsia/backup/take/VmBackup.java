@@ -4,6 +4,7 @@ import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest.Tracking;
@@ -170,12 +171,12 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
 
   private Freeze.Outcome begin(BackupJob job, LockedVm vm) throws IOException {
     if (!request.freeze() || !Freeze.isPossible(vm)) {
-      job.begin();
+      Uninterrupted.run(job::begin);
       return Freeze.Outcome.NONE;
     }
     Freeze freeze = Freeze.begin(vm, progress::note);
     try (freeze) {
-      job.begin();
+      Uninterrupted.run(job::begin);
     }
     return freeze.outcome();
   }
