@@ -318,8 +318,11 @@ class BackupTest {
     assertThat(checkpoints("shop")).isEmpty();
     assertNothingLeft("shop");
 
-    backUp("shop");
+    backUp("shop", "-m", "second try");
     assertVersionMatches("shop@2", system);
+    assertThat(cli.good("--json", "versions", "shop"))
+        .asString()
+        .containsPattern("backup of the VM shop, [^\"]+: second try");
   }
 
   /** Some QEMU builds abort when an NBD client of a disk with an I/O thread disconnects. */

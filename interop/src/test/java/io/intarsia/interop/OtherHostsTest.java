@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +105,9 @@ class OtherHostsTest {
   @Tag("root")
   void aFullDiskDoesNotBlockGarbageCollection() throws IOException {
     Kernel.required();
+    byte[] large = new byte[25 << 20];
+    new Random(1).nextBytes(large);
+    Files.write(work.resolve("large.raw"), large);
     disk("a.raw", 4, BLOCK_BYTES);
     Files.writeString(
         work.resolve("script"),
@@ -111,6 +115,7 @@ class OtherHostsTest {
         mkdir disk
         mount -t tmpfs -o size=24m tmpfs disk
         export INTARSIA_STORE=$PWD/disk/store
+        ./intarsia checkin large.raw a 2>&1 | grep "store $INTARSIA_STORE (.* free): enlarge"
         ./intarsia checkin a.raw a
         cat /dev/zero >disk/filler || true
         ./intarsia remove a --all

@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;
+import io.intarsia.cli.command.SwappedArguments;
 import io.intarsia.cli.command.UpstreamHint;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -53,8 +54,9 @@ final class Invocation {
     line.registerConverter(Path.class, text -> Converters.parsed(() -> HostFiles.path(text)));
     line.setExecutionStrategy(new Execution(program));
     line.setParameterExceptionHandler((e, words) -> wrongUsage(e, streams));
-    line.setExecutionExceptionHandler(
-        (e, command, parsed) -> Failures.report(new UpstreamHint(program).addTo(e), program));
+    line.setExecutionExceptionHandler((e, command, parsed) ->
+        Failures.report(
+            SwappedArguments.addTo(new UpstreamHint(program).addTo(e), command), program));
     line.setExitCodeExceptionMapper(e -> ExitStatus.FAILED);
     return line;
   }
@@ -86,7 +88,7 @@ final class Invocation {
       return argument != null && argument.type().isEnum()
           ? "invalid value '%s': expected one of %s"
               .formatted(e.getValue(), String.join(", ", argument.completionCandidates()))
-          : e.getCause().getMessage();
+          : e.getCause().getMessage() + SwappedArguments.hint(e);
     }
     if (e instanceof UnmatchedArgumentException unmatched) {
       return unknown(unmatched.getUnmatched().getFirst(), e.getCommandLine());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,12 @@ class CompletionTest {
           """)
   void completesTheLastWord(String line, String expected) {
     assertThat(String.join(" ", complete(line))).isEqualTo(expected);
+  }
+
+  @Test
+  @Tag("daemon")
+  void completesTheNamesOfVms() {
+    assertThat(complete("backup --connect test:///default ")).containsExactly("words", "test");
   }
 
   @Test

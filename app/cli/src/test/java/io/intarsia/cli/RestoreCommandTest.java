@@ -295,6 +295,7 @@ class RestoreCommandTest {
     Run.good(home, "checkin", disk.toString(), "plain");
     Files.delete(disk);
     assertRefused("plain@1 is not a backup of a VM", "restore", "plain", LIBVIRT);
+    assertRefused("'default' or a date", "restore", "web@yesterday", LIBVIRT);
     assertRefused("'test' already exists", "restore", "web", "--name=test", LIBVIRT);
     assertRefused("--copy DIR", "--store=unix:" + home.resolve("none"), "restore", "web", LIBVIRT);
     assertRefused("on the VM's host", "restore", "web", "--connect=test://host.invalid/default");

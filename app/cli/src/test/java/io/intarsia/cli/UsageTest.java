@@ -317,6 +317,7 @@ class UsageTest {
         "lst, unknown command 'lst'; did you mean 'list'?",
         "diff a b, unknown command 'diff'; use 'intarsia compare' instead",
         "rm -f a, unknown command 'rm'; use 'intarsia remove' instead",
+        "status, unknown command 'status'; use 'intarsia backups' or 'intarsia stats' instead",
         "reflog, unknown command 'reflog'; use 'intarsia versions' instead",
         "ls-files a, unknown command 'ls-files'; use 'intarsia ls' instead",
         "help import, unknown command 'import'; use 'intarsia checkin' instead",

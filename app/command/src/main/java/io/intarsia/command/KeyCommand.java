@@ -80,7 +80,11 @@ final class KeyCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     return switch (action.get()) {
       case list -> list(library.keys());
-      case add -> print("added key", "id", library.addKey(KeyInput.another(newKeyFile.orNull())));
+      case add ->
+          print(
+              "added key",
+              "id",
+              library.addKey(KeyInput.another(newKeyFile.orNull(), program.streams())));
       case remove -> {
         int keyId = id.get();
         library.removeKey(keyId);

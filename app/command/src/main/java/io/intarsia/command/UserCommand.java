@@ -119,7 +119,7 @@ final class UserCommand extends LibraryCommand {
       Account added =
           new Account(user, Set.copyOf(groups.get()), administrator.get())
               .withTakesOver(takeOver.get());
-      accounts.addAccount(added, PasswordInput.choose(passwordFile.orNull()));
+      accounts.addAccount(added, PasswordInput.choose(passwordFile.orNull(), program.streams()));
       return added;
     }
     Account before = find(accounts, user);
@@ -133,8 +133,10 @@ final class UserCommand extends LibraryCommand {
     switch (chosen) {
       case password -> {
         boolean promptsForCurrent = program.stores().server() != null && passwordFile.isAbsent();
-        @Nullable String current = promptsForCurrent ? PasswordInput.current() : null;
-        accounts.setPassword(user, current, PasswordInput.choose(passwordFile.orNull()));
+        @Nullable String current =
+            promptsForCurrent ? PasswordInput.current(program.streams()) : null;
+        accounts.setPassword(
+            user, current, PasswordInput.choose(passwordFile.orNull(), program.streams()));
       }
       case remove -> accounts.removeAccount(user);
       case add, change, disable, enable -> accounts.changeAccount(after);

@@ -55,6 +55,8 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<List<String>> exclude =
       options(
           "--exclude", "VM[:DISK]", "Skip a VM, or one of its disks, as in db:vdb. Repeatable.");
+  private final Argument<String> message = messageOption();
+
   private final RetentionOptions retention = retentionOptions();
   private final Argument<Path> scratch =
       directoryOption(
@@ -142,6 +144,7 @@ final class BackupCommand extends LibraryCommand {
     this.hosts = hosts;
     examples(
         "sudo intarsia backup web",
+        "sudo intarsia backup web --message \"before the upgrade\"",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",
         "sudo intarsia backup --all --set db:freeze=no,checkpoint=yes,keep-daily=30",
         "sudo intarsia backup --all --exclude test --exclude db:vdb");
@@ -208,7 +211,8 @@ final class BackupCommand extends LibraryCommand {
             library,
             host(),
             Threads.await(hostname),
-            error -> Failure.of(error).kind() == Failure.Kind.DAMAGED);
+            error -> Failure.of(error).kind() == Failure.Kind.DAMAGED,
+            message.orElse(""));
     Signals.extendGracePeriod(SIGNAL_GRACE);
     if (worker.get()) {
       new WorkerLoop(runner, program.streams(), program.progress(), () -> gcIfDue(library)).run();

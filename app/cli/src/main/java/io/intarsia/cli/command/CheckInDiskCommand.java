@@ -1,9 +1,11 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.command.CheckInCommand;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.HostFiles;
+import io.intarsia.command.terminal.Sizes;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -15,6 +17,7 @@ import io.intarsia.nbd.NbdAddress;
 import io.intarsia.nbd.RemoteDisk;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.download.WebAddress;
+import io.intarsia.store.error.StoreFullException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +121,27 @@ final class CheckInDiskCommand extends CheckInCommand {
   protected Library open() throws IOException {
     chosen = upstream.isAbsent() ? null : Upstreams.read(program).get(upstream.get());
     return super.open();
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    try {
+      return super.run(library);
+    } catch (StoreFullException | CatalogFullException e) {
+      if (!program.stores().opensStoreItself() || program.stores().isCluster()) {
+        throw e;
+      }
+      boolean isEmpty = library.list().isEmpty() && library.removed(null).isEmpty();
+      throw new LibraryException(
+          "no space left for this image in the store %s (%s free): %s"
+              .formatted(
+                  library.directory(),
+                  Sizes.text(library.directory().toFile().getUsableSpace()),
+                  isEmpty
+                      ? "enlarge its file system, or choose another store with --store"
+                      : "remove versions that are no longer needed and run 'intarsia gc', which works even on a full disk"),
+          e);
+    }
   }
 
   private boolean isDownload() {

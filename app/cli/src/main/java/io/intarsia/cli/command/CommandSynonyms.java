@@ -1,12 +1,13 @@
 package io.intarsia.cli.command;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The names that git, restic, Borg, Docker and the shell use for our commands. */
 final class CommandSynonyms {
-  private static final Map<String, String> COMMANDS = new HashMap<>();
+  private static final Map<String, List<String>> COMMANDS = new HashMap<>();
 
   static {
     put("checkin", "add", "commit", "create", "import", "load", "put", "store");
@@ -33,6 +34,7 @@ final class CommandSynonyms {
     put("remove", "delete", "del", "forget", "rm", "rmi");
     put("protect", "hold", "keep", "pin");
     put("gc", "compact", "prune");
+    put("backups", "status");
     put("stats", "df", "du", "status");
     put("verify", "check", "fsck");
     put("rebuild", "rebuild-index");
@@ -43,12 +45,12 @@ final class CommandSynonyms {
 
   private static void put(String command, String... others) {
     for (String other : others) {
-      COMMANDS.put(other, command);
+      COMMANDS.computeIfAbsent(other, _ -> new ArrayList<>()).add(command);
     }
   }
 
-  /** Returns our equivalent of another tool's command, or null. */
-  static @Nullable String command(String word) {
-    return COMMANDS.get(word);
+  /** Returns our equivalents of another tool's command, if any. */
+  static List<String> commands(String word) {
+    return COMMANDS.getOrDefault(word, List.of());
   }
 }

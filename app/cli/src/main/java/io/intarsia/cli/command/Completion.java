@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.libvirt.Virsh;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ final class Completion {
   private final List<String> storeOptions = new ArrayList<>();
   private CommandSpec command;
   private int parameters;
+  private Virsh libvirt = Virsh.forDefaultUri();
   private boolean optionsEnded;
   private @Nullable OptionSpec unfinished;
   private String typed;
@@ -53,6 +55,9 @@ final class Completion {
     if (unfinished != null) {
       if (List.of("--store", "--key-file").contains(unfinished.longestName())) {
         storeOptions.add(unfinished.longestName() + "=" + word);
+      }
+      if (unfinished.longestName().equals("--connect")) {
+        libvirt = new Virsh(word);
       }
       if (unfinished.longestName().equals("--upstream")) {
         parameters++; // it takes the place of FILE
@@ -130,6 +135,9 @@ final class Completion {
     }
     KnownNames known = new KnownNames(storeOptions, environment);
     String suffix = label.endsWith("]/path") ? ":/" : "";
+    if (label.equals("VM[:DISK]") || (label.equals("VM") && word.isPositional())) {
+      return known.vms(libvirt);
+    }
     if (label.startsWith("LIVE")) {
       return known.liveImages().stream().map(name -> name + suffix).toList();
     }

@@ -31,7 +31,7 @@ final class CompletionCommand extends Subcommand {
         program,
         "completion",
         "Print a shell completion script.",
-        "The script completes commands, options, file names" + " and image names.",
+        "The script completes commands, options, and the names of files, images and VMs.",
         "For an encrypted store, image names are completed only if the command line includes"
             + " --key-file.");
     examples(

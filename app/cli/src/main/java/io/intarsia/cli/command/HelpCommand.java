@@ -59,7 +59,7 @@ public final class HelpCommand extends Subcommand {
   private static String unknown(String word) {
     String topic = NearestName.of(word, topics());
     return topic == null
-            || CommandSynonyms.command(word) != null
+            || !CommandSynonyms.commands(word).isEmpty()
             || NearestName.of(word, ProgramCommands.ALL.names()) != null
         ? ProgramCommands.unknown(word)
         : "unknown topic '" + word + "'; did you mean '" + topic + "'?";

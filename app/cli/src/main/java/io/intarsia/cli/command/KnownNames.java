@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.command.Commands;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -21,9 +22,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
-/** Looks up image names for shell completion. Any failure yields an empty list. */
+/** Looks up names for shell completion. Any failure yields an empty list. */
 final class KnownNames {
   private static final String SECONDS = "INTARSIA_COMPLETE_SECONDS";
   private static final int DEFAULT_SECONDS = 3;
@@ -78,11 +80,29 @@ final class KnownNames {
     });
   }
 
-  /** On timeout the lookup thread is abandoned; the process is about to exit anyway. */
+  /** Only a local, read-only connection is certain not to ask for a password. */
+  List<String> vms(Virsh virsh) {
+    if (!virsh.uri().matches("[a-z]+(\\+unix)?:///.*")) {
+      return List.of();
+    }
+    return collect(names -> {
+      try {
+        names.addAll(virsh.lines("--readonly", "list", "--all", "--name"));
+      } catch (IOException e) {
+        // libvirt is not available
+      }
+    });
+  }
+
   private List<String> lookUp(Query query) {
+    return collect(names -> run(query, names));
+  }
+
+  /** On timeout the lookup thread is abandoned; the process is about to exit anyway. */
+  private List<String> collect(Consumer<List<String>> lookup) {
     List<String> names = new CopyOnWriteArrayList<>();
     try {
-      Thread.ofPlatform().daemon().name("names").start(() -> run(query, names)).join(timeout());
+      Thread.ofPlatform().daemon().name("names").start(() -> lookup.accept(names)).join(timeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -4,6 +4,7 @@ import io.intarsia.command.Commands;
 import io.intarsia.command.LibraryCommands;
 import io.intarsia.command.WhereCommand;
 import io.intarsia.library.reference.NearestName;
+import java.util.List;
 
 /**
  * All commands of the program, including variants that accept local paths and so must not run on a
@@ -70,15 +71,16 @@ public final class ProgramCommands {
 
   /** Returns the error message for an unknown command, with a suggestion if there is one. */
   public static String unknown(String word) {
-    String synonym = CommandSynonyms.command(word);
-    if (synonym == null && ProgramHelp.topics().stream().anyMatch(it -> it.term().equals(word))) {
+    List<String> synonyms = CommandSynonyms.commands(word);
+    if (synonyms.isEmpty()
+        && ProgramHelp.topics().stream().anyMatch(it -> it.term().equals(word))) {
       return "'" + word + "' is a topic, not a command; run 'intarsia help " + word + "'";
     }
     return "unknown command '"
         + word
         + "'"
-        + (synonym == null
+        + (synonyms.isEmpty()
             ? NearestName.question(word, ALL.names())
-            : "; use 'intarsia " + synonym + "' instead");
+            : "; use 'intarsia " + String.join("' or 'intarsia ", synonyms) + "' instead");
   }
 }

@@ -3,7 +3,6 @@ package io.intarsia.command.terminal;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +24,7 @@ public final class KeyInput implements KeySource {
   private final @Nullable Path file;
   private final String option;
   private final String variable;
+  private final Streams streams;
   private final @Nullable String command;
   private final @Nullable KeyInput fallback;
 
@@ -38,6 +37,7 @@ public final class KeyInput implements KeySource {
     this.file = file;
     this.option = option;
     this.variable = variable;
+    this.streams = streams;
     String value = streams.environment().get(variable);
     this.command = value == null || value.isEmpty() ? null : value;
     this.fallback = fallback;
@@ -66,7 +66,9 @@ public final class KeyInput implements KeySource {
     if (configured != null) {
       return configured;
     }
-    char[] typed = ask("Passphrase for the " + (fallback == null ? "store: " : "other store: "));
+    char[] typed =
+        SecretPrompt.ask(
+            "Passphrase for the " + (fallback == null ? "store: " : "other store: "), streams);
     if (typed == null) {
       throw new KeyException(
           "the store is encrypted; provide its key with "
@@ -86,12 +88,12 @@ public final class KeyInput implements KeySource {
   /** Reads the first key of a new store. A passphrase must be typed twice. */
   public Secret newSecret() throws IOException {
     Secret configured = configuredSecret();
-    return configured != null ? configured : promptTwice("--key-file FILE or $" + COMMAND);
+    return configured != null ? configured : promptTwice("--key-file FILE or $" + COMMAND, streams);
   }
 
   /** Reads an additional key for a store. */
-  public static Secret another(@Nullable Path newFile) throws IOException {
-    return newFile != null ? read(newFile) : promptTwice("--new-key-file FILE");
+  public static Secret another(@Nullable Path newFile, Streams streams) throws IOException {
+    return newFile != null ? read(newFile) : promptTwice("--new-key-file FILE", streams);
   }
 
   private @Nullable Secret configuredSecret() throws IOException {
@@ -104,9 +106,9 @@ public final class KeyInput implements KeySource {
     return fallback == null ? null : fallback.configuredSecret();
   }
 
-  private static Secret promptTwice(String fallback) throws IOException {
-    char[] first = ask("New passphrase: ");
-    char[] second = first == null ? null : ask("Repeat the passphrase: ");
+  private static Secret promptTwice(String fallback, Streams streams) throws IOException {
+    char[] first = SecretPrompt.ask("New passphrase: ", streams);
+    char[] second = first == null ? null : SecretPrompt.ask("Repeat the passphrase: ", streams);
     if (first == null || second == null) {
       throw new KeyException(
           "provide the new key with "
@@ -163,12 +165,5 @@ public final class KeyInput implements KeySource {
     byte[] copy = new byte[bytes.remaining()];
     bytes.get(copy);
     return Secret.of(copy);
-  }
-
-  static char @Nullable [] ask(String prompt) {
-    return Optional.ofNullable(System.console())
-        .filter(Console::isTerminal)
-        .map(console -> console.readPassword("%s", prompt))
-        .orElse(null);
   }
 }

@@ -11,18 +11,23 @@ import org.jspecify.annotations.Nullable;
 public final class PasswordInput {
   private PasswordInput() {}
 
+  /** Reads the first non-empty line of a file. */
+  public static String choose(Path file) throws IOException {
+    return WrittenText.firstLine(WrittenText.read(file));
+  }
+
   /**
    * Reads a new password.
    *
    * @param file the password is its first non-empty line; null to prompt twice
    * @throws LibraryException if there is no terminal, or the two entries differ
    */
-  public static String choose(@Nullable Path file) throws IOException {
+  public static String choose(@Nullable Path file, Streams streams) throws IOException {
     if (file != null) {
-      return WrittenText.firstLine(WrittenText.read(file));
+      return choose(file);
     }
-    char[] first = KeyInput.ask("New password: ");
-    char[] second = first == null ? null : KeyInput.ask("Repeat the password: ");
+    char[] first = SecretPrompt.ask("New password: ", streams);
+    char[] second = first == null ? null : SecretPrompt.ask("Repeat the password: ", streams);
     if (first == null || second == null) {
       throw new LibraryException("no terminal for a password prompt; use --password-file FILE");
     }
@@ -35,8 +40,9 @@ public final class PasswordInput {
   /**
    * Prompts for the current password. Returns null if there is no terminal or the entry is empty.
    */
-  public static @Nullable String current() {
-    char[] typed = KeyInput.ask("Current password (administrators can leave this empty): ");
+  public static @Nullable String current(Streams streams) throws IOException {
+    char[] typed =
+        SecretPrompt.ask("Current password (administrators can leave this empty): ", streams);
     return typed == null || typed.length == 0 ? null : new String(typed);
   }
 }

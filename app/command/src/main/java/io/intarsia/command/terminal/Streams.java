@@ -42,6 +42,11 @@ public record Streams(
     return new Streams(InputStream.nullInputStream(), out, nowhere, false, false, environment);
   }
 
+  /** Whether the input is that of the process, and a terminal. */
+  boolean inIsTerminal() {
+    return in instanceof FileInputStream && isTerminal(0);
+  }
+
   private static boolean isTerminal(int descriptor) {
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();

@@ -12,7 +12,7 @@ public final class TypedSecret {
 
   /** Prompts on a terminal; otherwise reads the first line of standard input. */
   public static String ask(String prompt, Streams streams) throws IOException {
-    char[] typed = KeyInput.ask(prompt);
+    char[] typed = streams.inIsTerminal() ? SecretPrompt.ask(prompt, streams) : null;
     if (typed != null) {
       return new String(typed);
     }

@@ -23,9 +23,10 @@ import java.util.function.Predicate;
  * Backs up VMs one at a time, and applies their retention policies.
  *
  * @param isDamage recognizes the errors that mean damage to the store
+ * @param message is added to the message of each version; may be empty
  */
 public record BackupRunner(
-    Library library, VmHost host, String hostname, Predicate<Throwable> isDamage) {
+    Library library, VmHost host, String hostname, Predicate<Throwable> isDamage, String message) {
 
   /** Work that must succeed for a backup to begin. */
   @FunctionalInterface
@@ -83,7 +84,8 @@ public record BackupRunner(
         task.freeze(),
         new RateLimit(task.limitBytesPerSecond()),
         line -> log.accept(task.vm().name() + ": " + line),
-        task.adopt());
+        task.adopt(),
+        message);
   }
 
   private boolean isGone(Vm vm) {

@@ -40,6 +40,12 @@ record BackupFinder(Library library, Consumer<String> warnings) {
       return library.show(new ImageReference(name, number));
     }
     if (matches.isEmpty()) {
+      if (suffix == null && at > 0) {
+        throw new NoSuchVersionException(
+            "no matching backup found for '"
+                + text
+                + "'; a version is a number, 'latest', 'default' or a date, as in NAME@3 or NAME@2026-12-01. Run 'intarsia backups' to list the VMs");
+      }
       return notAVm(text, name);
     }
     KnownVm vm = choose(name, matches);

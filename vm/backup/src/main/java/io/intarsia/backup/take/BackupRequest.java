@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param freeze whether to freeze the file systems if the guest has an agent
  * @param log receives a line for each disk before it is read
  * @param adopt whether to back up a stopped VM whose newest backup came from another host
+ * @param message the user's addition to the version's message, or empty
  */
 public record BackupRequest(
     Vm vm,
@@ -27,7 +28,8 @@ public record BackupRequest(
     boolean freeze,
     RateLimit limit,
     Consumer<String> log,
-    boolean adopt) {
+    boolean adopt,
+    String message) {
 
   /** A request that leaves the stopped VMs of other hosts alone. */
   public BackupRequest(
@@ -40,7 +42,7 @@ public record BackupRequest(
       boolean freeze,
       RateLimit limit,
       Consumer<String> log) {
-    this(vm, host, image, excluded, scratch, tracking, freeze, limit, log, false);
+    this(vm, host, image, excluded, scratch, tracking, freeze, limit, log, false, "");
   }
 
   public enum Tracking {

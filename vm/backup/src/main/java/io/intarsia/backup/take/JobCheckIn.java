@@ -192,6 +192,10 @@ record JobCheckIn(
         Set.of(),
         true,
         List.of(),
-        BackupRun.MESSAGE + vm.vm().name() + ", " + consistency.description());
+        BackupRun.MESSAGE
+            + vm.vm().name()
+            + ", "
+            + consistency.description()
+            + (backup.message().isEmpty() ? "" : ": " + backup.message()));
   }
 }

@@ -49,7 +49,8 @@ public final class SafetyBackup {
             false,
             RateLimit.NONE,
             _ -> {},
-            true);
+            true,
+            "");
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(

@@ -1,0 +1,54 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.library.host.HostProgram;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The passphrase prompt of a command in a pipeline, on a terminal from script(1). */
+@Tag("slow")
+class PromptTest {
+  @TempDir Path home;
+
+  @Test
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void promptsWithoutEchoAndRestoresTheTerminal() throws IOException {
+    Path key = Files.writeString(home.resolve("key"), "correct hörse");
+    Run.good(home, "init", "--encrypt", "--key-file", key.toString());
+
+    assertThat(answer("correct hörse\n")).contains("[]", " echo ").doesNotContain("correct");
+    assertThat(answer("\003")).contains("interrupted", " echo ");
+  }
+
+  /** Returns what the terminal shows after the prompt, followed by its settings. */
+  private String answer(String typed) throws IOException {
+    String command =
+        "trap : INT; env --default-signal \"$JAVA\" io.intarsia.cli.Main --store .intarsia --json list | cat; stty -a";
+    ProcessBuilder builder = new ProcessBuilder("script", "-qc", command, "/dev/null");
+    builder.environment().put("SHELL", "/bin/sh");
+    builder.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
+    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    Process process = builder.directory(home.toFile()).redirectErrorStream(true).start();
+    try (Reader screen = process.inputReader(StandardCharsets.UTF_8)) {
+      StringBuilder shown = new StringBuilder();
+      while (shown.indexOf("Passphrase for the store: ") < 0) {
+        int next = screen.read();
+        assertThat(next).as("%s", shown).isNotNegative();
+        shown.append((char) next);
+      }
+      process.getOutputStream().write(typed.getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().flush();
+      return screen.readAllAsString();
+    } finally {
+      HostProgram.kill(process);
+    }
+  }
+}
