@@ -146,6 +146,14 @@ class NightlyPreflightTest {
   }
 
   @Test
+  void namesTheSettingForAMissingKey() throws IOException {
+    Path key = Files.writeString(home.resolve("key"), "a long passphrase");
+    Run.good(home, "--store", home + "/far", "--key-file", key.toString(), "init", "--encrypt");
+    assertThat(test(false, "push = '$D/far'")).contains("setting 'push-key-file'");
+    test(true, "push = '$D/far'\npush-key-file = '$D/key'");
+  }
+
+  @Test
   void sendsATestMessageEvenWithoutAStoreButNeverAPing() throws IOException {
     List<String> requests = new CopyOnWriteArrayList<>();
     HttpServer server = HttpServer.create(ANY_PORT, 0);

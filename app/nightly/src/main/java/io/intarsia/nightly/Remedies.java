@@ -12,7 +12,12 @@ record Remedies(Key key, String address) {
   String of(String failure) {
     int ownAdvice = failure.indexOf("; ");
     boolean quotesAProgram = failure.startsWith("cannot ");
-    if (ownAdvice >= 0 && !quotesAProgram) {
+    if (failure.startsWith("the store is encrypted")) {
+      Key setting = key == Key.PUSH ? Key.PUSH_KEY_FILE : Key.KEY_FILE;
+      return "the job cannot prompt for a key; name its file in the setting '"
+          + setting.text()
+          + "'";
+    } else if (ownAdvice >= 0 && !quotesAProgram) {
       return failure.substring(ownAdvice + 2);
     } else if (Remote.isLocal(address)) {
       return "check that its disk is mounted read-write and has free space, and that this user may write there";
