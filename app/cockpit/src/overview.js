@@ -12,6 +12,7 @@ const VM_STATES = {
   good: ['good', 'Backed up'],
   failed: ['bad', 'Failed'],
   missing: ['warning', 'No backup'],
+  skipped: ['neutral', 'No backup'],
   old: ['warning', 'Overdue'],
   unbootable: ['bad', 'Boot test failed'],
   damaged: ['bad', 'Damaged'],
@@ -51,8 +52,14 @@ async function backUp(title, words) {
   }
 }
 
-/** @param {Vm} vm */
-function describe(vm) {
+/**
+ * @param {HostStatus} status
+ * @param {Vm} vm
+ */
+function describe(status, vm) {
+  if (!vm.defined && status.problems.length > 0) {
+    return ''; // If libvirt is down, no VM appears to be defined.
+  }
   if (!vm.defined) {
     return vm.host ? `Backups only, from ${vm.host}` : 'Backups only';
   }
@@ -74,8 +81,8 @@ function row(status, vm) {
   return element(
     'tr',
     { 'data-vm': vm.vm },
-    element('th', { scope: 'row' }, element('strong', { class: 'name' }, vm.vm), element('p', { class: 'hint' }, describe(vm))),
-    element('td', { class: 'health' }, badge(VM_STATES, vm.state), ...notes),
+    element('th', { scope: 'row' }, element('strong', { class: 'name' }, vm.vm), element('p', { class: 'hint' }, describe(status, vm))),
+    element('td', { class: 'health' }, badge(VM_STATES, vm.skip && vm.state === 'missing' ? 'skipped' : vm.state), ...notes),
     element('td', { 'data-label': 'Last good backup' }, vm.goodTime ? formatTime(vm.goodTime) : 'None'),
     element('td', { class: 'points', 'data-label': 'Restore points' }, String(vm.points.length)),
     element('td', {}, element('div', { class: 'actions' }, backUpNow, restore)),
@@ -96,7 +103,7 @@ function summary({ settings, lastRun, next, store }) {
   const list = (...keys) => keys.flatMap(key => settings[key] ?? []).join('\n') || 'None';
   const schedule = settings.timer ? list('time') : element('span', { class: 'badge warning' }, 'Not scheduled');
   return [
-    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}\n`, badge(RUN_STATES, lastRun.state)] : ['None'])),
+    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}  `, badge(RUN_STATES, lastRun.state)] : ['None'])),
     fact('Next run', next ? formatTime(next) : schedule),
     fact(store.encrypted ? 'Store (encrypted)' : 'Store', list('store')),
     fact('Off-site copies', list('mirror', 'push')),

@@ -53,6 +53,7 @@ async function save(destination) {
   showActivity('Saving…');
   const changes = changedSettings();
   const result = await saveSettings(changes);
+  activity.replaceChildren();
   showProblems('action', [], result.warnings);
   if (result.recoveryKey) {
     await showRecoveryKey(result.recoveryKey);
@@ -62,6 +63,7 @@ async function save(destination) {
       await exchangeKeys(ssh);
     }
   }
+  showActivity('Saved. Reading the settings…');
   const status = await refreshStatus();
   if (status) {
     showSettings(status);

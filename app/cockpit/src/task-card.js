@@ -34,7 +34,12 @@ export class TaskCard {
     this.#cancel.setAttribute('aria-describedby', unit);
     this.#dismiss.setAttribute('aria-describedby', unit);
     this.#cancel.onclick = () => reportFailure(cancelTask(unit));
-    this.#dismiss.onclick = () => reportFailure(dismissTask(unit).then(() => this.root.remove()));
+    this.#dismiss.onclick = () => reportFailure(dismissTask(unit).then(() => this.#remove()));
+  }
+
+  #remove() {
+    this.root.remove();
+    find('h1', '', find('div', '#overview')).focus({ preventScroll: true });
   }
 
   get isActive() {
