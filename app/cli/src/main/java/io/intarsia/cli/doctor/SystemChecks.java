@@ -20,7 +20,8 @@ final class SystemChecks {
 
   static Finding program() throws IOException {
     BuildInfo build = BuildInfo.read();
-    return Finding.ok(
+    Sha256Implementation sha256 = Sha256Implementation.current();
+    String text =
         "intarsia %s (%s), Java %s, heap limit %s, %d worker threads, SHA-256: %s"
             .formatted(
                 build.version(),
@@ -28,7 +29,10 @@ final class SystemChecks {
                 Runtime.version(),
                 Sizes.text(Budget.maxHeap()),
                 Budget.threads(),
-                Sha256Implementation.current().description()));
+                sha256.description());
+    return sha256.hasFailed()
+        ? Finding.warning(text, "reinstall Intarsia; until then, hashing is correct but slower")
+        : Finding.ok(text);
   }
 
   static Finding system() throws IOException {

@@ -18,10 +18,12 @@ public final class Sha256Implementation {
 
   private final @Nullable Kernel kernel;
   private final String description;
+  private final boolean hasFailed;
 
-  private Sha256Implementation(@Nullable Kernel kernel, String description) {
+  private Sha256Implementation(@Nullable Kernel kernel, String description, boolean hasFailed) {
     this.kernel = kernel;
     this.description = description;
+    this.hasFailed = hasFailed;
   }
 
   public static Sha256Implementation current() {
@@ -31,6 +33,11 @@ public final class Sha256Implementation {
   /** The name, and for the JDK the reason why no kernel is used. */
   public String description() {
     return description;
+  }
+
+  /** Whether the JDK is used because the native library is defective. */
+  public boolean hasFailed() {
+    return hasFailed;
   }
 
   @Nullable Kernel kernel() {
@@ -50,7 +57,7 @@ public final class Sha256Implementation {
     try {
       return choose(NativeKernels.load(Path.of(library)), NativeKernels.hasShaInstructions());
     } catch (UnsatisfiedLinkError e) {
-      return jdk("cannot load " + e.getMessage());
+      return failed("cannot load " + e.getMessage());
     }
   }
 
@@ -62,12 +69,16 @@ public final class Sha256Implementation {
     }
     Kernel fastest = supported.getFirst();
     return agreesWithJdk(fastest)
-        ? new Sha256Implementation(fastest, fastest.name())
-        : jdk(fastest.name() + " failed its self-test");
+        ? new Sha256Implementation(fastest, fastest.name(), false)
+        : failed(fastest.name() + " failed its self-test");
   }
 
   private static Sha256Implementation jdk(String reason) {
-    return new Sha256Implementation(null, "JDK (" + reason + ")");
+    return new Sha256Implementation(null, "JDK (" + reason + ")", false);
+  }
+
+  private static Sha256Implementation failed(String reason) {
+    return new Sha256Implementation(null, jdk(reason).description, true);
   }
 
   /** Uses every lane, refills some, and covers each form of padding. */

@@ -58,6 +58,8 @@ class Sha256BatchTest {
             });
     assertThat(Sha256Implementation.choose(List.of(kernel), false).kernel()).isEqualTo(kernel);
     assertJdk(Sha256Implementation.choose(List.of(wrong), false), "wrong failed its self-test");
+    assertThat(Sha256Implementation.choose(List.of(wrong), false).hasFailed()).isTrue();
+    assertThat(Sha256Implementation.choose(List.of(), false).hasFailed()).isFalse();
   }
 
   @Test
