@@ -43,8 +43,8 @@ prepare() {
   python3 "$home/benchmarks/server/workload.py" day "$root"
   find "$root" -name new7 -printf '/%P' -quit >"$inputs/message.path"
   cp "$root$(<"$inputs/message.path")" "$inputs/message"
-  # Unmounting writes nothing back while another mount namespace has a copy of the mount.
-  sync -f "$root"
+  # Unmounting neither syncs nor empties the journal while another mount namespace has a copy of the mount.
+  mount -o remount,ro "$root"
   umount "$root"
   python3 "$home/benchmarks/server/writes.py" "$work/day.qcow2" "$work/day.raw" "$work/writes"
   stop_daemon
