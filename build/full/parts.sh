@@ -144,6 +144,19 @@ run_on_debian_13() {
   on_debian_13 namespaces.sh ./run.sh
 }
 
+debian_package() {
+  ./package deb
+  cp dist/intarsia_*.deb "$1/intarsia.deb"
+}
+
+# cockpit SUITE
+cockpit() {
+  once package debian_package
+  interop/cockpit/system.sh "$1" "$scratch/$1"
+  junit interop -Dtest=CockpitIT "-Dintarsia.system=$scratch/$1" "-Dintarsia.package=$scratch/package/intarsia.deb" \
+    "-Dintarsia.screenshots=$PWD/target/screenshots/$1"
+}
+
 # interop_part NAME PATTERN...: a part with the test classes that match, and that no earlier part has taken.
 interop_classes=$(find interop/src/test/java -name '*Test.java' | sed 's|.*/io/intarsia/||; s|\.java$||' | LC_ALL=C sort)
 interop_part() {
@@ -259,5 +272,10 @@ part hosts/old-glibc "$bootstrap" "$hosts" 'program interop/hosts/old-glibc.sh'
 part hosts/arm64 "$bootstrap qemu-user-static:qemu-aarch64-static unzip:unzip" "$hosts" 'program interop/hosts/arm64.sh'
 
 part packages "$bootstrap umoci:umoci podman:podman runc:runc" 'program package app/cli/src/package app/cockpit/src' './package --test deb rpm tar oci'
+
+for suite in bookworm trixie; do
+  part cockpit/$suite "$bootstrap systemd-container:systemd-nspawn" \
+    'program package app/cli/src/package app/cockpit/src tests:interop interop/cockpit' "cockpit $suite"
+done
 
 part simulations maven:mvn tests:core/store 'simulate 30000 5000'

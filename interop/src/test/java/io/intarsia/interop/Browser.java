@@ -5,17 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Headless Chromium with a phone-sized viewport. */
 final class Browser implements AutoCloseable {
@@ -31,34 +27,7 @@ final class Browser implements AutoCloseable {
    */
   Browser(String server) {
     this.server = server;
-    ChromeOptions options = new ChromeOptions();
-    options.setBinary("/usr/bin/chromium");
-    options.addArguments(
-        "--headless",
-        "--no-sandbox",
-        "--disable-gpu",
-        "--disable-dev-shm-usage",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-        // Each further process costs more CPU time than most pages do.
-        "--in-process-gpu",
-        "--disable-software-rasterizer",
-        "--disable-site-isolation-trials",
-        "--enable-features=NetworkServiceInProcess2",
-        "--disable-features=BackForwardCache,RenderDocument,SpareRendererForSitePerProcess,"
-            + "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI",
-        "--no-first-run");
-    LoggingPreferences logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.ALL);
-    options.setCapability("goog:loggingPrefs", logs);
-    driver =
-        new ChromeDriver(
-            new ChromeDriverService.Builder()
-                .usingDriverExecutable(new java.io.File("/usr/bin/chromedriver"))
-                .withEnvironment(Map.of("SE_AVOID_STATS", "true"))
-                .build(),
-            options);
+    driver = Chromium.start(Chromium.BINARY);
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
