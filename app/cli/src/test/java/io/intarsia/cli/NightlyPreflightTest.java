@@ -107,6 +107,19 @@ class NightlyPreflightTest {
   }
 
   @Test
+  void sshTriesNoPasswords() throws IOException {
+    Path ssh =
+        Files.writeString(
+            home.resolve("ssh"), "#!/bin/sh\necho \"$@\" >\"$0.arguments\"\nexit 255\n");
+    assertThat(ssh.toFile().setExecutable(true)).isTrue();
+    Map<String, String> environment =
+        settings("connect = 'test:///default'\npush = 'ssh://127.0.0.1:1/store'").environment();
+    environment.put("PATH", home + ":" + System.getenv("PATH"));
+    Run run = Run.in(environment, false, "nightly", "--test", "--config", home + "/nightly.toml");
+    assertThat(home.resolve("ssh.arguments")).as("%s", run).content().contains("BatchMode=yes");
+  }
+
+  @Test
   void reportsEveryFailureWithItsRemedy() throws IOException {
     Files.writeString(Files.createDirectory(home.resolve("photos")).resolve("cat.jpg"), "");
     Files.createDirectory(home.resolve("empty"));

@@ -136,6 +136,10 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
     Map<String, String> environment = settings.environment();
     environment.put(ProgressTicks.VARIABLE, "1");
     environment.putIfAbsent("SSH_AUTH_SOCK", ""); // or a test would inherit the caller's agent
+    if (!environment.containsKey("SSH_ASKPASS")) {
+      // Without a terminal, ssh would try empty passwords, for which servers ban a host.
+      environment.putIfAbsent("INTARSIA_SSH_COMMAND", "ssh -o BatchMode=yes");
+    }
     return environment;
   }
 
