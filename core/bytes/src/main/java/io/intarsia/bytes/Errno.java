@@ -48,7 +48,7 @@ public enum Errno {
   }
 
   /** A file name that happens to contain the text does not count. */
-  private static boolean states(String reason, String text) {
+  static boolean states(String reason, String text) {
     return reason.equals(text)
         || reason.startsWith(text + " (")
         || reason.endsWith(" (" + text + ")")

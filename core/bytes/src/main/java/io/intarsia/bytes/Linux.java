@@ -88,6 +88,10 @@ final class Linux {
     }
   }
 
+  static int geteuid() {
+    return (int) call(LibC.GETEUID, 0, 0, 0, 0, true);
+  }
+
   static void close(int descriptor) {
     call(LibC.CLOSE, descriptor, 0, 0, 0, true);
   }
