@@ -4,7 +4,7 @@
   <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.4.0</version></parent>
   <artifactId>intarsia-interop</artifactId>
   <name>Intarsia: interop</name>
-  <description>Tests whose judge is the reference tool or the kernel</description>
+  <description>Tests against reference tools and the kernel</description>
   <properties>
     <!-- for this source tree alone -->
     <maven.install.skip>true</maven.install.skip>
@@ -15,7 +15,7 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <!-- The libraries of CycloneDX and SPDX judge our bills of materials. They bring Jackson 2 beside our Jackson 3, with which they share these annotations. -->
+    <!-- The libraries of CycloneDX and SPDX validate our bills of materials. They bring Jackson 2 beside our Jackson 3, with which they share these annotations. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><scope>test</scope></dependency>
     <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>12.2.0</version><scope>test</scope></dependency>
     <dependency>

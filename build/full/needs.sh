@@ -59,7 +59,7 @@ reaches_debian() {
 has_test_suites() {
   local repository
   for repository in pjd/pjdfstest kdave/xfstests; do
-    [ -d "${TOOLS:-$HOME/.cache/intarsia-judges}/${repository#*/}" ] ||
+    [ -d "${TOOLS:-$HOME/.cache/intarsia-suites}/${repository#*/}" ] ||
       GIT_TERMINAL_PROMPT=0 timeout 60 git ls-remote "https://github.com/$repository" HEAD || return 1
   done
 }

@@ -216,7 +216,7 @@ part clients/tempest "$tempest" 'program interop/openstack' 'program interop/ope
 python=$(readlink /usr/bin/python3)
 compilers='git:git gcc:gcc make:make autoconf:autoconf automake:automake libtool-bin:libtool pkg-config:pkg-config gawk:gawk perl:prove
   libacl1-dev:/usr/include/sys/acl.h libaio-dev:/usr/include/libaio.h uuid-dev:/usr/include/uuid/uuid.h xfslibs-dev:/usr/include/xfs/xfs.h'
-for suite in interop/directory/judges/*; do
+for suite in interop/directory/suites/*; do
   case ${suite##*/} in
   fsx | fsstress | pjdfstest) needs="github $compilers" ;;
   fio) needs=fio:fio ;;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# live.sh [NAMES...]: runs the suites of judge.sh in the live directory of a new store. Needs root. INTARSIA_COMMAND selects the program.
+# live.sh [NAMES...]: runs the file system test suites in the live directory of a new store. Needs root. INTARSIA_COMMAND selects the program.
 set -eu
 here=$(cd -- "$(dirname -- "$0")" && pwd -P)
 program=${INTARSIA_COMMAND:-$here/../../intarsia}
@@ -13,7 +13,7 @@ export INTARSIA_STORE=$work/store LOGS=$work/logs
 "$program" init >/dev/null
 "$program" mount --live --allow-other --background "$work/live"
 status=0
-"$here/judge.sh" "$work/live" "$@" || { status=$? && tail -n 100 "$LOGS"/*; }
+"$here/run-suites.sh" "$work/live" "$@" || { status=$? && tail -n 100 "$LOGS"/*; }
 "$program" umount "$work/live"
 "$program" -q verify
 exit $status

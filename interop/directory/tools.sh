@@ -1,10 +1,10 @@
 #!/bin/sh
-# tools.sh: builds fsx, fsstress and pjdfstest in $TOOLS (default: ~/.cache/intarsia-judges), a minute. Prints where they are.
+# tools.sh: builds fsx, fsstress and pjdfstest in $TOOLS (default: ~/.cache/intarsia-suites), a minute. Prints where they are.
 #
 # Needs Debian's packages git gcc make autoconf automake libtool-bin pkg-config gawk libacl1-dev libaio-dev uuid-dev xfslibs-dev.
 # Another source than GitHub is a matter of git's settings: git config --global url./mirror/.insteadOf https://github.com/
 set -eu
-tools=${TOOLS:-$HOME/.cache/intarsia-judges}
+tools=${TOOLS:-$HOME/.cache/intarsia-suites}
 mkdir -p "$tools"
 cd "$tools"
 if [ ! -x pjdfstest/pjdfstest ]; then

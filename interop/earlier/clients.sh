@@ -33,12 +33,12 @@ finish() {
 trap finish EXIT
 trap 'exit 1' INT TERM
 
-# judge WHAT COMMAND...
-judge() {
+# check WHAT COMMAND...
+check() {
   local what=$1
   shift
-  if "$@" >"$scratch/judged" 2>&1; then echo "right: $what"; else
-    echo "FAULT: $what: $(tail -n 40 "$scratch/judged")"
+  if "$@" >"$scratch/checked" 2>&1; then echo "right: $what"; else
+    echo "FAULT: $what: $(tail -n 40 "$scratch/checked")"
     faults=1
   fi
 }
@@ -156,7 +156,7 @@ gc --json
 verify --json
 END
   stop
-  judge "disks come back ($1 client, $2 server)" eval "cmp $work/first.raw $place/first.raw && cmp $work/second.qcow2 $place/kept.qcow2 &&
+  check "disks come back ($1 client, $2 server)" eval "cmp $work/first.raw $place/first.raw && cmp $work/second.qcow2 $place/kept.qcow2 &&
     cmp $work/written.raw $place/backed.raw && cmp $work/written.raw $place/vm.raw"
   exit $faults
 )
@@ -188,17 +188,17 @@ stored() {
   if "$old" --store "$store" mirror --help 2>&1 | grep -q -e --restore; then
     mirror=$store.mirror
     must "$old" --store "$store" mirror "$mirror"
-    judge "its mirror restores${*:+ ($*)}" restores "$mirror" web@1 first.raw
+    check "its mirror restores${*:+ ($*)}" restores "$mirror" web@1 first.raw
   fi
-  judge "its store opens${*:+ ($*)}" eval "$new --store $store commit vm && $new --store $store checkout web@1 $store.1 && $new --store $store checkout web@2 $store.2 &&
+  check "its store opens${*:+ ($*)}" eval "$new --store $store commit vm && $new --store $store checkout web@1 $store.1 && $new --store $store checkout web@2 $store.2 &&
     cmp $work/first.raw $store.1 && cmp $work/written.raw $store.2 && $new --store $store rebuild catalog && $new --store $store gc && $new --store $store verify"
   [ -z "$mirror" ] || {
-    judge "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
-    judge "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
+    check "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
+    check "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
   }
   [ -z "$directory" ] || {
     must "$new" --store "$store" mount --live --background "$directory"
-    judge "its live directory opens" eval "cmp $work/changed.raw $directory/second.raw && diff -r $work/tree $directory/tree"
+    check "its live directory opens" eval "cmp $work/changed.raw $directory/second.raw && diff -r $work/tree $directory/tree"
     must "$new" umount "$directory"
   }
 }
@@ -216,6 +216,6 @@ for who in "old old" "old new" "new old"; do
 done
 for each in "${days[@]}"; do wait "$each" || faults=1; done
 answers=$here/answers.py
-judge "an earlier client gets from this server what it got" "$answers" "$work/old-old/answers" "$work/old-new/answers"
-judge "this client gets from an earlier server what that one got" "$answers" "$work/old-old/answers" "$work/new-old/answers"
+check "an earlier client gets from this server what it got" "$answers" "$work/old-old/answers" "$work/old-new/answers"
+check "this client gets from an earlier server what that one got" "$answers" "$work/old-old/answers" "$work/new-old/answers"
 exit $faults

@@ -74,7 +74,7 @@ class ChangedDisksTest {
   private static void checkVersionChain(RandomFileSystem made, Random random, Path home)
       throws IOException {
     Path store = home.resolve("store");
-    Path referenceStore = home.resolve("judge");
+    Path referenceStore = home.resolve("reference");
     Stored.create(store);
     Stored.create(referenceStore);
     RandomWork work = new RandomWork(random, home, made.hasInlineData());

@@ -17,7 +17,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
-import io.intarsia.library.checkin.kept.ChangeSearch;
+import io.intarsia.library.checkin.unchanged.ChangeSearch;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.Workspace;
@@ -227,7 +227,7 @@ class ChangedFilesTest {
   }
 
   private void assertSameTree(String id, Path disk, String where) throws IOException {
-    Path reference = directory.resolve("judge");
+    Path reference = directory.resolve("reference");
     if (!Files.exists(reference)) {
       Stored.create(reference);
     }

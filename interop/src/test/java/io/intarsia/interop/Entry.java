@@ -68,7 +68,7 @@ record Entry(
     for (String path : paths) {
       if (!Objects.equals(listed.get(path), expected.get(path))
           && differences.size() < MAX_DIFFERENCES) {
-        differences.add(path + ": " + listed.get(path) + ", the judge: " + expected.get(path));
+        differences.add(path + ": " + listed.get(path) + ", the reference: " + expected.get(path));
       }
     }
     return differences;

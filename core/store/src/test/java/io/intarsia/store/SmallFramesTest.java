@@ -126,7 +126,7 @@ class SmallFramesTest {
   void optimizeReframesAVersionAndItsBasesOnce() throws IOException {
     checkIn(first, first, false);
     Fingerprint newest = checkIn(second, first, false);
-    RootsSource favoured =
+    RootsSource optimized =
         new RootsSource() {
           @Override
           public Roots roots() {
@@ -141,7 +141,7 @@ class SmallFramesTest {
     for (int run = 0; run < 2; run++) {
       try (Store store = Store.open(directory, Access.WRITE)) {
         int packs =
-            Gc.optimize(store, all, favoured, Duration.ZERO, (_, _) -> {}).gc().rewrittenPacks();
+            Gc.optimize(store, all, optimized, Duration.ZERO, (_, _) -> {}).gc().rewrittenPacks();
         assertThat(packs > 0).isEqualTo(run == 0);
       }
       assertSmall(first, PackLayout.STORED);

@@ -34,19 +34,19 @@ final class Transmission {
   private final Session session;
   private final RequestHandler handler;
   private final Buffers buffers;
-  private final ReadTurn turn = new ReadTurn();
+  private final LeaderFollowers leadership = new LeaderFollowers();
   private final AtomicInteger inFlight = new AtomicInteger();
 
   /** The threads that serve this connection. */
   private final Phaser threads = new Phaser(1);
 
-  /** Those of them that wait for the turn. */
-  private final AtomicInteger waiting = new AtomicInteger();
+  /** Those of them that are followers. */
+  private final AtomicInteger followers = new AtomicInteger();
 
   /** Whether the last read or write was slow, which the next probably is too. */
   private volatile boolean wasSlow;
 
-  /** Belongs to the holder of the turn. */
+  /** Belongs to the leader. */
   private long requestsSinceOverlap = RECENT_REQUESTS;
 
   Transmission(ClientChannel wire, Session session, Buffers buffers) {
@@ -58,8 +58,8 @@ final class Transmission {
 
   /** Returns once the client has disconnected and all its requests are answered. */
   void run() throws InterruptedException {
-    serveWhileHolder();
-    waiting.incrementAndGet();
+    serveAsLeader();
+    followers.incrementAndGet();
     help();
     threads.awaitAdvanceInterruptibly(threads.arriveAndDeregister());
   }
@@ -68,69 +68,71 @@ final class Transmission {
    * Stops reading requests, and waits for those in flight until a {@link System#nanoTime} deadline.
    */
   void finish(long deadlineNanos) {
-    turn.end();
+    leadership.end();
     while (inFlight.get() > 0 && deadlineNanos - System.nanoTime() > 0) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  /** Serves until the connection ends or no longer needs this thread, which counts as waiting. */
+  /**
+   * Serves until the connection ends or no longer needs this thread, which counts as a follower.
+   */
   private void help() {
     try {
-      while (turn.take()) {
-        waiting.decrementAndGet();
-        serveWhileHolder();
-        waiting.incrementAndGet();
+      while (leadership.awaitLeadership()) {
+        followers.decrementAndGet();
+        serveAsLeader();
+        followers.incrementAndGet();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      waiting.decrementAndGet();
+      followers.decrementAndGet();
     }
   }
 
-  private void serveWhileHolder() {
+  private void serveAsLeader() {
     try {
       while (next()) {}
     } catch (IOException | RuntimeException | Error e) {
       // The client has disconnected, or its stream can no longer be parsed.
-      turn.end();
+      leadership.end();
       wire.abort();
     }
   }
 
   /** Handles the next request; returns whether this thread is to read another. */
   private boolean next() throws IOException {
-    Request request = turn.hasEnded() ? null : Request.read(wire.in());
+    Request request = leadership.hasEnded() ? null : Request.read(wire.in());
     if (request == null) {
-      turn.end();
+      leadership.end();
       return false;
     }
     inFlight.incrementAndGet();
     try {
       // after the end there is no reply: QEMU retries after reconnecting
-      return !turn.hasEnded() && turn.resume(handle(request));
+      return !leadership.hasEnded() && leadership.tryLead(handle(request));
     } finally {
       inFlight.decrementAndGet();
     }
   }
 
-  /** Answers a request, and returns the ticket with which it offered the turn. */
+  /** Answers a request, and returns the result of {@link LeaderFollowers#offer}. */
   private long handle(Request request) throws IOException {
     RequestException rejection = rejection(request);
     if (rejection != null) {
       if (request.command() == Protocol.CMD_WRITE) {
         wire.in().skipNBytes(request.length());
       }
-      long ticket = offerTurn(request, false);
+      long offered = offerLeadership(request, false);
       handler.refuse(request, rejection);
-      return ticket;
+      return offered;
     }
     if (request.command() == Protocol.CMD_WRITE) {
       return write(request);
     }
     boolean isRead = request.command() == Protocol.CMD_READ;
-    long ticket = offerTurn(request, !isRead || wasSlow);
+    long offered = offerLeadership(request, !isRead || wasSlow);
     ByteBuffer buffer = buffers.take();
     try {
       long started = System.nanoTime();
@@ -138,7 +140,7 @@ final class Transmission {
       if (isRead) {
         wasSlow = System.nanoTime() - started > SLOW_NANOS;
       }
-      return ticket;
+      return offered;
     } finally {
       buffers.release(buffer);
     }
@@ -169,11 +171,12 @@ final class Transmission {
   }
 
   /**
-   * Fills the buffers and writes them, repeatedly. Offers the turn once all data has been received.
+   * Fills the buffers and writes them, repeatedly. Offers the leadership once all data has been
+   * received.
    */
   private long write(Request request, List<ByteBuffer> held) throws IOException {
     RequestException failure = null;
-    long ticket = 0;
+    long offered = 0;
     long started = 0;
     for (long done = 0; done < request.length(); ) {
       long end = Math.min(request.length(), done + (long) held.size() * Buffers.DATA);
@@ -181,7 +184,7 @@ final class Transmission {
         wire.receive(held.get(i).slice(Buffers.HEAD, piece(done + (long) i * Buffers.DATA, end)));
       }
       if (end == request.length()) {
-        ticket = offerTurn(request, wasSlow || request.has(Protocol.CMD_FLAG_FUA));
+        offered = offerLeadership(request, wasSlow || request.has(Protocol.CMD_FLAG_FUA));
         started = System.nanoTime();
       }
       for (int i = 0; done < end; i++) {
@@ -193,7 +196,7 @@ final class Transmission {
     }
     wasSlow = System.nanoTime() - started > SLOW_NANOS;
     handler.written(request, failure);
-    return ticket;
+    return offered;
   }
 
   private static int piece(long from, long end) {
@@ -201,14 +204,14 @@ final class Transmission {
   }
 
   /** Handing over at once is pointless for a client that waits for each answer. */
-  private long offerTurn(Request request, boolean isSlow) {
+  private long offerLeadership(Request request, boolean isSlow) {
     requestsSinceOverlap = wire.hasBufferedInput() ? 0 : requestsSinceOverlap + 1;
     boolean expectsMore =
         requestsSinceOverlap < RECENT_REQUESTS || request.length() >= Buffers.DATA;
-    if (waiting.get() == 0 && threads.getRegisteredParties() < MAX_THREADS) {
+    if (followers.get() == 0 && threads.getRegisteredParties() < MAX_THREADS) {
       startHelper();
     }
-    return turn.offer(isSlow && expectsMore);
+    return leadership.offer(isSlow && expectsMore);
   }
 
   private void startHelper() {
@@ -216,11 +219,11 @@ final class Transmission {
       return;
     }
     threads.register();
-    waiting.incrementAndGet();
+    followers.incrementAndGet();
     try {
       Thread.ofPlatform().daemon().name("nbd").start(this::runHelper);
     } catch (OutOfMemoryError e) {
-      waiting.decrementAndGet(); // the host allows no more threads
+      followers.decrementAndGet(); // the host allows no more threads
       endHelper();
     }
   }

@@ -13,13 +13,13 @@ import io.intarsia.library.checkin.base.BaseMaps;
 import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.checkin.base.UnchangedRanges;
 import io.intarsia.library.checkin.guide.Guides;
-import io.intarsia.library.checkin.kept.BaseLayout;
-import io.intarsia.library.checkin.kept.DifferingBlocks;
-import io.intarsia.library.checkin.kept.FailedListings;
-import io.intarsia.library.checkin.kept.KeptImage;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.ReuseFinder;
+import io.intarsia.library.checkin.unchanged.BaseLayout;
+import io.intarsia.library.checkin.unchanged.DifferingBlocks;
+import io.intarsia.library.checkin.unchanged.FailedListings;
+import io.intarsia.library.checkin.unchanged.ImageComparison;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -54,7 +54,7 @@ final class ChangedBase {
   /** The base as {@link #reuseFinder} found it in the catalog. */
   private @Nullable Version inCatalog;
 
-  /** The places of the base, if {@link #reuseFinder} has located them. */
+  /** The regions of the base, if {@link #reuseFinder} has located them. */
   private @Nullable BaseLayout baseLayout;
 
   private boolean rereads;
@@ -113,7 +113,7 @@ final class ChangedBase {
   }
 
   /** The non-zero bytes of the stored disks outside {@code remapped}, which is whole segments. */
-  long keptBytes(RangeList remapped) throws IOException {
+  long unchangedBytes(RangeList remapped) throws IOException {
     StoredImage image = image();
     List<BaseLayout.Disk> placed = placed(image);
     List<StoredDisk> sameSize =
@@ -243,7 +243,7 @@ final class ChangedBase {
         ByteSource stored = JoinedDisks.of(before);
         RangeList differing = narrows ? narrow(changed, stored) : changed;
         layout.locateThinVolumes(before);
-        return new KeptImage(reader::readObject, layout, failed, stored, differing)
+        return new ImageComparison(reader::readObject, layout, failed, stored, differing)
             .compare(surveyed, copies);
       } finally {
         for (ByteSource disk : opened) {
@@ -258,7 +258,7 @@ final class ChangedBase {
    * their files would keep all of the base's chunks in the store, beside those of the files.
    */
   void rechunkNewlyListed(ImagePlan plan) throws IOException {
-    RangeList areas = baseLayout == null ? new RangeList() : baseLayout.newlyListed(plan.places());
+    RangeList areas = baseLayout == null ? new RangeList() : baseLayout.newlyListed(plan.regions());
     RangeList changed = areas.count() == 0 ? null : changedRanges(plan.bytes().size());
     if (changed != null) {
       RangeCollector all = new RangeCollector();

@@ -9,10 +9,10 @@ import io.intarsia.library.checkin.guide.Guide;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.guide.JoinedGuide;
 import io.intarsia.library.checkin.guide.VersionGuide;
+import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.KeptFiles;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
+import io.intarsia.library.checkin.plan.UnchangedFiles;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ObjectSource;
@@ -75,7 +75,7 @@ final class GuideChoice {
     DiskManifest disk = image.disks().get(number).manifest();
     return new Guides(
         new VersionGuide(objects, disk.blockMap(objects), chunkSize),
-        files(objects, image, Place.diskPrefix(number), plan, chunkSize));
+        files(objects, image, DiskRegion.diskPrefix(number), plan, chunkSize));
   }
 
   private static Guide blocks(
@@ -90,19 +90,19 @@ final class GuideChoice {
     return parts.size() == 1 ? parts.getFirst().guide() : new JoinedGuide(parts);
   }
 
-  /** The version's place names have {@code prefix} in front of those in the plan. */
+  /** The version's region names have {@code prefix} in front of those in the plan. */
   private static FileGuide files(
       ObjectSource objects, StoredImage image, String prefix, ImagePlan plan, int chunkSize) {
     Map<Integer, Fingerprint> roots = new HashMap<>();
     Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
-    for (PlacePlan planned : plan.places()) {
-      StoredPlace stored = image.place(prefix + planned.place().name());
+    for (RegionPlan planned : plan.regions()) {
+      StoredPlace stored = image.place(prefix + planned.region().name());
       if (planned.files() != null && stored != null && stored.fileSystem() != null) {
         roots.put(
             planned.files().contentOf().root(), stored.fileSystem().root().requireDirectory());
-        KeptFiles kept = planned.files().kept();
-        if (kept != null) {
-          predecessors.putAll(kept.predecessors());
+        UnchangedFiles unchanged = planned.files().unchanged();
+        if (unchanged != null) {
+          predecessors.putAll(unchanged.predecessors());
         }
       }
     }
@@ -123,8 +123,8 @@ final class GuideChoice {
     if (image != null && image.newestVersion() != null && permissions.mayRead(image)) {
       return catalog.version(new VersionId(image.id(), image.newestVersion()));
     }
-    for (PlacePlan place : plan.places()) {
-      String uuid = place.uuid();
+    for (RegionPlan region : plan.regions()) {
+      String uuid = region.uuid();
       List<Version> versions =
           uuid == null ? List.of() : catalog.newestVersionsWithFileSystem(uuid, MAX_LISTED);
       for (Version version : versions) {

@@ -6,15 +6,15 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.base.BaseDisk;
-import io.intarsia.library.checkin.cut.BatchPlanner;
-import io.intarsia.library.checkin.cut.Cutter;
-import io.intarsia.library.checkin.cut.FileHashing;
-import io.intarsia.library.checkin.cut.WholeFiles;
+import io.intarsia.library.checkin.chunk.BatchPlanner;
+import io.intarsia.library.checkin.chunk.Chunker;
+import io.intarsia.library.checkin.chunk.FileHashing;
+import io.intarsia.library.checkin.chunk.WholeFiles;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.DenseSource;
+import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.progress.ReadProgress;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
@@ -34,13 +34,13 @@ final class ImageImport {
    * The result of an import.
    *
    * @param manifest the fingerprint of the image manifest
-   * @param places the places, with all problems found
+   * @param regions the regions, with all problems found
    * @param blocks the blocks found inside other chunks
    * @param mappedBytes the non-zero bytes of the disks
    */
   record Result(
       Fingerprint manifest,
-      List<PlacePlan> places,
+      List<RegionPlan> regions,
       long newFileBytes,
       long newSkeletonBytes,
       BlockCounts blocks,
@@ -49,15 +49,15 @@ final class ImageImport {
     /** The file systems to record in the catalog. Those inside files have no disk of their own. */
     List<VersionFileSystem> fileSystems() {
       List<VersionFileSystem> found = new ArrayList<>();
-      for (PlacePlan plan : places) {
-        PlacePlan.FilePlan files = plan.files();
-        if (files != null && !(plan.place() instanceof Place.OfFile)) {
+      for (RegionPlan plan : regions) {
+        RegionPlan.FilePlan files = plan.files();
+        if (files != null && !(plan.region() instanceof DiskRegion.OfFile)) {
           FileSystem fs = files.fileSystem();
-          Place place = plan.place();
+          DiskRegion region = plan.region();
           String name =
-              place instanceof Place.OfPartition at ? at.partition().name() : place.name();
+              region instanceof DiskRegion.OfPartition at ? at.partition().name() : region.name();
           found.add(
-              new VersionFileSystem(place.disk(), name, fs.type(), fs.uuid(), files.fileCount()));
+              new VersionFileSystem(region.disk(), name, fs.type(), fs.uuid(), files.fileCount()));
         }
       }
       return found;
@@ -82,10 +82,11 @@ final class ImageImport {
     ImageAssembler assembler =
         new ImageAssembler(inserter, plan, guides, base, hashing, chunkSize, threads);
     ByteSource disk = base == null ? plan.bytes() : new DenseSource(plan.bytes());
-    Cutter cutter =
-        new Cutter(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints(), hashing);
+    Chunker chunker =
+        new Chunker(
+            progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints(), hashing);
     WholeFiles wholeFiles = new WholeFiles(plan.contents(), inserter::known);
-    try (Pipeline pipeline = new Pipeline(cutter, wholeFiles, assembler, threads, batchBytes)) {
+    try (Pipeline pipeline = new Pipeline(chunker, wholeFiles, assembler, threads, batchBytes)) {
       new BatchPlanner(
               plan, guides.blocks(), base, hashing, chunkSize, batchBytes, pipeline::submit)
           .run();
@@ -96,7 +97,7 @@ final class ImageImport {
     Fingerprint manifest = assembler.finish(file, before);
     return new Result(
         manifest,
-        assembler.places(),
+        assembler.regions(),
         assembler.newFileBytes(),
         assembler.newSkeletonBytes(),
         new BlockCounts(assembler.matcher().matchedBlocks(), assembler.matcher().loadedFrames()),

@@ -2,10 +2,10 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.library.checkin.assemble.ImageAssembler;
-import io.intarsia.library.checkin.cut.Batch;
-import io.intarsia.library.checkin.cut.CutBatch;
-import io.intarsia.library.checkin.cut.Cutter;
-import io.intarsia.library.checkin.cut.WholeFiles;
+import io.intarsia.library.checkin.chunk.Batch;
+import io.intarsia.library.checkin.chunk.ChunkedBatch;
+import io.intarsia.library.checkin.chunk.Chunker;
+import io.intarsia.library.checkin.chunk.WholeFiles;
 import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
@@ -19,11 +19,11 @@ import java.util.concurrent.Future;
  * buffer is reused once its files are hashed. Both stages share a limited number of buffers.
  */
 final class Pipeline implements AutoCloseable {
-  private final Cutter cutter;
+  private final Chunker chunker;
   private final WholeFiles wholeFiles;
   private final ImageAssembler assembler;
   private final int batchBytes;
-  private final OrderedWork<CutBatch> ahead;
+  private final OrderedWork<ChunkedBatch> ahead;
   private final ArrayDeque<Hashing> hashing = new ArrayDeque<>();
   private final ArrayDeque<byte[]> freeBuffers = new ArrayDeque<>();
 
@@ -40,12 +40,12 @@ final class Pipeline implements AutoCloseable {
   }
 
   Pipeline(
-      Cutter cutter,
+      Chunker chunker,
       WholeFiles wholeFiles,
       ImageAssembler assembler,
       ExecutorService threads,
       int batchBytes) {
-    this.cutter = cutter;
+    this.chunker = chunker;
     this.wholeFiles = wholeFiles;
     this.assembler = assembler;
     this.batchBytes = batchBytes;
@@ -62,7 +62,7 @@ final class Pipeline implements AutoCloseable {
   void submit(Batch batch) throws IOException {
     ahead.awaitCapacity();
     byte[] buffer = freeBuffers.isEmpty() ? new byte[batchBytes] : freeBuffers.pop();
-    ahead.submit(() -> wholeFiles.hash(cutter.cut(batch, buffer)));
+    ahead.submit(() -> wholeFiles.hash(chunker.split(batch, buffer)));
   }
 
   void drain() throws IOException {
@@ -73,8 +73,8 @@ final class Pipeline implements AutoCloseable {
     assembler.flush();
   }
 
-  private void take(CutBatch cut) throws IOException {
-    hashing.add(new Hashing(cut.buffer(), assembler.take(cut)));
+  private void take(ChunkedBatch chunked) throws IOException {
+    hashing.add(new Hashing(chunked.buffer(), assembler.take(chunked)));
     // One thread hashes a large file. It may fall far behind, but must leave buffers for reading.
     int maxHashing = maxBuffers(Budget.threads()) * 2 / 3;
     while (!hashing.isEmpty() && (hashing.size() > maxHashing || hashing.element().isDone())) {

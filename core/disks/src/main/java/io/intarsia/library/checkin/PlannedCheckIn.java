@@ -6,13 +6,13 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.base.BaseDisk;
-import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
-import io.intarsia.library.checkin.kept.FailedListings;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.RemappedRanges;
+import io.intarsia.library.checkin.unchanged.FailedListings;
 import io.intarsia.library.file.KeepFile;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.ImageManifest;
@@ -169,7 +169,7 @@ final class PlannedCheckIn {
       inserter.seal();
       reads.end();
       if (context.planOptions().equals(PlanOptions.exact())) {
-        failed.save(imported.manifest(), planning.survey(), imported.places());
+        failed.save(imported.manifest(), planning.survey(), imported.regions());
       }
       VersionCommit.Stored stored =
           stored(inserter, plan, imported, dataBytes(plan, imported, dataBytes));
@@ -246,8 +246,8 @@ final class PlannedCheckIn {
       return read;
     }
     RemappedRanges remapped = plan.remapped();
-    long kept = remapped == null ? 0 : base.keptBytes(remapped.ranges());
-    return Math.min(plan.bytes().size(), imported.mappedBytes() + kept);
+    long unchanged = remapped == null ? 0 : base.unchangedBytes(remapped.ranges());
+    return Math.min(plan.bytes().size(), imported.mappedBytes() + unchanged);
   }
 
   private Guides guides(ImagePlan plan, @Nullable VersionId derivedFrom, int chunkSize)
@@ -280,7 +280,7 @@ final class PlannedCheckIn {
         sizes,
         imported.blocks(),
         imported.fileSystems(),
-        Understood.of(imported.places()),
+        Understood.of(imported.regions()),
         plan.droppedBytes(),
         plan.dropped(),
         List.of());

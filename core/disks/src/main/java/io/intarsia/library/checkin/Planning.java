@@ -4,10 +4,10 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.PlanStoppedException;
 import io.intarsia.library.checkin.plan.Planner;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.checkin.plan.ReuseFinder;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class Planning implements AutoCloseable {
   private final ReuseFinder reuseFinder;
   private Planner planner;
   private final ExecutorService threads = Threads.start("plan", 2);
-  private final CompletableFuture<List<PlacePlan>> survey = new CompletableFuture<>();
+  private final CompletableFuture<List<RegionPlan>> survey = new CompletableFuture<>();
   private final Future<ImagePlan> plan;
   private final Future<Long> dataBytes;
 
@@ -59,18 +59,18 @@ final class Planning implements AutoCloseable {
   }
 
   /** Identifies the disks' partitions and file systems, without listing files. */
-  List<PlacePlan> survey() throws IOException {
+  List<RegionPlan> survey() throws IOException {
     return Threads.await(survey);
   }
 
   /** Which disks end too early. */
   Truncation truncation() throws IOException {
-    List<PlacePlan> places = survey();
+    List<RegionPlan> regions = survey();
     List<PartitionTable> tables = new ArrayList<>(planner.tables());
     for (int i = 0; !options.index() && i < disks.size(); i++) {
       tables.set(i, PartitionTables.read(disks.get(i)));
     }
-    return new Truncation(disks, tables, places);
+    return new Truncation(disks, tables, regions);
   }
 
   /** Returns the plan. If planning was stopped, it is redone in this thread. */

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 final class ReaderCheck {
   private ReaderCheck() {}
 
-  /** Compares the stored places with those of a plan or a survey. */
-  static boolean isUpToDate(StoredImage stored, List<PlacePlan> now) {
+  /** Compares the stored regions with those of a plan or a survey. */
+  static boolean isUpToDate(StoredImage stored, List<RegionPlan> now) {
     return stored.places().size() == now.size()
-        && now.stream().allMatch(place -> isSame(stored.place(place.place().name()), place));
+        && now.stream().allMatch(region -> isSame(stored.place(region.region().name()), region));
   }
 
   /**
-   * A place with a stored listing that opens but cannot be listed now, as with too little memory.
+   * A region with a stored listing that opens but cannot be listed now, as with too little memory.
    */
-  static @Nullable PlacePlan lostListing(
-      StoredImage stored, List<PlacePlan> surveyed, List<PlacePlan> listed) {
+  static @Nullable RegionPlan lostListing(
+      StoredImage stored, List<RegionPlan> surveyed, List<RegionPlan> listed) {
     for (int i = 0; i < surveyed.size(); i++) {
       if (surveyed.get(i).files() != null && listed.get(i).files() == null) {
-        StoredPlace before = stored.place(listed.get(i).place().name());
+        StoredPlace before = stored.place(listed.get(i).region().name());
         if (before != null && before.fileSystem() != null) {
           return listed.get(i);
         }
@@ -34,12 +34,12 @@ final class ReaderCheck {
     return null;
   }
 
-  /** Only an unread place knows this early whether it has a problem. The wording is ignored. */
-  private static boolean isSame(@Nullable StoredPlace before, PlacePlan now) {
+  /** Only an unread region knows this early whether it has a problem. The wording is ignored. */
+  private static boolean isSame(@Nullable StoredPlace before, RegionPlan now) {
     if (before == null) {
       return false;
     }
-    PlacePlan.FilePlan files = now.files();
+    RegionPlan.FilePlan files = now.files();
     String reader = before.fileSystem() == null ? null : before.fileSystem().reader();
     String readerNow = files == null ? null : files.readerVersion();
     boolean recordsGaps = before.fileSystem() != null && before.fileSystem().gaps() != null;

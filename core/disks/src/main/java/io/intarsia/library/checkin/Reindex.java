@@ -7,12 +7,12 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.Attachment;
-import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -79,18 +79,18 @@ public final class Reindex {
   private CheckInResult reindexIfOutdated() throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
     Planner planner = storedPlanner(cachingReader());
-    List<PlacePlan> surveyed = planner.survey();
+    List<RegionPlan> surveyed = planner.survey();
     ImagePlan plan = planner.plan().withSectorBytes(sectorBytes());
-    PlacePlan failed = ReaderCheck.lostListing(image, surveyed, plan.places());
+    RegionPlan failed = ReaderCheck.lostListing(image, surveyed, plan.regions());
     if (failed != null) {
       return unchanged(plan)
           .withUnderstood(
               Understood.of(image, workspace.catalog().fileSystems(found.version().id())))
           .withNote(
               "%s was left unchanged, because %s would lose its file listing (%s)"
-                  .formatted(found.name(), failed.place().name(), failed.problem()));
+                  .formatted(found.name(), failed.region().name(), failed.problem()));
     }
-    if (ReaderCheck.isUpToDate(image, plan.places())) {
+    if (ReaderCheck.isUpToDate(image, plan.regions())) {
       return unchanged(plan);
     }
     return store(plan, AttachmentBytes.of(workspace, image), /* keepIfComplete= */ false);
@@ -98,7 +98,7 @@ public final class Reindex {
 
   private CheckInResult unchanged(ImagePlan plan) {
     ImageImport.Result same =
-        new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
+        new ImageImport.Result(found.manifest(), plan.regions(), 0, 0, BlockCounts.NONE, 0);
     return result(same, new InsertCounts(0, 0, 0, 0, 0));
   }
 
@@ -277,7 +277,7 @@ public final class Reindex {
         0,
         List.of(),
         (System.nanoTime() - startNanos) / 1e9,
-        Understood.of(imported.places()),
+        Understood.of(imported.regions()),
         List.of(),
         List.of());
   }

@@ -7,7 +7,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.library.checkin.match.DiskMatch;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.progress.ReadProgress;
@@ -127,8 +127,8 @@ record SameVersion(Version version, StoredImage image) {
       if (derivedFrom != null) {
         likely.add(Objects.requireNonNull(catalog.version(derivedFrom)));
       }
-      for (PlacePlan place : planning.survey()) {
-        String uuid = place.uuid();
+      for (RegionPlan region : planning.survey()) {
+        String uuid = region.uuid();
         if (uuid != null && likely.size() < MAX_LISTED) {
           likely.addAll(catalog.newestVersionsWithFileSystem(uuid, MAX_LISTED));
         }

@@ -3,8 +3,8 @@ package io.intarsia.library.checkin;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.formats.partition.PartitionTable;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.DiskRegion;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +16,9 @@ final class Truncation {
   private static final String PROBLEM = "truncated: data past the end of the disk is missing";
 
   private final List<String> warnings = new ArrayList<>();
-  private final Set<String> truncatedPlaces = new HashSet<>();
+  private final Set<String> truncatedRegions = new HashSet<>();
 
-  Truncation(List<ByteSource> disks, List<PartitionTable> tables, List<PlacePlan> places) {
+  Truncation(List<ByteSource> disks, List<PartitionTable> tables, List<RegionPlan> regions) {
     for (int number = 0; number < disks.size(); number++) {
       String disk = disks.size() == 1 ? "the disk" : "disk d" + number;
       long size = disks.get(number).size();
@@ -28,14 +28,14 @@ final class Truncation {
             "%s is smaller than its partition table requires: %s of %s are missing%s"
                 .formatted(disk, SizeText.of(needed - size), SizeText.of(needed), ADVICE));
       }
-      for (PlacePlan plan : places) {
-        if (plan.place() instanceof Place.OfPartition at
+      for (RegionPlan plan : regions) {
+        if (plan.region() instanceof DiskRegion.OfPartition at
             && at.disk() == number
             && at.partition().offset() + at.partition().length() == size
             && plan.files() != null
             && plan.files().fileSystem().isTruncated()) {
           if (needed > size || at.partition().number() == 0) {
-            truncatedPlaces.add(at.name());
+            truncatedRegions.add(at.name());
           }
           if (needed <= size && at.partition().number() == 0) {
             warnings.add(disk + " is smaller than the file system on it" + ADVICE);
@@ -56,7 +56,7 @@ final class Truncation {
   }
 
   private Understood explain(Understood original) {
-    return truncatedPlaces.contains(original.place())
+    return truncatedRegions.contains(original.place())
         ? new Understood(
             original.disk(),
             original.partition(),

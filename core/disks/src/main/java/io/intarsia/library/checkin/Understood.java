@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.catalog.VersionFileSystem;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.DiskRegion;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.view.NoteText;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
@@ -29,19 +29,19 @@ public record Understood(
     long files,
     @Nullable String problem) {
 
-  static List<Understood> of(List<PlacePlan> places) {
+  static List<Understood> of(List<RegionPlan> regions) {
     List<Understood> understood = new ArrayList<>();
-    for (PlacePlan plan : places) {
-      PlacePlan.FilePlan files = plan.files();
-      Place place = plan.place();
+    for (RegionPlan plan : regions) {
+      RegionPlan.FilePlan files = plan.files();
+      DiskRegion region = plan.region();
       understood.add(
           new Understood(
-              "d" + place.disk(),
-              place instanceof Place.OfPartition at ? at.partition().name() : place.name(),
-              place.name(),
+              "d" + region.disk(),
+              region instanceof DiskRegion.OfPartition at ? at.partition().name() : region.name(),
+              region.name(),
               plan.signature(),
               files == null ? 0 : files.fileCount(),
-              NoteText.of(NoteText.withoutPlace(place.name(), plan.problem()))));
+              NoteText.of(NoteText.withoutPlace(region.name(), plan.problem()))));
     }
     return understood;
   }
@@ -56,7 +56,7 @@ public record Understood(
     for (StoredPlace place : image.places()) {
       String partition =
           place.kind() == StoredPlace.Kind.PARTITION
-              ? place.name().substring(Place.diskPrefix(place.disk()).length())
+              ? place.name().substring(DiskRegion.diskPrefix(place.disk()).length())
               : place.name();
       long files = 0;
       for (VersionFileSystem fs : fileSystems) {

@@ -9,10 +9,10 @@ import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
-import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
+import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
 import io.intarsia.library.checkin.plan.TestPlans;
@@ -185,9 +185,9 @@ class ImageImportTest {
     fs.file("b", 20_500, List.of(FakeFileSystem.plain(500, 20_000, 60_000)));
     Volume logical =
         new Volume("vg/lv", "uuid", "linear+striped", volume.size(), map, null, Set.of(), null);
-    Map<Place, FakeFileSystem> places = Map.of(new Place.OfVolume(0, logical), fs);
+    Map<DiskRegion, FakeFileSystem> regions = Map.of(new DiskRegion.OfVolume(0, logical), fs);
 
-    store(TestPlans.planPlaces(disk, places, false));
+    store(TestPlans.planRegions(disk, regions, false));
 
     PlaceEntry.Volume stored = image.volumes().getFirst();
     assertThat(stored.segments().get(1).areas().get(2)).isEqualTo(new PlaceEntry.Area(0, 100_000));
@@ -248,7 +248,7 @@ class ImageImportTest {
     ImagePlan plan = TestPlans.whole(disk, fs);
 
     assertThat(plan.contents().count()).isEqualTo(1);
-    assertThat(plan.places().getFirst().problem()).isNull();
+    assertThat(plan.regions().getFirst().problem()).isNull();
     assertThat(files(store(plan), 0).get("copy19")).isEqualTo(part(50_000, 200_000));
   }
 

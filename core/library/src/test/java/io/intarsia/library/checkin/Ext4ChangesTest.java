@@ -9,7 +9,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.ext4.Ext4FileSystem;
-import io.intarsia.library.checkin.kept.ChangeSearch;
+import io.intarsia.library.checkin.unchanged.ChangeSearch;
 import io.intarsia.library.fixture.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,10 +11,10 @@ import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.DiskImages;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
-import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.PlanStoppedException;
 import io.intarsia.library.checkin.plan.Planner;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.error.LibraryException;
@@ -357,8 +357,8 @@ class SameVersionTest {
   void aPlanCanBeStopped() throws IOException {
     try (ByteSource source = FileSource.open(disk)) {
       Planner planner = new Planner(List.of(source), PlanOptions.exact());
-      List<PlacePlan> survey = planner.survey();
-      assertThat(survey).extracting(PlacePlan::signature).containsExactly("ext4", "swap");
+      List<RegionPlan> survey = planner.survey();
+      assertThat(survey).extracting(RegionPlan::signature).containsExactly("ext4", "swap");
       planner.stop();
       assertThatThrownBy(planner::plan).isInstanceOf(PlanStoppedException.class);
     }

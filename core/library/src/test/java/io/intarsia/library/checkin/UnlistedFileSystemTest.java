@@ -9,11 +9,11 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.MissingListing;
-import io.intarsia.library.checkin.kept.FailedListings;
-import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Planner;
+import io.intarsia.library.checkin.plan.RegionPlan;
+import io.intarsia.library.checkin.unchanged.FailedListings;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -143,9 +143,10 @@ class UnlistedFileSystemTest {
 
   /** Pretends that the base was stored as blocks because it exceeded a limit. */
   private void recordFailure(long maxFiles, Instant time) throws IOException {
-    List<PlacePlan> surveyed =
+    List<RegionPlan> surveyed =
         new Planner(List.of(new MemorySource("disk", disk)), PlanOptions.exact()).survey();
-    PlacePlan failed = new PlacePlan(surveyed.getFirst().place(), "ext4", null, "too many files");
+    RegionPlan failed =
+        new RegionPlan(surveyed.getFirst().region(), "ext4", null, "too many files");
     try (Workspace workspace = new Workspace(directory.resolve("store"))) {
       new FailedListings(workspace, maxFiles, time)
           .save(Fingerprint.parse(base), surveyed, List.of(failed));

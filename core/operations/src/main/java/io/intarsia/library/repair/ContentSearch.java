@@ -1,11 +1,11 @@
 package io.intarsia.library.repair;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.library.checkin.cut.BatchPlanner;
-import io.intarsia.library.checkin.cut.CutBatch;
-import io.intarsia.library.checkin.cut.Cutter;
-import io.intarsia.library.checkin.cut.FileHashing;
-import io.intarsia.library.checkin.cut.Piece;
+import io.intarsia.library.checkin.chunk.BatchPlanner;
+import io.intarsia.library.checkin.chunk.ChunkedBatch;
+import io.intarsia.library.checkin.chunk.Chunker;
+import io.intarsia.library.checkin.chunk.FileHashing;
+import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.guide.Guide;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
@@ -20,8 +20,8 @@ record ContentSearch(MissingChunks wanted, int chunkSize) {
   /** Reads all of an image's disks. */
   void search(List<ByteSource> disks) throws IOException {
     ImagePlan plan = Planner.plan(disks, PlanOptions.exact());
-    Cutter cutter =
-        new Cutter(
+    Chunker chunker =
+        new Chunker(
             plan.bytes(), plan.contents(), chunkSize, wanted.fingerprints(), FileHashing.NONE);
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
     byte[] buffer = new byte[batchBytes];
@@ -32,17 +32,18 @@ record ContentSearch(MissingChunks wanted, int chunkSize) {
             batchBytes,
             batch -> {
               if (!wanted.isEmpty()) {
-                take(cutter.cut(batch, buffer));
+                take(chunker.split(batch, buffer));
               }
             })
         .run();
   }
 
-  private void take(CutBatch cut) throws IOException {
-    for (List<Piece> pieces : cut.pieces()) {
+  private void take(ChunkedBatch chunked) throws IOException {
+    for (List<Piece> pieces : chunked.pieces()) {
       for (Piece piece : pieces) {
         if (piece.fingerprint() != null) {
-          wanted.take(piece.fingerprint(), cut.buffer(), piece.bufferOffset(), piece.chunkLength());
+          wanted.take(
+              piece.fingerprint(), chunked.buffer(), piece.bufferOffset(), piece.chunkLength());
         }
       }
     }

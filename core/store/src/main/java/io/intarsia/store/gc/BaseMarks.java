@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /**
  * Marks the bases of all frames in dependent packs that are not about to be condemned, including
  * dead frames, which check-ins may still build on. Bases have no bases themselves, so marking them
- * revives no dependent pack. Also estimates the gain from releasing chunks that are live only as
+ * revives no dependent pack. Also estimates the gain from replacing chunks that are live only as
  * bases. Requires the gc lock.
  */
 final class BaseMarks implements AutoCloseable {
@@ -143,10 +143,10 @@ final class BaseMarks implements AutoCloseable {
   }
 
   /** Unmarks the bases that only these packs keep alive. */
-  void release(Set<PackId> packs) {
+  void replaceBasesOf(Set<PackId> packs) {
     kept.forEach((base, owner) -> {
       if (packs.contains(groups.pack(owner))) {
-        marks.release(base);
+        marks.unmarkBase(base);
       }
     });
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves dependent frames. A frame whose chunks and bases all stay is copied unchanged. If a base is
- * released, one of its dependents is stored whole and becomes the base of the others.
+ * being replaced, one of its dependents is stored whole and becomes the base of the others.
  */
 final class DependentMoves {
   /** The most base replacements to remember, at about 200 bytes each. */
@@ -41,7 +41,7 @@ final class DependentMoves {
     this.frameSize = frameSize;
   }
 
-  /** Writes the chunks of a frame that replace released bases. */
+  /** Writes the chunks of a frame that become the new delta bases. */
   void replaceBases(PackFile pack, FrameId id, PackFrame frame) throws IOException {
     List<Fingerprint> bases = reader.bases(id);
     byte[] plain = null;
@@ -50,7 +50,9 @@ final class DependentMoves {
       int length = frame.chunkLengths()[chunk];
       Fingerprint fingerprint = frame.fingerprint(chunk);
       Fingerprint base = bases.get(BasePairs.base(chunk, frame.chunkCount(), bases.size()));
-      if (replaced.size() < MAX_REPLACED && !replaced.containsKey(base) && marks.isReleased(base)) {
+      if (replaced.size() < MAX_REPLACED
+          && !replaced.containsKey(base)
+          && marks.isBeingReplaced(base)) {
         if (marks.isLiveStandalone(fingerprint)) {
           replaced.put(base, fingerprint); // a gc before this one wrote it
         } else if (marks.isMarked(fingerprint, pack.id())) {
@@ -76,7 +78,7 @@ final class DependentMoves {
             "some of its data depends on a part of the store that is missing");
       }
       // A base that is still in a retired pack may be damaged, so the frame has to be decoded.
-      copiesVerbatim &= !marks.isReleased(base) && target.hasLiveBase(base);
+      copiesVerbatim &= !marks.isBeingReplaced(base) && target.hasLiveBase(base);
     }
     boolean[] moves = new boolean[frame.chunkCount()];
     boolean any = false;
@@ -116,7 +118,7 @@ final class DependentMoves {
 
   /** The new base for a chunk; null if the old one has no replacement. */
   private @Nullable Base base(Fingerprint old) throws DamagedException {
-    Fingerprint now = marks.isReleased(old) ? replaced.get(old) : old;
+    Fingerprint now = marks.isBeingReplaced(old) ? replaced.get(old) : old;
     Place was = target.place(old);
     Place place = now == null ? null : target.place(now);
     if (now == null || was == null || place == null || place.length() > frameSize) {

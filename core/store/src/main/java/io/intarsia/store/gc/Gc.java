@@ -39,11 +39,11 @@ public final class Gc {
     return run(store, roots, Duration.ZERO, (_, _) -> {});
   }
 
-  /** Like {@link #run}, but also defragments the {@code favoured} subset of the roots. */
+  /** Like {@link #run}, but also defragments the {@code optimized} subset of the roots. */
   public static OptimizeResult optimize(
-      Store store, RootsSource roots, RootsSource favoured, Duration timeout, Progress progress)
+      Store store, RootsSource roots, RootsSource optimized, Duration timeout, Progress progress)
       throws IOException {
-    return run(store, roots, favoured, _ -> true, timeout, progress).orElseThrow();
+    return run(store, roots, optimized, _ -> true, timeout, progress).orElseThrow();
   }
 
   /** Runs only if at least {@code deadPart} (0 to 1) of all pack bytes are dead. */
@@ -87,13 +87,13 @@ public final class Gc {
   }
 
   /** A dry run of {@link #optimize}. */
-  public static GcPlan plan(Store store, RootsSource roots, RootsSource favoured)
+  public static GcPlan plan(Store store, RootsSource roots, RootsSource optimized)
       throws IOException {
     store.requireIntact();
     store.publishOrphans();
     Coordination coordination = store.parts().coordination();
     try (var _ = coordination.lock(Coordination.Lock.GC);
-        GcPlanning planning = new GcPlanning(store, roots, favoured)) {
+        GcPlanning planning = new GcPlanning(store, roots, optimized)) {
       planning.markBases();
       try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
         return planning.plan();
@@ -104,7 +104,7 @@ public final class Gc {
   private static Optional<OptimizeResult> run(
       Store store,
       RootsSource roots,
-      RootsSource favoured,
+      RootsSource optimized,
       Predicate<GcPlan> isDue,
       Duration timeout,
       Progress progress)
@@ -123,7 +123,7 @@ public final class Gc {
       store.files().postpone();
       try {
         Optional<OptimizeResult> result =
-            new GcRun(store, timeout).run(durable, favoured, isDue, progress);
+            new GcRun(store, timeout).run(durable, optimized, isDue, progress);
         store.pruneReadCache();
         return result;
       } finally {

@@ -25,18 +25,18 @@ final class GcForecast {
     this.activeSessions = activeSessions;
   }
 
-  /** Makes the plan; {@code uses} is {@code marked} without the released bases. */
+  /** Makes the plan; {@code uses} is {@code marked} without the delta bases being replaced. */
   GcPlan plan(
       Map<PackId, PackUse> marked,
       Map<PackId, PackUse> uses,
-      ReleaseChoice release,
+      BaseReplacement replacement,
       Map<PackId, Byte> changes,
       double deadPart)
       throws IOException {
     Set<PackId> rewritten = rewritten(uses.values(), changes);
-    double released = liveBytes(marked.values()) - liveBytes(uses.values());
+    double replaced = liveBytes(marked.values()) - liveBytes(uses.values());
     // a chunk that replaces a base is stored whole, which offsets part of the saving
-    double written = Math.max(0, released - release.savedBytes());
+    double written = Math.max(0, replaced - replacement.savedBytes());
     for (PackId pack : rewritten) {
       PackUse use = uses.get(pack);
       written += use == null ? 0 : use.liveStoredBytes();

@@ -37,8 +37,8 @@ final class GcPlanning implements AutoCloseable {
   private Map<PackId, PackUse> uses = Map.of();
   private boolean isIndexIncomplete;
 
-  /** Marks the live data; the chunks of {@code favoured} versions are to be stored together. */
-  GcPlanning(Store store, RootsSource roots, RootsSource favoured) throws IOException {
+  /** Marks the live data; the chunks of {@code optimized} versions are to be stored together. */
+  GcPlanning(Store store, RootsSource roots, RootsSource optimized) throws IOException {
     this.store = store;
     this.parts = store.parts();
     this.roots = roots;
@@ -51,10 +51,10 @@ final class GcPlanning implements AutoCloseable {
     this.marks = new Marks(before);
     this.walk = new ReferenceWalk(store.reader(), marks::markObject);
     mark();
-    Collection<Fingerprint> versions = favoured.roots().objects();
-    this.readFirst = favoured.readFirst();
+    Collection<Fingerprint> versions = optimized.roots().objects();
+    this.readFirst = optimized.readFirst();
     List<Fingerprint> large = new ArrayList<>();
-    Layout current = layout(versions, before, favoured, large);
+    Layout current = layout(versions, before, optimized, large);
     this.layout = large.isEmpty() ? current : current.with(reframing(large, before));
     // not the store's reader, which keeps packs open that are to be deleted
     PackReader reader = new PackReader(parts.blobs(), parts.codec(), parts.index()::places);
@@ -92,7 +92,7 @@ final class GcPlanning implements AutoCloseable {
   private Layout layout(
       Collection<Fingerprint> versions,
       IndexView view,
-      RootsSource favoured,
+      RootsSource optimized,
       List<Fingerprint> large)
       throws IOException {
     if (versions.isEmpty()) {
@@ -105,7 +105,7 @@ final class GcPlanning implements AutoCloseable {
           @Override
           public boolean object(Fingerprint fingerprint, StoredObject object, int depth)
               throws IOException {
-            if (favoured.wantsSmallFrames(fingerprint, object)) {
+            if (optimized.wantsSmallFrames(fingerprint, object)) {
               large.add(fingerprint);
             }
             return true;
@@ -140,20 +140,20 @@ final class GcPlanning implements AutoCloseable {
     }
     double deadPart = deadPart(marked.values(), bases.savedBytes(), now.condemned());
     Predicate<PackId> isCandidate = candidates(now.condemned());
-    ReleaseChoice release =
-        PackTransitions.release(
+    BaseReplacement replacement =
+        PackTransitions.chooseReplacement(
             marked, bases.groups(), bases.keptBytes(), now, isCandidate, store.settings());
     uses = marked;
-    if (!release.released().isEmpty()) {
-      bases.release(release.released());
+    if (!replacement.dependentPacks().isEmpty()) {
+      bases.replaceBasesOf(replacement.dependentPacks());
       uses = PackUse.count(marks);
-      PackUse.releasedSince(marked, uses);
+      PackUse.noteReplacedBases(marked, uses);
     }
     Map<PackId, Byte> changes =
         PackTransitions.of(
-            marked, uses, release, now, orphans(now), isCandidate, store.settings(), layout);
+            marked, uses, replacement, now, orphans(now), isCandidate, store.settings(), layout);
     GcForecast forecast = new GcForecast(parts, marks, layout, activeSessions);
-    return forecast.plan(marked, uses, release, changes, deadPart);
+    return forecast.plan(marked, uses, replacement, changes, deadPart);
   }
 
   /**
@@ -187,7 +187,7 @@ final class GcPlanning implements AutoCloseable {
     return all == 0 ? 0 : dead / all;
   }
 
-  /** The live data, minus the bases that the plan releases. */
+  /** The live data, minus the bases that the plan replaces. */
   Marks marks() {
     return marks;
   }
@@ -196,7 +196,7 @@ final class GcPlanning implements AutoCloseable {
     return layout;
   }
 
-  /** Chunks that the favoured versions need before all others, in that order. */
+  /** Chunks that the optimized versions need before all others, in that order. */
   List<Fingerprint> readFirst() {
     return readFirst;
   }

@@ -44,13 +44,13 @@ final class GcRun {
 
   /** Makes a plan and executes it; returns empty if {@code isDue} rejects the plan. */
   Optional<OptimizeResult> run(
-      RootsSource roots, RootsSource favoured, Predicate<GcPlan> isDue, Progress progress)
+      RootsSource roots, RootsSource optimized, Predicate<GcPlan> isDue, Progress progress)
       throws IOException {
     freedBytes += files.delete();
     DeletedPacks.forget(parts, files.deleted());
     GcPlan plan;
     boolean hasBegun;
-    GcPlanning planning = new GcPlanning(store, roots, favoured);
+    GcPlanning planning = new GcPlanning(store, roots, optimized);
     try (planning) {
       planning.markBases();
       try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {

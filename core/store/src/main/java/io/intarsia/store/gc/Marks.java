@@ -76,7 +76,7 @@ final class Marks {
   }
 
   /** Unmarks a chunk if it is live only as a base. */
-  void release(Entry base) {
+  void unmarkBase(Entry base) {
     if (baseOnly.get(base.segment).get((int) base.number) && isMarked(base.segment, base.number)) {
       live.get(base.segment).clear((int) base.number);
       count--;
@@ -84,8 +84,8 @@ final class Marks {
     }
   }
 
-  /** Whether a chunk was live only as a base and has been released. */
-  boolean isReleased(Fingerprint base) throws DamagedException {
+  /** Whether a chunk was live only as a base and is being replaced. */
+  boolean isBeingReplaced(Fingerprint base) throws DamagedException {
     return find(base, true) && baseOnly.get(segment).get((int) entry) && !isMarked(segment, entry);
   }
 

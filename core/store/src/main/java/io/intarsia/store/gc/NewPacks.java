@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packs into which gc moves live chunks. Chunks of favoured versions go into packs of their
+ * The packs into which gc moves live chunks. Chunks of optimized versions go into packs of their
  * own.
  */
 final class NewPacks {
@@ -33,7 +33,7 @@ final class NewPacks {
   private final int chunkSize;
   private final Rewriting.Rounds rounds;
   private final PendingIndex pending = new PendingIndex();
-  private final Pipeline favoured;
+  private final Pipeline optimized;
   private final Pipeline rest;
   private long rolledBackBytes;
 
@@ -49,7 +49,7 @@ final class NewPacks {
     StoreSettings settings = store.settings();
     this.reframing = reframing;
     this.chunkSize = settings.options().chunkSize();
-    this.favoured = parts.pipeline(settings, prefixes, parts.workers().compressors(), pending);
+    this.optimized = parts.pipeline(settings, prefixes, parts.workers().compressors(), pending);
     this.rest = parts.pipeline(settings, prefixes, parts.workers().compressors(), pending);
   }
 
@@ -60,7 +60,7 @@ final class NewPacks {
 
   /** The pipeline that receives this entry of a pack. */
   private Pipeline of(Fingerprint fingerprint, PackId pack) throws DamagedException {
-    return grouping.holds(fingerprint, pack) ? favoured : rest;
+    return grouping.holds(fingerprint, pack) ? optimized : rest;
   }
 
   /** Whether two chunks of a pack go to the same packs. */
@@ -115,7 +115,7 @@ final class NewPacks {
   }
 
   void publish() throws IOException {
-    favoured.seal();
+    optimized.seal();
     rest.seal();
     if (pending.size() > 0) {
       rounds.publish(pending);
@@ -143,7 +143,7 @@ final class NewPacks {
   }
 
   long storedBytes() {
-    return favoured.storedBytes() + rest.storedBytes() - rolledBackBytes;
+    return optimized.storedBytes() + rest.storedBytes() - rolledBackBytes;
   }
 
   /** Frees space on a full disk by discarding unpublished data, including unindexed packs. */
@@ -163,7 +163,7 @@ final class NewPacks {
   /** Discards unpublished data. */
   void abandon() throws IOException {
     try {
-      favoured.abandon();
+      optimized.abandon();
     } finally {
       rest.abandon();
     }

@@ -31,7 +31,7 @@ final class PackTransitions {
   }
 
   /** Chooses the dependent packs to recompress; candidates are the packs of dead sessions. */
-  static ReleaseChoice release(
+  static BaseReplacement chooseReplacement(
       Map<PackId, PackUse> uses,
       List<BaseGroups.Group> groups,
       double keptBytes,
@@ -49,13 +49,13 @@ final class PackTransitions {
         (state == 0 ? candidates : retired).add(use);
       }
     }
-    return ReleaseChoice.of(groups, candidates, retired, liveBytes - keptBytes, settings.gc());
+    return BaseReplacement.of(groups, candidates, retired, liveBytes - keptBytes, settings.gc());
   }
 
   /**
    * Returns the state changes.
    *
-   * @param uses {@code marked} without the released bases
+   * @param uses {@code marked} without the delta bases being replaced
    * @param now the index, read under the commit lock
    * @param orphans unindexed packs of dead sessions
    * @param isCandidate whether a pack's session is dead
@@ -63,7 +63,7 @@ final class PackTransitions {
   static Map<PackId, Byte> of(
       Map<PackId, PackUse> marked,
       Map<PackId, PackUse> uses,
-      ReleaseChoice release,
+      BaseReplacement replacement,
       IndexView now,
       Collection<PackId> orphans,
       Predicate<PackId> isCandidate,
@@ -72,7 +72,7 @@ final class PackTransitions {
       throws DamagedException {
     PackTransitions transitions = new PackTransitions(uses, now, isCandidate);
     marked.values().forEach(transitions::classify);
-    transitions.retire(release, settings, layout);
+    transitions.retire(replacement, settings, layout);
     if (!transitions.changes.isEmpty()) {
       for (IndexSegment segment : now.segments()) {
         segment.packs().forEach(transitions::retireObjects);
@@ -95,7 +95,7 @@ final class PackTransitions {
     }
   }
 
-  private void retire(ReleaseChoice release, StoreSettings settings, Layout layout) {
+  private void retire(BaseReplacement replacement, StoreSettings settings, Layout layout) {
     List<PackUse> candidates = new ArrayList<>();
     double liveBytes = 0;
     for (PackUse use : uses.values()) {
@@ -105,14 +105,14 @@ final class PackTransitions {
         candidates.add(use);
       }
     }
-    Set<PackId> forced = new HashSet<>(release.released());
+    Set<PackId> forced = new HashSet<>(replacement.dependentPacks());
     forced.removeIf(id -> !condemned.isLive(id));
     Set<PackId> chosen =
         RewriteChoice.of(
             candidates,
             forced,
             liveBytes,
-            release.keptBytes(),
+            replacement.keptBytes(),
             settings.gc(),
             settings.options().packSize());
     chosen.addAll(layout.choose(candidates));

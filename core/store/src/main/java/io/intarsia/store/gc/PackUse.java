@@ -15,7 +15,7 @@ final class PackUse {
   private long liveEntries;
   private long plainBytes;
   private long liveBytes;
-  private boolean released;
+  private boolean hasReplacedBases;
 
   private PackUse(SegmentPack pack, int segment) {
     this.pack = pack;
@@ -66,15 +66,15 @@ final class PackUse {
   }
 
   /** Whether it holds bases that are needed until dependent packs are recompressed. */
-  boolean isReleased() {
-    return released;
+  boolean hasReplacedBases() {
+    return hasReplacedBases;
   }
 
-  /** Notes in newly counted uses which packs had more live entries before bases were released. */
-  static void releasedSince(Map<PackId, PackUse> before, Map<PackId, PackUse> now) {
+  /** Notes in newly counted uses which packs had more live entries before bases were unmarked. */
+  static void noteReplacedBases(Map<PackId, PackUse> before, Map<PackId, PackUse> now) {
     for (PackUse use : now.values()) {
       PackUse was = before.get(use.pack.id());
-      use.released = was != null && was.liveEntries > use.liveEntries;
+      use.hasReplacedBases = was != null && was.liveEntries > use.liveEntries;
     }
   }
 

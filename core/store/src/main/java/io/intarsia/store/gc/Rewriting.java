@@ -31,8 +31,9 @@ import java.util.Set;
 /**
  * Moves live data from retired packs into new ones. Each round of about one pack is published
  * before the next, which preserves progress and needs little space. Packs of one session keep their
- * order, for locality. Favoured versions get their own packs, with the data that they read first at
- * the front. Packs with released bases come last, after their dependents. Requires the gc lock.
+ * order, for locality. Optimized versions get their own packs, with the data that they read first
+ * at the front. Packs with delta bases being replaced come last, after their dependents. Requires
+ * the gc lock.
  */
 final class Rewriting {
   /** More than other operations need, because frames wait in two pipelines. */
@@ -53,8 +54,8 @@ final class Rewriting {
   private final Set<PackId> settled = new HashSet<>();
   private double bytesInRound;
 
-  /** Whether unreadable frames may still need released bases. */
-  private boolean keepsReleased;
+  /** Whether unreadable frames may still need delta bases being replaced. */
+  private boolean keepsReplacedBases;
 
   /** Selects the data that gets its own packs. */
   @FunctionalInterface
@@ -137,12 +138,12 @@ final class Rewriting {
     target.publish();
   }
 
-  /** Orders dependent frames after the bases that they keep and before those that they release. */
+  /** Orders dependent frames after the bases that they keep and before those that they replace. */
   private static int phase(PackUse use) {
     if (use.pack().kind() == PackLayout.DEPENDENT) {
       return 1;
     }
-    return use.isReleased() ? 2 : 0;
+    return use.hasReplacedBases() ? 2 : 0;
   }
 
   private void runRounds(List<PackUse> ordered, Progress progress) throws IOException {
@@ -175,11 +176,11 @@ final class Rewriting {
       round.add(id);
     } else {
       settled.add(id);
-      keepsReleased |= isDependent;
+      keepsReplacedBases |= isDependent;
     }
   }
 
-  /** Writes the replacements of released bases. */
+  /** Writes the chunks that become the new delta bases. */
   private void prepareDependents(List<PackUse> ordered) throws IOException {
     for (PackUse use : ordered) {
       if (phase(use) == 1) {
@@ -223,7 +224,7 @@ final class Rewriting {
       Fingerprint fingerprint = chunk.fingerprint();
       boolean isNeeded =
           marks.isMarked(fingerprint, pack.id())
-              || (keepsReleased && marks.isReleased(fingerprint));
+              || (keepsReplacedBases && marks.isBeingReplaced(fingerprint));
       if (isNeeded && !target.isPending(fingerprint) && !written.contains(fingerprint)) {
         if (pack.kind() == PackLayout.CHUNKS && target.isSmall(frame)) {
           target.add(pack.id(), frame, reader.readStored(id));

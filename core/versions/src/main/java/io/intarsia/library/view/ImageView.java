@@ -77,13 +77,13 @@ public final class ImageView extends AbstractSource {
     while (pos < end) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
       long to = Math.min(end, segment + BlockMap.SEGMENT_BYTES);
-      for (SegmentPlaces.Place place : segments.get(segment).endingAfter(pos)) {
-        if (place.disk() >= to) {
+      for (SegmentExtents.MappedExtent extent : segments.get(segment).endingAfter(pos)) {
+        if (extent.disk() >= to) {
           break;
         }
-        long from = Math.max(pos, place.disk());
-        int length = (int) (Math.min(to, place.end()) - from);
-        visitor.chunk(from, place.chunk(), (int) (place.from() + from - place.disk()), length);
+        long from = Math.max(pos, extent.disk());
+        int length = (int) (Math.min(to, extent.end()) - from);
+        visitor.chunk(from, extent.chunk(), (int) (extent.from() + from - extent.disk()), length);
       }
       pos = to;
     }
@@ -98,9 +98,9 @@ public final class ImageView extends AbstractSource {
     long pos = offset;
     while (pos < size()) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
-      List<SegmentPlaces.Place> places = segments.get(segment).endingAfter(pos);
-      if (!places.isEmpty()) {
-        return Math.max(pos, places.getFirst().disk());
+      List<SegmentExtents.MappedExtent> extents = segments.get(segment).endingAfter(pos);
+      if (!extents.isEmpty()) {
+        return Math.max(pos, extents.getFirst().disk());
       }
       pos = map.nextStoredSegment(segment + BlockMap.SEGMENT_BYTES);
     }
@@ -122,11 +122,11 @@ public final class ImageView extends AbstractSource {
     long pos = offset;
     while (pos < size()) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
-      for (SegmentPlaces.Place place : segments.get(segment).endingAfter(pos)) {
-        if (place.disk() > pos) {
+      for (SegmentExtents.MappedExtent extent : segments.get(segment).endingAfter(pos)) {
+        if (extent.disk() > pos) {
           break;
         }
-        pos = place.end();
+        pos = extent.end();
       }
       if (pos < Math.min(size(), segment + BlockMap.SEGMENT_BYTES)) {
         return pos;

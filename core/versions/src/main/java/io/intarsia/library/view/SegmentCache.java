@@ -19,19 +19,19 @@ final class SegmentCache {
   private static final int MAX_SEGMENTS = 1 << 14;
 
   /** At about 90 bytes each. Otherwise one pass over a large disk would fill a large heap. */
-  private static final int MAX_PLACES = Budget.scaled(1 << 21);
+  private static final int MAX_EXTENTS = Budget.scaled(1 << 21);
 
   private final BlockMap map;
 
   /** Direct-mapped by segment number. */
-  private final AtomicReferenceArray<@Nullable SoftReference<SegmentPlaces>> segments;
+  private final AtomicReferenceArray<@Nullable SoftReference<SegmentExtents>> segments;
 
   private final Object[] loading = new Object[64];
 
-  /** The number of places in each occupied slot, oldest first. */
-  private final SequencedMap<Integer, Integer> placesBySlot = new LinkedHashMap<>();
+  /** The number of extents in each occupied slot, oldest first. */
+  private final SequencedMap<Integer, Integer> extentsBySlot = new LinkedHashMap<>();
 
-  private long places;
+  private long extents;
 
   SegmentCache(BlockMap map) {
     this.map = map;
@@ -41,36 +41,36 @@ final class SegmentCache {
   }
 
   /** The segment that starts at a disk offset, loaded by one thread at a time. */
-  SegmentPlaces get(long start) throws IOException {
+  SegmentExtents get(long start) throws IOException {
     int slot = (int) (start / BlockMap.SEGMENT_BYTES % segments.length());
-    SegmentPlaces known = known(slot, start);
+    SegmentExtents known = known(slot, start);
     if (known != null) {
       return known;
     }
     synchronized (loading[slot % loading.length]) {
       known = known(slot, start);
       if (known == null) {
-        known = SegmentPlaces.load(map, start);
+        known = SegmentExtents.load(map, start);
         put(slot, known);
       }
       return known;
     }
   }
 
-  private synchronized void put(int slot, SegmentPlaces segment) {
-    Integer replaced = placesBySlot.putLast(slot, segment.places().size());
-    places += segment.places().size() - (replaced == null ? 0 : replaced);
+  private synchronized void put(int slot, SegmentExtents segment) {
+    Integer replaced = extentsBySlot.putLast(slot, segment.extents().size());
+    extents += segment.extents().size() - (replaced == null ? 0 : replaced);
     segments.set(slot, new SoftReference<>(segment));
-    while (places > MAX_PLACES && placesBySlot.size() > 1) {
-      Map.Entry<Integer, Integer> oldest = placesBySlot.pollFirstEntry();
-      places -= oldest.getValue();
+    while (extents > MAX_EXTENTS && extentsBySlot.size() > 1) {
+      Map.Entry<Integer, Integer> oldest = extentsBySlot.pollFirstEntry();
+      extents -= oldest.getValue();
       segments.set(oldest.getKey(), null);
     }
   }
 
-  private @Nullable SegmentPlaces known(int slot, long start) {
-    SoftReference<SegmentPlaces> reference = segments.get(slot);
-    SegmentPlaces known = reference == null ? null : reference.get();
+  private @Nullable SegmentExtents known(int slot, long start) {
+    SoftReference<SegmentExtents> reference = segments.get(slot);
+    SegmentExtents known = reference == null ? null : reference.get();
     return known != null && known.start() == start ? known : null;
   }
 }

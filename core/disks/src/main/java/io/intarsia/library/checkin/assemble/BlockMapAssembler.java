@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.library.checkin.base.BaseDisk;
-import io.intarsia.library.checkin.cut.Piece;
+import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.guide.Guide;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.OwnedRanges;
@@ -90,7 +90,7 @@ final class BlockMapAssembler {
   }
 
   /** Reuses the next segments of the stored disks' maps. */
-  void kept(BaseDisk base, long from, long length) throws IOException {
+  void unchanged(BaseDisk base, long from, long length) throws IOException {
     for (long pos = from; pos < from + length; ) {
       placeOwned(pos);
       long end = Math.min(from + length, disks.get(nodes.size()).end());

@@ -3,7 +3,7 @@ package io.intarsia.library.checkin.assemble;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.library.checkin.cut.Piece;
+import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.guide.FileGuide;
 import io.intarsia.library.checkin.plan.Contents;
 import io.intarsia.library.manifest.ContentId;

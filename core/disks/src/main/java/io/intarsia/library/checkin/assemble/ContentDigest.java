@@ -2,7 +2,7 @@ package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.bytes.ThreadBuffer;
-import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.plan.Contents;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;

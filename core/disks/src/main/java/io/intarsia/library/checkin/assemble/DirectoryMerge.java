@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.library.checkin.plan.KeptDirectory;
+import io.intarsia.library.checkin.plan.ChangedDirectory;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryWriter;
 import io.intarsia.library.manifest.ObjectSink;
@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectoryMerge {
   private final DirectoryWriter writer;
-  private final @Nullable KeptDirectory kept;
+  private final @Nullable ChangedDirectory previous;
 
-  /** The kept entries of the last part read that are still to be written. */
+  /** The unchanged entries of the last part read that are still to be written. */
   private final ArrayDeque<DirectoryEntry> pending = new ArrayDeque<>();
 
   private int nextPart;
 
-  DirectoryMerge(ObjectSink sink, @Nullable KeptDirectory kept) {
+  DirectoryMerge(ObjectSink sink, @Nullable ChangedDirectory previous) {
     this.writer = new DirectoryWriter(sink);
-    this.kept = kept;
+    this.previous = previous;
   }
 
   /** Entries must arrive in the order of their names. */
   void add(DirectoryEntry entry) throws IOException {
-    if (kept != null) {
-      advanceTo(kept, kept.parts().partOf(entry.name()));
+    if (previous != null) {
+      advanceTo(previous, previous.parts().partOf(entry.name()));
       while (!pending.isEmpty()
           && Arrays.compareUnsigned(pending.element().name(), entry.name()) < 0) {
         writer.add(pending.remove());
@@ -46,14 +46,14 @@ final class DirectoryMerge {
   }
 
   Fingerprint finish() throws IOException {
-    if (kept != null) {
-      advanceTo(kept, kept.parts().count() - 1);
+    if (previous != null) {
+      advanceTo(previous, previous.parts().count() - 1);
       writePending();
     }
     return writer.finish();
   }
 
-  private void advanceTo(KeptDirectory directory, int part) throws IOException {
+  private void advanceTo(ChangedDirectory directory, int part) throws IOException {
     for (; nextPart <= part; nextPart++) {
       writePending();
       // A change may move a boundary, and then the following part is split differently too.

@@ -2,14 +2,14 @@ package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.base.BaseDisk;
-import io.intarsia.library.checkin.cut.CutBatch;
-import io.intarsia.library.checkin.cut.FileHashing;
-import io.intarsia.library.checkin.cut.Piece;
-import io.intarsia.library.checkin.cut.Run;
+import io.intarsia.library.checkin.chunk.ChunkedBatch;
+import io.intarsia.library.checkin.chunk.FileHashing;
+import io.intarsia.library.checkin.chunk.Piece;
+import io.intarsia.library.checkin.chunk.Run;
 import io.intarsia.library.checkin.guide.Guides;
+import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.DiskManifest.PartitionEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
@@ -40,10 +40,10 @@ public final class ImageAssembler {
   private final ContentAssembler contents;
   private final BlockMapAssembler map;
   private final AttachmentTree attachments;
-  private final List<PlacePlan> places = new ArrayList<>();
+  private final List<RegionPlan> regions = new ArrayList<>();
   private final List<FinishedTree> trees = new ArrayList<>();
 
-  /** Writes the manifest of a place's file system, if it has one. */
+  /** Writes the manifest of a region's file system, if it has one. */
   private interface FinishedTree {
     @Nullable Fingerprint put(UnaryOperator<String> wording, boolean recordsGaps)
         throws IOException;
@@ -71,21 +71,21 @@ public final class ImageAssembler {
   }
 
   /** Adds the next batch, and returns the hashing work that still reads its buffer. */
-  public List<Future<?>> take(CutBatch cut) throws IOException {
-    for (int i = 0; i < cut.pieces().size(); i++) {
-      List<Piece> pieces = cut.pieces().get(i);
-      switch (cut.batch().runs().get(i)) {
-        case Run.ContentRun run -> contents.pieces(run.content(), pieces, cut.buffer());
-        case Run.KnownChunks run -> contents.pieces(run.content(), pieces, cut.buffer());
-        case Run.ContentHole hole -> contents.pieces(hole.content(), pieces, cut.buffer());
-        case Run.GapRun run -> map.pieces(pieces, cut.buffer(), run.grid().base());
-        case Run.GuidedRun run -> map.pieces(pieces, cut.buffer(), run.grid().base());
+  public List<Future<?>> take(ChunkedBatch chunked) throws IOException {
+    for (int i = 0; i < chunked.pieces().size(); i++) {
+      List<Piece> pieces = chunked.pieces().get(i);
+      switch (chunked.batch().runs().get(i)) {
+        case Run.ContentRun run -> contents.pieces(run.content(), pieces, chunked.buffer());
+        case Run.KnownChunks run -> contents.pieces(run.content(), pieces, chunked.buffer());
+        case Run.ContentHole hole -> contents.pieces(hole.content(), pieces, chunked.buffer());
+        case Run.GapRun run -> map.pieces(pieces, chunked.buffer(), run.grid().base());
+        case Run.GuidedRun run -> map.pieces(pieces, chunked.buffer(), run.grid().base());
         case Run.KnownContent known -> contents.known(known.content(), known.id());
         case Run.KnownGap known ->
             map.known(Objects.requireNonNull(base), known.disk(), known.length());
-        case Run.KeptSegments kept ->
-            map.kept(Objects.requireNonNull(base), kept.disk(), kept.length());
-        case Run.GapHole hole -> map.pieces(pieces, cut.buffer(), hole.disk());
+        case Run.UnchangedSegments unchanged ->
+            map.unchanged(Objects.requireNonNull(base), unchanged.disk(), unchanged.length());
+        case Run.GapHole hole -> map.pieces(pieces, chunked.buffer(), hole.disk());
       }
     }
     return digest.takeStarted();
@@ -113,14 +113,14 @@ public final class ImageAssembler {
   public Fingerprint finish(@Nullable Fingerprint file, @Nullable Fingerprint before)
       throws IOException {
     List<List<@Nullable Fingerprint>> nodes = map.finish();
-    for (PlacePlan place : plan.places()) {
-      trees.add(finishPlace(place));
+    for (RegionPlan region : plan.regions()) {
+      trees.add(finishRegion(region));
     }
     Fingerprint attached = attachments.finish();
     Fingerprint root = manifests(nodes, attached, file, (note, _) -> note, true);
     if (before == null
         || before.equals(root)
-        || places.stream().anyMatch(place -> place.has(ListingGap.Cause.SECOND_SIGNATURE))) {
+        || regions.stream().anyMatch(region -> region.has(ListingGap.Cause.SECOND_SIGNATURE))) {
       return root;
     }
     boolean isSame =
@@ -141,19 +141,19 @@ public final class ImageAssembler {
     List<PlaceEntry.Volume> volumes = new ArrayList<>();
     List<PlaceEntry.InFile> inFiles = new ArrayList<>();
     PlaceEntries entries = new PlaceEntries(plan.disks());
-    for (int i = 0; i < places.size(); i++) {
-      PlacePlan found = places.get(i);
+    for (int i = 0; i < regions.size(); i++) {
+      RegionPlan found = regions.get(i);
       UnaryOperator<String> here = note -> wording.apply(note, String.valueOf(found.signature()));
       String problem = found.problem() == null ? null : here.apply(found.problem());
-      PlacePlan place = new PlacePlan(found.place(), found.signature(), found.files(), problem);
+      RegionPlan region = new RegionPlan(found.region(), found.signature(), found.files(), problem);
       Fingerprint tree = trees.get(i).put(here, recordsGaps);
-      switch (place.place()) {
-        case Place.OfPartition at ->
+      switch (region.region()) {
+        case DiskRegion.OfPartition at ->
             partitions
                 .get(at.disk())
-                .add(new PartitionEntry(at.partition(), place.signature(), problem, tree));
-        case Place.OfVolume _ -> volumes.add(entries.volume(place, tree));
-        case Place.OfFile _ -> inFiles.add(entries.inFile(place, tree));
+                .add(new PartitionEntry(at.partition(), region.signature(), problem, tree));
+        case DiskRegion.OfVolume _ -> volumes.add(entries.volume(region, tree));
+        case DiskRegion.OfFile _ -> inFiles.add(entries.inFile(region, tree));
       }
     }
     List<Fingerprint> disks = new ArrayList<>();
@@ -170,19 +170,20 @@ public final class ImageAssembler {
         .put(inserter::putObject);
   }
 
-  /** Writes a place's directories, if it has any, and notes the problems that were met. */
-  private FinishedTree finishPlace(PlacePlan place) throws IOException {
-    PlacePlan.FilePlan files = place.files();
-    Fingerprint whole = files == null || files.kept() == null ? null : files.kept().whole();
+  /** Writes a region's directories, if it has any, and notes the problems that were met. */
+  private FinishedTree finishRegion(RegionPlan region) throws IOException {
+    RegionPlan.FilePlan files = region.files();
+    Fingerprint whole =
+        files == null || files.unchanged() == null ? null : files.unchanged().whole();
     if (files == null || whole != null) {
-      places.add(place);
+      regions.add(region);
       return (_, _) -> whole;
     }
     TreeBuilder builder =
         new TreeBuilder(inserter::putObject, files, plan.contents(), contents.ids());
     FileSystemManifest built = builder.build();
-    PlacePlan done = place.withReadError(builder.problems()).withGap(builder.absentData());
-    places.add(done);
+    RegionPlan done = region.withReadError(builder.problems()).withGap(builder.absentData());
+    regions.add(done);
     // Omitting the field gives an ordinary image the same ID in all releases.
     List<ListingGap> gaps = done.gaps().isEmpty() && done.problem() == null ? null : done.gaps();
     return (wording, recordsGaps) ->
@@ -191,9 +192,9 @@ public final class ImageAssembler {
             .put(inserter::putObject, built.notes().stream().map(wording).toList());
   }
 
-  /** The places with all problems that were met; complete after {@link #finish}. */
-  public List<PlacePlan> places() {
-    return places;
+  /** The regions with all problems that were met; complete after {@link #finish}. */
+  public List<RegionPlan> regions() {
+    return regions;
   }
 
   /** Has counted the blocks of the skeleton that were found in chunks stored before. */

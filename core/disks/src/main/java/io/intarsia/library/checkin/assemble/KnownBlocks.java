@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.Zeros;
-import io.intarsia.library.checkin.cut.Piece;
+import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.guide.Guide;
 import io.intarsia.library.checkin.guide.GuidePart;
 import io.intarsia.library.manifest.BlockMapWriter;

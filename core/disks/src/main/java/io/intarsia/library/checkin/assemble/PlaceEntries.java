@@ -2,24 +2,24 @@ package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
+import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.Place;
-import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.RegionPlan;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the manifest entries for places other than partitions. */
+/** Creates the manifest entries for regions other than partitions. */
 record PlaceEntries(List<ImagePlan.Disk> disks) {
 
-  PlaceEntry.Volume volume(PlacePlan plan, @Nullable Fingerprint fileSystem) {
-    Place.OfVolume place = (Place.OfVolume) plan.place();
-    Volume volume = place.volume();
+  PlaceEntry.Volume volume(RegionPlan plan, @Nullable Fingerprint fileSystem) {
+    DiskRegion.OfVolume region = (DiskRegion.OfVolume) plan.region();
+    Volume volume = region.volume();
     VolumeMap map = volume.map();
     List<PlaceEntry.Segment> segments = new ArrayList<>();
-    if (map != null && place.isMapStored()) {
+    if (map != null && region.isMapStored()) {
       for (VolumeMap.Segment segment : map.segments()) {
         List<PlaceEntry.Area> areas = segment.areas().stream().map(this::area).toList();
         segments.add(new PlaceEntry.Segment(segment.length(), segment.stripeBytes(), areas));
@@ -27,7 +27,7 @@ record PlaceEntries(List<ImagePlan.Disk> disks) {
     }
     return new PlaceEntry.Volume(
         volume.name(),
-        plan.place().disk(),
+        plan.region().disk(),
         volume.kind(),
         volume.uuid(),
         volume.length(),
@@ -37,16 +37,16 @@ record PlaceEntries(List<ImagePlan.Disk> disks) {
         fileSystem);
   }
 
-  private PlaceEntry.Area area(long place) {
+  private PlaceEntry.Area area(long offset) {
     int disk = 0;
-    while (disks.get(disk).end() <= place) {
+    while (disks.get(disk).end() <= offset) {
       disk++;
     }
-    return new PlaceEntry.Area(disk, place - disks.get(disk).start());
+    return new PlaceEntry.Area(disk, offset - disks.get(disk).start());
   }
 
-  PlaceEntry.InFile inFile(PlacePlan plan, @Nullable Fingerprint fileSystem) {
-    Place.OfFile file = (Place.OfFile) plan.place();
+  PlaceEntry.InFile inFile(RegionPlan plan, @Nullable Fingerprint fileSystem) {
+    DiskRegion.OfFile file = (DiskRegion.OfFile) plan.region();
     return new PlaceEntry.InFile(
         file.around().name(),
         file.disk(),

@@ -8,12 +8,12 @@ import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.checkin.plan.ChangedDirectory;
 import io.intarsia.library.checkin.plan.ContentOfInode;
 import io.intarsia.library.checkin.plan.Contents;
-import io.intarsia.library.checkin.plan.KeptDirectory;
-import io.intarsia.library.checkin.plan.KeptFiles;
-import io.intarsia.library.checkin.plan.PlacePlan.FilePlan;
 import io.intarsia.library.checkin.plan.Problems;
+import io.intarsia.library.checkin.plan.RegionPlan.FilePlan;
+import io.intarsia.library.checkin.plan.UnchangedFiles;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
@@ -54,7 +54,7 @@ final class TreeBuilder {
   private final ObjectSink sink;
   private final FilePlan plan;
   private final FileSystem fs;
-  private final @Nullable KeptFiles kept;
+  private final @Nullable UnchangedFiles unchanged;
   private final Contents contents;
   private final ContentIds ids;
   private final Problems problems = new Problems();
@@ -75,9 +75,9 @@ final class TreeBuilder {
     this.sink = sink;
     this.plan = plan;
     this.fs = plan.fileSystem();
-    this.kept = plan.kept();
-    this.files = kept == null ? 0 : kept.files();
-    this.directories = kept == null ? 0 : kept.directories();
+    this.unchanged = plan.unchanged();
+    this.files = unchanged == null ? 0 : unchanged.files();
+    this.directories = unchanged == null ? 0 : unchanged.directories();
     this.contents = contents;
     this.ids = ids;
   }
@@ -109,10 +109,10 @@ final class TreeBuilder {
 
   /** In the order in which the tree has their first paths. */
   private Collection<List<byte[]>> hardLinks() {
-    if (kept == null || kept.hardLinks().isEmpty()) {
+    if (unchanged == null || unchanged.hardLinks().isEmpty()) {
       return linked.values();
     }
-    List<List<byte[]>> all = new ArrayList<>(kept.hardLinks());
+    List<List<byte[]>> all = new ArrayList<>(unchanged.hardLinks());
     all.addAll(linked.values());
     all.sort(Comparator.comparing(List::getFirst, TreeBuilder::compareInTree));
     return all;
@@ -159,7 +159,7 @@ final class TreeBuilder {
   }
 
   private DirectoryEntry buildTree() throws IOException {
-    try (ReadAhead tree = ReadAhead.start(new TreeReader(fs, kept, unread))) {
+    try (ReadAhead tree = ReadAhead.start(new TreeReader(fs, unchanged, unread))) {
       DirectoryEntry finished = null;
       for (List<TreeReader.@Nullable Found> steps = tree.next();
           !steps.isEmpty();
@@ -176,7 +176,8 @@ final class TreeBuilder {
     TreeReader.Found bounded = bounded(found);
     if (found.inode().type() == FileType.DIRECTORY) {
       directories++;
-      KeptDirectory stored = kept == null ? null : kept.directory(found.inode().number());
+      ChangedDirectory stored =
+          unchanged == null ? null : unchanged.directory(found.inode().number());
       open.push(new OpenDirectory(bounded, new DirectoryMerge(sink, stored), openBytes()));
     } else {
       add(bounded);

@@ -9,9 +9,9 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.checkin.plan.InodeMap;
-import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.Problems;
+import io.intarsia.library.checkin.plan.UnchangedFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,16 +59,16 @@ final class TreeReader {
   private record OpenDirectory(Iterator<Child> children, long nameBytes) {}
 
   private final FileSystem fs;
-  private final @Nullable KeptFiles kept;
+  private final @Nullable UnchangedFiles unchanged;
   private final Problems problems;
   private final InodeMap visited = new InodeMap();
   private final ArrayDeque<OpenDirectory> open = new ArrayDeque<>();
   private long nameBytes;
 
-  /** Skips the {@code kept} entries, if any. */
-  TreeReader(FileSystem fs, @Nullable KeptFiles kept, Problems problems) {
+  /** Skips the {@code unchanged} entries, if any. */
+  TreeReader(FileSystem fs, @Nullable UnchangedFiles unchanged, Problems problems) {
     this.fs = fs;
-    this.kept = kept;
+    this.unchanged = unchanged;
     this.problems = problems;
   }
 
@@ -123,8 +123,8 @@ final class TreeReader {
   private List<Child> children(Inode directory) throws IOException {
     List<Child> children = new ArrayList<>();
     try {
-      KeptFiles.list(
-          kept,
+      UnchangedFiles.list(
+          unchanged,
           fs,
           directory,
           (name, number) -> {

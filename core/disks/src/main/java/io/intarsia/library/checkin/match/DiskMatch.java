@@ -32,7 +32,7 @@ public final class DiskMatch {
 
   @FunctionalInterface
   private interface DifferenceSink {
-    void take(List<Stretch> different) throws IOException;
+    void take(List<StoredRange> different) throws IOException;
   }
 
   /** Ends a comparison. */
@@ -54,24 +54,24 @@ public final class DiskMatch {
 
   /** Compares the first run at or after an offset; a segment without one counts as a match. */
   public boolean matchesAt(long offset) throws IOException {
-    List<Stretch.Run> found = new ArrayList<>(1);
-    Stretches stretches =
-        new Stretches(
+    List<StoredRange.Run> found = new ArrayList<>(1);
+    StoredRanges ranges =
+        new StoredRanges(
             reader,
-            stretch -> {
-              if (found.isEmpty() && stretch instanceof Stretch.Run run && run.end() > offset) {
+            range -> {
+              if (found.isEmpty() && range instanceof StoredRange.Run run && run.end() > offset) {
                 found.add(run);
               }
             });
-    map.visit(offset, offset + 1, stretches);
-    stretches.end();
+    map.visit(offset, offset + 1, ranges);
+    ranges.end();
     if (found.isEmpty()) {
       return true;
     }
-    Stretch.Run first = found.getFirst();
-    if (first instanceof Stretch.Zeros) {
+    StoredRange.Run first = found.getFirst();
+    if (first instanceof StoredRange.Zeros) {
       long start = Math.max(offset, first.disk());
-      first = new Stretch.Zeros(start, Math.min(first.end() - start, BATCH_BYTES));
+      first = new StoredRange.Zeros(start, Math.min(first.end() - start, BATCH_BYTES));
     }
     return differences(List.of(first), new byte[(int) first.length()], true).isEmpty();
   }
@@ -110,18 +110,18 @@ public final class DiskMatch {
         to,
         false,
         different -> {
-          for (Stretch stretch : different) {
-            add(stretch, ranges);
+          for (StoredRange range : different) {
+            add(range, ranges);
           }
         });
     return ranges;
   }
 
-  private static void add(Stretch stretch, RangeList ranges) {
-    switch (stretch) {
-      case Stretch.Run run -> ranges.add(run.disk(), run.end());
-      case Stretch.Parts parts -> {
-        for (Stretch.Piece piece : parts.pieces()) {
+  private static void add(StoredRange range, RangeList ranges) {
+    switch (range) {
+      case StoredRange.Run run -> ranges.add(run.disk(), run.end());
+      case StoredRange.Parts parts -> {
+        for (StoredRange.Piece piece : parts.pieces()) {
           ranges.add(piece.disk(), piece.disk() + piece.length());
         }
       }
@@ -132,32 +132,32 @@ public final class DiskMatch {
       ExecutorService threads, long from, long to, boolean readsChunks, DifferenceSink sink)
       throws IOException {
     try (Comparison comparison = new Comparison(threads, readsChunks, sink)) {
-      Stretches stretches = new Stretches(reader, comparison::add);
-      map.visit(from, to, stretches);
-      stretches.end();
+      StoredRanges ranges = new StoredRanges(reader, comparison::add);
+      map.visit(from, to, ranges);
+      ranges.end();
       comparison.end();
     }
   }
 
   /**
-   * Returns the stretches that differ, using a buffer that holds them all. Partly used chunks are
-   * read only with {@code readsChunks}.
+   * Returns the ranges that differ, using a buffer that holds them all. Partly used chunks are read
+   * only with {@code readsChunks}.
    */
-  private List<Stretch> differences(List<Stretch> stretches, byte[] buffer, boolean readsChunks)
-      throws IOException {
-    Iterator<Fingerprint> found = readRuns(stretches, buffer).iterator();
-    List<Stretch> different = new ArrayList<>();
+  private List<StoredRange> differences(
+      List<StoredRange> ranges, byte[] buffer, boolean readsChunks) throws IOException {
+    Iterator<Fingerprint> found = readRuns(ranges, buffer).iterator();
+    List<StoredRange> different = new ArrayList<>();
     int at = 0;
-    for (Stretch stretch : stretches) {
-      int length = (int) stretch.length();
+    for (StoredRange range : ranges) {
+      int length = (int) range.length();
       boolean same =
-          switch (stretch) {
-            case Stretch.Hashed hashed -> found.next().equals(hashed.fingerprint());
-            case Stretch.Zeros _ -> Zeros.isZero(buffer, at, length);
-            case Stretch.Parts parts -> matches(parts, readsChunks);
+          switch (range) {
+            case StoredRange.Hashed hashed -> found.next().equals(hashed.fingerprint());
+            case StoredRange.Zeros _ -> Zeros.isZero(buffer, at, length);
+            case StoredRange.Parts parts -> matches(parts, readsChunks);
           };
       if (!same) {
-        different.add(stretch);
+        different.add(range);
       }
       at += length;
     }
@@ -165,16 +165,16 @@ public final class DiskMatch {
   }
 
   /** Reads the runs into the buffer, and returns the fingerprints found for the hashed ones. */
-  private List<Fingerprint> readRuns(List<Stretch> stretches, byte[] buffer) throws IOException {
+  private List<Fingerprint> readRuns(List<StoredRange> ranges, byte[] buffer) throws IOException {
     DiskReads reads = new DiskReads(disk, buffer);
     Sha256Batch chunks = new Sha256Batch(buffer);
     int at = 0;
-    for (Stretch stretch : stretches) {
-      int length = (int) stretch.length();
-      if (stretch instanceof Stretch.Run run) {
+    for (StoredRange range : ranges) {
+      int length = (int) range.length();
+      if (range instanceof StoredRange.Run run) {
         reads.add(run.disk(), at, length);
       }
-      if (stretch instanceof Stretch.Hashed) {
+      if (range instanceof StoredRange.Hashed) {
         chunks.add(at, length);
       }
       at += length;
@@ -188,9 +188,9 @@ public final class DiskMatch {
    * the chunk can be reassembled and hashed, which is a hundred times faster than reading its
    * frame.
    */
-  private boolean matches(Stretch.Parts parts, boolean readsChunk) throws IOException {
+  private boolean matches(StoredRange.Parts parts, boolean readsChunk) throws IOException {
     byte[] found = new byte[parts.chunkLength()];
-    for (Stretch.Piece piece : parts.pieces()) {
+    for (StoredRange.Piece piece : parts.pieces()) {
       DiskReads.read(disk, piece.disk(), found, piece.from(), piece.length());
     }
     if (reader.fingerprints().ofChunk(found, 0, found.length).equals(parts.chunk())) {
@@ -200,7 +200,7 @@ public final class DiskMatch {
       return false;
     }
     byte[] stored = reader.readChunk(parts.chunk());
-    for (Stretch.Piece piece : parts.pieces()) {
+    for (StoredRange.Piece piece : parts.pieces()) {
       int end = piece.from() + piece.length();
       if (!Arrays.equals(stored, piece.from(), end, found, piece.from(), end)) {
         return false;
@@ -209,17 +209,17 @@ public final class DiskMatch {
     return true;
   }
 
-  /** Submits stretches to the threads in batches, with pooled buffers. */
+  /** Submits ranges to the threads in batches, with pooled buffers. */
   private final class Comparison implements AutoCloseable {
     private final boolean readsChunks;
     private final DifferenceSink sink;
     private final OrderedWork<Compared> ahead;
     private final ArrayDeque<byte[]> freeBuffers = new ArrayDeque<>();
-    private List<Stretch> batch = new ArrayList<>();
+    private List<StoredRange> batch = new ArrayList<>();
     private int bytes;
 
-    /** The differing stretches, and the pooled buffer to reuse, if any. */
-    private record Compared(List<Stretch> different, byte @Nullable [] buffer) {}
+    /** The differing ranges, and the pooled buffer to reuse, if any. */
+    private record Compared(List<StoredRange> different, byte @Nullable [] buffer) {}
 
     Comparison(ExecutorService threads, boolean readsChunks, DifferenceSink sink) {
       this.readsChunks = readsChunks;
@@ -229,11 +229,11 @@ public final class DiskMatch {
               threads, count -> OrderedWork.withBuffers(2 * count + 2, batchBytes), this::take);
     }
 
-    void add(Stretch stretch) throws IOException {
-      if (stretch instanceof Stretch.Zeros zeros) {
+    void add(StoredRange range) throws IOException {
+      if (range instanceof StoredRange.Zeros zeros) {
         addZeros(zeros.disk(), zeros.end());
       } else {
-        addData(stretch);
+        addData(range);
       }
     }
 
@@ -244,19 +244,19 @@ public final class DiskMatch {
         long end = Math.min(to, disk.nextHole(pos));
         while (pos < end) {
           long length = Math.min(BATCH_BYTES, end - pos);
-          addData(new Stretch.Zeros(pos, length));
+          addData(new StoredRange.Zeros(pos, length));
           pos += length;
         }
         pos = disk.nextData(end);
       }
     }
 
-    private void addData(Stretch stretch) throws IOException {
-      if (bytes + stretch.length() > batchBytes) {
+    private void addData(StoredRange range) throws IOException {
+      if (bytes + range.length() > batchBytes) {
         submit();
       }
-      batch.add(stretch);
-      bytes += (int) stretch.length();
+      batch.add(range);
+      bytes += (int) range.length();
     }
 
     void end() throws IOException {
@@ -269,13 +269,13 @@ public final class DiskMatch {
         return;
       }
       ahead.awaitCapacity();
-      List<Stretch> stretches = batch;
+      List<StoredRange> ranges = batch;
       int length = bytes;
       boolean fits = length <= batchBytes; // false for a single chunk of a larger chunk size
       byte[] free = fits ? freeBuffers.poll() : null;
       byte[] buffer = free != null ? free : new byte[fits ? batchBytes : length];
       ahead.submit(
-          () -> new Compared(differences(stretches, buffer, readsChunks), fits ? buffer : null));
+          () -> new Compared(differences(ranges, buffer, readsChunks), fits ? buffer : null));
       batch = new ArrayList<>();
       bytes = 0;
     }

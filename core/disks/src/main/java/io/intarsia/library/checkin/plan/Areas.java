@@ -2,7 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.formats.partition.VolumeMap;
 
-/** Detects places that overlap on the disks. */
+/** Detects regions that overlap on the disks. */
 final class Areas {
   private Areas() {}
 

@@ -23,10 +23,10 @@ final class BootCode {
   private BootCode() {}
 
   /** The offsets, in the address space of all disks, that disks and partitions boot from. */
-  static NavigableSet<Long> find(ByteSource space, List<PlacePlan> places) throws IOException {
+  static NavigableSet<Long> find(ByteSource space, List<RegionPlan> regions) throws IOException {
     NavigableSet<Long> offsets = new TreeSet<>();
-    for (PlacePlan plan : places) {
-      if (plan.place() instanceof Place.OfPartition at && at.length() >= SECTOR) {
+    for (RegionPlan plan : regions) {
+      if (plan.region() instanceof DiskRegion.OfPartition at && at.length() >= SECTOR) {
         for (long start : List.of(0L, at.partition().offset())) {
           byte[] sector = space.read(at.diskStart() + start, SECTOR);
           if (new String(sector, StandardCharsets.ISO_8859_1).contains("GRUB ")) {

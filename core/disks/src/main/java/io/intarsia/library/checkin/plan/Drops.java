@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Collects the ranges that may be stored as zeros: swap space, disposable files and free blocks.
  * Free blocks qualify only if the file system was read without problems and its allocation map is
- * consistent with the files found. Ranges shared with another file are kept, and so are places
+ * consistent with the files found. Ranges shared with another file are kept, and so are regions
  * whose {@link Ownership} is in doubt, or that a {@link Hibernation} image depends on.
  */
 final class Drops {
@@ -23,10 +23,10 @@ final class Drops {
   private static final String NOT_PLAIN = "it is not stored as plain disk blocks";
 
   private final ByteSource disk;
-  private final List<PlacePlan> places;
+  private final List<RegionPlan> regions;
 
-  /** The places as they were read, without the reasons that this class adds. */
-  private final List<PlacePlan> found;
+  /** The regions as they were read, without the reasons that this class adds. */
+  private final List<RegionPlan> found;
 
   private final Contents contents;
   private final OwnedRanges owned;
@@ -40,16 +40,16 @@ final class Drops {
     void hide() throws IOException;
   }
 
-  /** The {@code places} receive the reason why any data cannot be dropped. */
+  /** The {@code regions} receive the reason why any data cannot be dropped. */
   Drops(
       ByteSource disk,
-      List<PlacePlan> places,
+      List<RegionPlan> regions,
       Contents contents,
       OwnedRanges owned,
       HiddenRanges hidden) {
     this.disk = disk;
-    this.places = places;
-    this.found = List.copyOf(places);
+    this.regions = regions;
+    this.found = List.copyOf(regions);
     this.contents = contents;
     this.owned = owned;
     this.hidden = hidden;
@@ -60,16 +60,16 @@ final class Drops {
   }
 
   /** Drops the wanted junk. Call it first, since it finds the hibernation images that remain. */
-  void junk(PlaceReader reader, Set<Junk> wanted) throws IOException {
+  void junk(RegionReader reader, Set<Junk> wanted) throws IOException {
     for (int i = 0; i < found.size(); i++) {
       hibernationImages(i, reader, wanted.contains(Junk.HIBERNATION));
     }
     for (int i = 0; i < found.size(); i++) {
-      SwapSpace swap = reader.swapSpace(found.get(i).place());
+      SwapSpace swap = reader.swapSpace(found.get(i).region());
       if (swap != null && swap.kind() == Junk.SWAP && wanted.contains(Junk.SWAP)) {
         swapSpace(i, swap);
       }
-      for (SpecialFiles.JunkFile file : reader.junkOf(found.get(i).place())) {
+      for (SpecialFiles.JunkFile file : reader.junkOf(found.get(i).region())) {
         if (file.kind() != Junk.HIBERNATION && wanted.contains(file.kind())) {
           file(i, file);
         }
@@ -77,14 +77,14 @@ final class Drops {
     }
   }
 
-  private void hibernationImages(int number, PlaceReader reader, boolean drop) throws IOException {
-    Place place = found.get(number).place();
-    SwapSpace swap = reader.swapSpace(place);
+  private void hibernationImages(int number, RegionReader reader, boolean drop) throws IOException {
+    DiskRegion region = found.get(number).region();
+    SwapSpace swap = reader.swapSpace(region);
     if ("swsuspend".equals(found.get(number).signature())
         && !(drop && swap != null && swapSpace(number, swap))) {
-      hibernation.addSwapArea(place);
+      hibernation.addSwapArea(region);
     }
-    for (SpecialFiles.JunkFile file : reader.junkOf(place)) {
+    for (SpecialFiles.JunkFile file : reader.junkOf(region)) {
       if (file.kind() == Junk.HIBERNATION && !(drop && file(number, file))) {
         hibernation.addFile(file);
       }
@@ -95,31 +95,31 @@ final class Drops {
   void freeSpace() throws IOException {
     NavigableSet<Long> bootCode = BootCode.find(disk, found);
     for (int i = 0; i < found.size(); i++) {
-      Place place = found.get(i).place();
-      PlacePlan.FilePlan files = found.get(i).files();
-      VolumeMap map = place.map();
+      DiskRegion region = found.get(i).region();
+      RegionPlan.FilePlan files = found.get(i).files();
+      VolumeMap map = region.map();
       if (files != null && map != null) {
-        FreeRanges free = new FreeRanges(place, map, owned, hidden, bootCode);
-        drop(i, FREE_SPACE, place.name(), () -> files.fileSystem().freeSpace(free));
+        FreeRanges free = new FreeRanges(region, map, owned, hidden, bootCode);
+        drop(i, FREE_SPACE, region.name(), () -> files.fileSystem().freeSpace(free));
       }
     }
   }
 
   /** Drops all pages of a swap area except the first. Data after its last page is kept. */
   private boolean swapSpace(int number, SwapSpace swap) throws IOException {
-    Place place = found.get(number).place();
-    VolumeMap map = place.map();
+    DiskRegion region = found.get(number).region();
+    VolumeMap map = region.map();
     if (map == null) {
       return false;
     }
     return drop(
         number,
         swap.kind().label(),
-        place.name(),
+        region.name(),
         () ->
             map.visit(
                 swap.pageBytes(),
-                swap.end(place.name()) - swap.pageBytes(),
+                swap.end(region.name()) - swap.pageBytes(),
                 (_, at, length) -> hidden.add(at, at + length)));
   }
 
@@ -165,20 +165,20 @@ final class Drops {
       return true;
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       hidden.truncate(before);
-      places.set(number, places.get(number).withProblem(what + " kept: " + e.getMessage()));
+      regions.set(number, regions.get(number).withProblem(what + " kept: " + e.getMessage()));
       return false;
     }
   }
 
-  private void requireSafe(PlacePlan plan, String where) throws IOException {
-    VolumeMap map = plan.place().map();
+  private void requireSafe(RegionPlan plan, String where) throws IOException {
+    VolumeMap map = plan.region().map();
     if (map == null) {
       throw new UnsupportedException(where, NOT_PLAIN);
     }
     new Ownership(disk, found).require(plan, map);
     if (plan.problem() != null) {
       throw new MalformedException(
-          plan.place().name(), "parts of the file system could not be read");
+          plan.region().name(), "parts of the file system could not be read");
     }
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ExtentClaims {
   private final String type;
   private final @Nullable VolumeMap map;
-  private final long placeLength;
+  private final long regionLength;
   private final Claims claims;
   private final PlanMemory memory;
   private final int content;
@@ -22,10 +22,10 @@ final class ExtentClaims {
   private long bytes;
   private long fileEnd;
 
-  ExtentClaims(String type, @Nullable VolumeMap map, long placeLength, PlanState state) {
+  ExtentClaims(String type, @Nullable VolumeMap map, long regionLength, PlanState state) {
     this.type = type;
     this.map = map;
-    this.placeLength = placeLength;
+    this.regionLength = regionLength;
     this.claims = state.claims();
     this.memory = state.memory();
     this.content = state.contents().count();
@@ -53,7 +53,7 @@ final class ExtentClaims {
         bytes += extent.length();
       }
       case PLAIN -> {
-        if (!Ranges.fits(extent.diskOffset(), extent.length(), placeLength)) {
+        if (!Ranges.fits(extent.diskOffset(), extent.length(), regionLength)) {
           throw new MalformedException(type, "a file's extent lies outside the partition");
         }
         bytes += extent.length();

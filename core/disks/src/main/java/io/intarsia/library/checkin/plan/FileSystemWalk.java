@@ -28,12 +28,12 @@ final class FileSystemWalk {
   private static final int BATCHES_AHEAD = 4;
 
   private final FileSystem fs;
-  private final Place place;
+  private final DiskRegion region;
   private final @Nullable VolumeMap map;
   private final PlanState state;
   private final SpecialFiles special;
   private final Problems problems;
-  private final @Nullable KeptFiles kept;
+  private final @Nullable UnchangedFiles unchanged;
   private final int fsNumber;
   private final InodeMap seen = new InodeMap();
   private final InodeMap contentOf = new InodeMap();
@@ -45,22 +45,22 @@ final class FileSystemWalk {
   private long claimedBytes;
   private long decompressedBytes;
 
-  /** Skips the {@code kept} files, if any, and reads inodes on {@code readers}. */
+  /** Skips the {@code unchanged} files, if any, and reads inodes on {@code readers}. */
   FileSystemWalk(
       FileSystem fs,
-      Place place,
+      DiskRegion region,
       PlanState state,
       SpecialFiles special,
       Problems problems,
-      @Nullable KeptFiles kept,
+      @Nullable UnchangedFiles unchanged,
       ExecutorService readers) {
     this.fs = fs;
-    this.place = place;
-    this.map = place.map();
+    this.region = region;
+    this.map = region.map();
     this.state = state;
     this.special = special;
     this.problems = problems;
-    this.kept = kept;
+    this.unchanged = unchanged;
     this.fsNumber = state.contents().addFileSystem(fs);
     this.ahead = new OrderedWork<>(readers, BATCHES_AHEAD, this::takeAll);
   }
@@ -92,14 +92,15 @@ final class FileSystemWalk {
 
   private void list(Directory directory) throws IOException {
     try {
-      KeptFiles.list(kept, fs, directory.inode(), (name, number) -> add(directory, name, number));
+      UnchangedFiles.list(
+          unchanged, fs, directory.inode(), (name, number) -> add(directory, name, number));
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       problems.add(e);
     }
   }
 
   long files() {
-    return files + (kept == null ? 0 : kept.contents());
+    return files + (unchanged == null ? 0 : unchanged.contents());
   }
 
   private void add(Directory directory, byte[] name, long number) throws IOException {
@@ -176,7 +177,7 @@ final class FileSystemWalk {
     }
     Claims claims = state.claims();
     int firstClaim = claims.size();
-    ExtentClaims claimed = new ExtentClaims(fs.type(), map, place.length(), state);
+    ExtentClaims claimed = new ExtentClaims(fs.type(), map, region.length(), state);
     try {
       read.extents(fs, claimed::add);
       if (claimed.isIndirect()) {
@@ -207,14 +208,14 @@ final class FileSystemWalk {
 
   private void requireClaimable(long bytes) throws MalformedException {
     claimedBytes += bytes;
-    if (claimedBytes > PlanLimits.claimable(place.length()) || !state.totals().claim(bytes)) {
+    if (claimedBytes > PlanLimits.claimable(region.length()) || !state.totals().claim(bytes)) {
       throw new MalformedException(fs.type(), "file extents far exceed the disk size");
     }
   }
 
   private void requireDecompressible(long bytes) throws MalformedException {
     decompressedBytes += bytes;
-    if (decompressedBytes > PlanLimits.decompressible(place.length())
+    if (decompressedBytes > PlanLimits.decompressible(region.length())
         || !state.totals().decompress(bytes)) {
       throw new MalformedException(fs.type(), "the total file size far exceeds the disk size");
     }

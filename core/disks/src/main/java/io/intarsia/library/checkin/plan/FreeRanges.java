@@ -9,7 +9,7 @@ import java.util.NavigableSet;
 
 /** Hides the free ranges of one file system, mapping them to disk offsets. */
 final class FreeRanges implements FileSystem.RangeVisitor {
-  private final Place place;
+  private final DiskRegion region;
   private final VolumeMap map;
   private final OwnedRanges owned;
   private final HiddenRanges hidden;
@@ -17,12 +17,12 @@ final class FreeRanges implements FileSystem.RangeVisitor {
   private long end;
 
   FreeRanges(
-      Place place,
+      DiskRegion region,
       VolumeMap map,
       OwnedRanges owned,
       HiddenRanges hidden,
       NavigableSet<Long> bootCode) {
-    this.place = place;
+    this.region = region;
     this.map = map;
     this.owned = owned;
     this.hidden = hidden;
@@ -31,8 +31,8 @@ final class FreeRanges implements FileSystem.RangeVisitor {
 
   @Override
   public void range(long offset, long length) throws IOException {
-    if (!Ranges.fits(offset, length, place.length()) || offset < end) {
-      throw new MalformedException(place.name(), "its free space ranges are invalid");
+    if (!Ranges.fits(offset, length, region.length()) || offset < end) {
+      throw new MalformedException(region.name(), "its free space ranges are invalid");
     }
     end = offset + length;
     map.visit(offset, length, (_, disk, bytes) -> hide(disk, bytes));
@@ -41,10 +41,10 @@ final class FreeRanges implements FileSystem.RangeVisitor {
   private void hide(long disk, long bytes) throws MalformedException {
     int next = owned.firstEndingAfter(disk);
     if (next < owned.size() && owned.disk(next) < disk + bytes) {
-      throw new MalformedException(place.name(), "its allocation map marks used blocks as free");
+      throw new MalformedException(region.name(), "its allocation map marks used blocks as free");
     }
     if (!bootCode.subSet(disk, disk + bytes).isEmpty()) {
-      throw new MalformedException(place.name(), "GRUB boots from a block that is marked free");
+      throw new MalformedException(region.name(), "GRUB boots from a block that is marked free");
     }
     hidden.add(disk, disk + bytes);
   }

@@ -25,8 +25,8 @@ final class Hibernation {
   private @Nullable String linux;
   private @Nullable String windows;
 
-  void addSwapArea(Place place) {
-    linux = place.name();
+  void addSwapArea(DiskRegion region) {
+    linux = region.name();
   }
 
   void addFile(SpecialFiles.JunkFile file) throws IOException {
@@ -46,13 +46,13 @@ final class Hibernation {
     }
   }
 
-  /** Throws if a hibernated system may be using the place. */
-  void requireUnused(PlacePlan plan) throws UnsupportedException {
+  /** Throws if a hibernated system may be using the region. */
+  void requireUnused(RegionPlan plan) throws UnsupportedException {
     boolean suitsWindows = plan.signature() != null && WINDOWS_TYPES.contains(plan.signature());
     String image = linux == null && suitsWindows ? windows : linux;
     if (image != null) {
       throw new UnsupportedException(
-          plan.place().name(), "the system that is hibernated in " + image + " may need it");
+          plan.region().name(), "the system that is hibernated in " + image + " may need it");
     }
   }
 }

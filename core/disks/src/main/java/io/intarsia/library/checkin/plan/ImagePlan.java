@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bytes the bytes to store, with dropped ranges replaced by zeros
  * @param disks in order, covering the address space
- * @param places partitions in table order, then volumes, then file systems inside files
+ * @param regions partitions in table order, then volumes, then file systems inside files
  * @param contents the regular files that are stored as contents
  * @param owned the ranges that belong to contents
  * @param copies the ranges that mirror others
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record ImagePlan(
     ByteSource bytes,
     List<Disk> disks,
-    List<PlacePlan> places,
+    List<RegionPlan> regions,
     Contents contents,
     OwnedRanges owned,
     Copies copies,
@@ -33,7 +33,7 @@ public record ImagePlan(
     @Nullable RemappedRanges remapped) {
   public ImagePlan {
     disks = List.copyOf(disks);
-    places = List.copyOf(places);
+    regions = List.copyOf(regions);
     dropped = List.copyOf(dropped);
   }
 
@@ -59,7 +59,7 @@ public record ImagePlan(
       sized.add(new Disk(disk.start, disk.size, disk.table, sizes.get(sized.size())));
     }
     return new ImagePlan(
-        bytes, sized, places, contents, owned, copies, dropped, droppedBytes, remapped);
+        bytes, sized, regions, contents, owned, copies, dropped, droppedBytes, remapped);
   }
 
   /** A disk at {@code start} in the address space; {@code sectorBytes} is as in its manifest. */

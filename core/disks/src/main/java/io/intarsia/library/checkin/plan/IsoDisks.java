@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Handles hybrid ISO images, which also have a partition table so that they boot from USB drives.
- * The ISO file system takes precedence and is always place {@code p0}. Partitions that expose the
- * same file system again, through the same or separate descriptors, become places without files.
+ * The ISO file system takes precedence and is always region {@code p0}. Partitions that expose the
+ * same file system again, through the same or separate descriptors, become regions without files.
  */
 final class IsoDisks {
   static final String ISO = "iso9660";

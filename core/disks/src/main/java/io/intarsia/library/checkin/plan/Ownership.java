@@ -12,60 +12,64 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the contents of a place certainly own all of it, so that data may be dropped. */
-record Ownership(ByteSource space, List<PlacePlan> places) {
+/**
+ * Decides whether the contents of a region certainly own all of it, so that data may be dropped.
+ */
+record Ownership(ByteSource space, List<RegionPlan> regions) {
 
   /** Throws {@link MalformedException} with the reason for any doubt. */
-  void require(PlacePlan plan, VolumeMap map) throws IOException {
-    String doubt = doubtAboutPlace(plan.place(), map);
+  void require(RegionPlan plan, VolumeMap map) throws IOException {
+    String doubt = doubtAboutRegion(plan.region(), map);
     if (doubt == null) {
       doubt =
           plan.files() != null && plan.files().fileSystem().isTruncated()
               ? "the file system is larger than its partition or volume"
-              : otherSignature(VolumeSource.open(space, plan.place().name(), map));
+              : otherSignature(VolumeSource.open(space, plan.region().name(), map));
     }
-    Set<String> layers = withMembers(plan.place());
-    for (PlacePlan other : places) {
-      if (doubt == null && layers.contains(other.place().name())) {
-        doubt = doubtAboutLayer(other, !other.place().name().equals(plan.place().name()));
+    Set<String> layers = withMembers(plan.region());
+    for (RegionPlan other : regions) {
+      if (doubt == null && layers.contains(other.region().name())) {
+        doubt = doubtAboutLayer(other, !other.region().name().equals(plan.region().name()));
       }
     }
     if (doubt != null) {
-      throw new MalformedException(plan.place().name(), doubt);
+      throw new MalformedException(plan.region().name(), doubt);
     }
   }
 
-  private @Nullable String doubtAboutPlace(Place place, VolumeMap map) {
-    if (place instanceof Place.OfVolume at && SafeLayouts.doubt(at.volume()) != null) {
+  private @Nullable String doubtAboutRegion(DiskRegion region, VolumeMap map) {
+    if (region instanceof DiskRegion.OfVolume at && SafeLayouts.doubt(at.volume()) != null) {
       return SafeLayouts.doubt(at.volume());
     }
     if (Areas.overlapsItself(map)) {
       return "its extents overlap";
     }
-    Set<String> own = withMembers(place);
-    for (PlacePlan other : places) {
+    Set<String> own = withMembers(region);
+    for (RegionPlan other : regions) {
       if ("DM_verity_hash".equals(other.signature())) {
-        return "the dm-verity hashes in " + other.place().name() + " may cover it";
+        return "the dm-verity hashes in " + other.region().name() + " may cover it";
       }
-      VolumeMap otherMap = other.place().map();
-      if (otherMap != null && !own.contains(other.place().name()) && Areas.overlap(map, otherMap)) {
-        return "it overlaps " + other.place().name();
+      VolumeMap otherMap = other.region().map();
+      if (otherMap != null
+          && !own.contains(other.region().name())
+          && Areas.overlap(map, otherMap)) {
+        return "it overlaps " + other.region().name();
       }
     }
     return null;
   }
 
-  /** Examines the place itself, or a member below it, whose metadata may be stale. */
-  private @Nullable String doubtAboutLayer(PlacePlan layer, boolean isMember) throws IOException {
-    Place place = layer.place();
-    VolumeMap map = place.map();
+  /** Examines the region itself, or a member below it, whose metadata may be stale. */
+  private @Nullable String doubtAboutLayer(RegionPlan layer, boolean isMember) throws IOException {
+    DiskRegion region = layer.region();
+    VolumeMap map = region.map();
     if (isMember && layer.problem() != null) {
-      return "the volumes on " + place.name() + " could not all be read";
+      return "the volumes on " + region.name() + " could not all be read";
     }
-    if (isMember && map != null && Signatures.isZfs(VolumeSource.open(space, place.name(), map))) {
-      return place.name() + " also has a ZFS label";
+    if (isMember && map != null && Signatures.isZfs(VolumeSource.open(space, region.name(), map))) {
+      return region.name() + " also has a ZFS label";
     }
-    if (place instanceof Place.OfPartition at) {
+    if (region instanceof DiskRegion.OfPartition at) {
       String doubt = SafeLayouts.doubt(at.partition());
       return doubt != null ? doubt : doubtAboutTable(at);
     }
@@ -73,10 +77,10 @@ record Ownership(ByteSource space, List<PlacePlan> places) {
   }
 
   /** Formatting a whole disk may leave its old partition table intact. */
-  private @Nullable String doubtAboutTable(Place.OfPartition partition) throws IOException {
+  private @Nullable String doubtAboutTable(DiskRegion.OfPartition partition) throws IOException {
     long first = partition.partition().offset();
-    for (PlacePlan other : places) {
-      if (other.place() instanceof Place.OfPartition at && at.disk() == partition.disk()) {
+    for (RegionPlan other : regions) {
+      if (other.region() instanceof DiskRegion.OfPartition at && at.disk() == partition.disk()) {
         first = Math.min(first, at.partition().offset());
       }
     }
@@ -90,11 +94,11 @@ record Ownership(ByteSource space, List<PlacePlan> places) {
         : null;
   }
 
-  /** The names of a place and of all underlying places. Members precede their volumes. */
-  private Set<String> withMembers(Place place) {
-    Set<String> names = new HashSet<>(Set.of(place.name()));
-    for (PlacePlan each : places.reversed()) {
-      if (each.place() instanceof Place.OfVolume at && names.contains(at.name())) {
+  /** The names of a region and of all underlying regions. Members precede their volumes. */
+  private Set<String> withMembers(DiskRegion region) {
+    Set<String> names = new HashSet<>(Set.of(region.name()));
+    for (RegionPlan each : regions.reversed()) {
+      if (each.region() instanceof DiskRegion.OfVolume at && names.contains(at.name())) {
         names.addAll(at.volume().members());
       }
     }
@@ -112,6 +116,6 @@ record Ownership(ByteSource space, List<PlacePlan> places) {
     if (types.size() > 1) {
       return "it has the signatures of " + String.join(" and ", types);
     }
-    return PlaceReader.nestedTable(source) != null ? "it also has a partition table" : null;
+    return RegionReader.nestedTable(source) != null ? "it also has a partition table" : null;
   }
 }

@@ -13,7 +13,7 @@ public final class PlanLimits {
   static final int MAX_CLAIMS = 2 * MAX_INODES;
 
   /** Partitions, volumes and file systems in files. */
-  static final int MAX_PLACES = 16_384;
+  static final int MAX_REGIONS = 16_384;
 
   /** File systems in files. */
   public static final int MAX_NESTED = 64;

@@ -34,9 +34,9 @@ public final class Planner {
   private final Contents contents;
   private final List<ByteSource> sources;
   private final List<ImagePlan.Disk> disks = new ArrayList<>();
-  private final List<PlacePlan> places = new ArrayList<>();
+  private final List<RegionPlan> regions = new ArrayList<>();
   private final PlanTotals totals;
-  private final PlaceReader reader;
+  private final RegionReader reader;
   private Copies copies = Copies.NONE;
 
   public Planner(List<ByteSource> disks, PlanOptions options) {
@@ -48,7 +48,7 @@ public final class Planner {
     this.totals = new PlanTotals(space.size());
     boolean isRemote = disks.stream().anyMatch(ByteSource::isRemote);
     this.reader =
-        new PlaceReader(
+        new RegionReader(
             new PlanState(contents, claims, totals, memory, isRemote), options.junkToFind());
   }
 
@@ -60,15 +60,15 @@ public final class Planner {
   }
 
   /** Identifies partitions, volumes and their file systems, without listing files. Call it once. */
-  public List<PlacePlan> survey() throws IOException {
+  public List<RegionPlan> survey() throws IOException {
     VolumeStack stack = new VolumeStack(space, disks, reader);
     for (ByteSource source : sources) {
       addDisk(source, stack);
     }
     VolumeStack.Result found = stack.assemble();
-    places.addAll(found.places());
+    regions.addAll(found.regions());
     copies = Copies.of(found.mirrors(), space.size());
-    return List.copyOf(places);
+    return List.copyOf(regions);
   }
 
   /** Plans once, after {@link #survey}; throws {@link PlanStoppedException} if stopped. */
@@ -78,17 +78,17 @@ public final class Planner {
 
   /** Skips the files that {@code reuseFinder} finds, unless something is dropped. */
   public ImagePlan plan(ReuseFinder reuseFinder) throws IOException {
-    ReuseFinder.Kept kept =
-        options.equals(PlanOptions.exact()) ? reuseFinder.of(places, copies) : null;
+    ReuseFinder.Unchanged unchanged =
+        options.equals(PlanOptions.exact()) ? reuseFinder.of(regions, copies) : null;
     try (memory;
         ExecutorService readers = Threads.start("inodes", 1)) {
-      for (int i = 0; i < places.size(); i++) {
+      for (int i = 0; i < regions.size(); i++) {
         totals.requireNotStopped();
-        KeptFiles files = kept == null ? null : kept.files().get(i);
-        places.set(i, reader.walk(probeIsoPartition(places.get(i)), files, readers));
+        UnchangedFiles files = unchanged == null ? null : unchanged.files().get(i);
+        regions.set(i, reader.walk(probeIsoPartition(regions.get(i)), files, readers));
       }
       for (SpecialFiles.Nested nested : reader.nested()) {
-        places.add(reader.walk(reader.probeNested(nested), nested.kept(), readers));
+        regions.add(reader.walk(reader.probeNested(nested), nested.unchanged(), readers));
       }
     }
     totals.requireNotStopped();
@@ -98,11 +98,11 @@ public final class Planner {
     OwnedRanges owned =
         copies.claim(
             OwnedRanges.settle(claims),
-            kept == null ? everything : kept.changed(),
+            unchanged == null ? everything : unchanged.changed(),
             space,
             totals,
             memory);
-    RemappedRanges remapped = kept == null ? null : kept.remapped();
+    RemappedRanges remapped = unchanged == null ? null : unchanged.remapped();
     if (remapped != null) {
       owned = owned.within(remapped.ranges());
     }
@@ -110,7 +110,7 @@ public final class Planner {
     return new ImagePlan(
         filtered,
         disks,
-        places,
+        regions,
         contents,
         owned,
         copies,
@@ -130,7 +130,7 @@ public final class Planner {
   }
 
   /**
-   * A partitioned disk is itself place {@code p0} if it is an ISO image or belongs to a container.
+   * A partitioned disk is itself region {@code p0} if it is an ISO image or belongs to a container.
    */
   private void addDisk(ByteSource source, VolumeStack stack) throws IOException {
     long start = disks.isEmpty() ? 0 : disks.getLast().end();
@@ -143,25 +143,27 @@ public final class Planner {
     disks.add(new ImagePlan.Disk(start, source.size(), table, 0));
     Member disk =
         new Member(source.description(), source, VolumeMap.of(start, source.size()), null, null);
-    PlacePlan.FilePlan ofDisk = null;
+    RegionPlan.FilePlan ofDisk = null;
     for (Partition partition : table.partitions()) {
-      Place.OfPartition place = new Place.OfPartition(disks.size() - 1, start, partition);
+      DiskRegion.OfPartition region =
+          new DiskRegion.OfPartition(disks.size() - 1, start, partition);
       if (!options.index()) {
-        stack.add(new PlacePlan(place, null, null, "not looked into (--no-index)"));
-      } else if (stack.size() >= PlanLimits.MAX_PLACES) {
+        stack.add(new RegionPlan(region, null, null, "not looked into (--no-index)"));
+      } else if (stack.size() >= PlanLimits.MAX_REGIONS) {
         String problem =
             "one of more than "
-                + PlanLimits.MAX_PLACES
+                + PlanLimits.MAX_REGIONS
                 + " partitions and volumes; stored as blocks";
-        stack.add(new PlacePlan(place, null, null, problem));
+        stack.add(new RegionPlan(region, null, null, problem));
       } else if (partition.number() == 0) {
-        ofDisk = stack.probe(place, disk).files();
+        ofDisk = stack.probe(region, disk).files();
       } else if (container != null) {
-        stack.add(new PlacePlan(place, container, null, null)); // p0 accounts for its bytes
-      } else if (ofDisk != null && IsoDisks.isSameVolume(ofDisk.fileSystem(), partitionOf(place))) {
-        stack.add(new PlacePlan(place, IsoDisks.ISO, null, IsoDisks.LISTED_ON_THE_DISK));
+        stack.add(new RegionPlan(region, container, null, null)); // p0 accounts for its bytes
+      } else if (ofDisk != null
+          && IsoDisks.isSameVolume(ofDisk.fileSystem(), partitionOf(region))) {
+        stack.add(new RegionPlan(region, IsoDisks.ISO, null, IsoDisks.LISTED_ON_THE_DISK));
       } else {
-        stack.probe(place, disk);
+        stack.probe(region, disk);
       }
     }
   }
@@ -178,29 +180,29 @@ public final class Planner {
   }
 
   /** If a hybrid ISO's own file system cannot be listed, falls back to its partition. */
-  private PlacePlan probeIsoPartition(PlacePlan found) throws IOException {
-    Place place = found.place();
+  private RegionPlan probeIsoPartition(RegionPlan found) throws IOException {
+    DiskRegion region = found.region();
     if (!IsoDisks.LISTED_ON_THE_DISK.equals(found.problem())) {
       return found;
     }
-    for (PlacePlan each : places) {
-      if (each.place() instanceof Place.OfPartition at
-          && at.disk() == place.disk()
+    for (RegionPlan each : regions) {
+      if (each.region() instanceof DiskRegion.OfPartition at
+          && at.disk() == region.disk()
           && at.partition().number() == 0
           && each.files() != null) {
         return found;
       }
     }
-    return reader.probe(place, partitionOf(place));
+    return reader.probe(region, partitionOf(region));
   }
 
-  private ByteSource partitionOf(Place place) throws IOException {
-    VolumeMap map = Objects.requireNonNull(place.map());
-    return VolumeSource.open(space, place.name(), map);
+  private ByteSource partitionOf(DiskRegion region) throws IOException {
+    VolumeMap map = Objects.requireNonNull(region.map());
+    return VolumeSource.open(space, region.name(), map);
   }
 
   private List<Dropped> drop(OwnedRanges owned) throws IOException {
-    Drops drops = new Drops(space, places, contents, owned, hidden);
+    Drops drops = new Drops(space, regions, contents, owned, hidden);
     drops.junk(reader, options.dropJunk());
     if (options.dropFreeSpace()) {
       drops.freeSpace();

@@ -13,12 +13,13 @@ public interface ReuseFinder {
   /**
    * What need not be planned.
    *
-   * @param files the kept files of each place; null to list all
+   * @param files the unchanged files of each region; null to list all
    * @param remapped the ranges that are mapped again
    * @param changed the ranges that may differ from the stored disks
    */
-  record Kept(List<@Nullable KeptFiles> files, RemappedRanges remapped, RangeList changed) {}
+  record Unchanged(
+      List<@Nullable UnchangedFiles> files, RemappedRanges remapped, RangeList changed) {}
 
-  /** Compares an image's places with the stored ones; null if everything must be planned. */
-  @Nullable Kept of(List<PlacePlan> places, Copies copies) throws IOException;
+  /** Compares an image's regions with the stored ones; null if everything must be planned. */
+  @Nullable Unchanged of(List<RegionPlan> regions, Copies copies) throws IOException;
 }

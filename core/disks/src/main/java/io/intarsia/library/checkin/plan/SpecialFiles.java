@@ -31,32 +31,36 @@ final class SpecialFiles {
   /** The minimum size that swapon accepts: ten pages. */
   private static final int MIN_SWAP_BYTES = 40_960;
 
-  private final Place place;
+  private final DiskRegion region;
   private final Set<Junk> wanted;
   private final boolean nest;
   private final List<Nested> nested = new ArrayList<>();
   private final List<JunkFile> junk = new ArrayList<>();
 
-  /** A file that holds a file system, which is listed unless it is {@code kept}. */
-  record Nested(FileSystem around, Inode inode, Place.OfFile place, @Nullable KeptFiles kept) {}
+  /** A file that holds a file system, which is listed unless it is {@code unchanged}. */
+  record Nested(
+      FileSystem around,
+      Inode inode,
+      DiskRegion.OfFile region,
+      @Nullable UnchangedFiles unchanged) {}
 
   /** A file that may be dropped; {@code swap} is null for the files of Windows. */
   record JunkFile(
       Junk kind,
-      Place place,
+      DiskRegion region,
       byte[] path,
       FileSystem fileSystem,
       Inode inode,
       int content,
       @Nullable SwapSpace swap) {
     String where() {
-      return place.name() + ":" + new String(path, StandardCharsets.UTF_8);
+      return region.name() + ":" + new String(path, StandardCharsets.UTF_8);
     }
   }
 
   /** Looks for the {@code wanted} junk and, with {@code nest}, for file systems in files. */
-  SpecialFiles(Place place, Set<Junk> wanted, boolean nest) {
-    this.place = place;
+  SpecialFiles(DiskRegion region, Set<Junk> wanted, boolean nest) {
+    this.region = region;
     this.wanted = wanted;
     this.nest = nest;
   }
@@ -74,7 +78,7 @@ final class SpecialFiles {
       throws IOException {
     if (nest && nested.size() < PlanLimits.MAX_NESTED && isNested(fs, name, inode)) {
       byte[] path = directory.path(name);
-      nested.add(new Nested(fs, inode, new Place.OfFile(place, path, inode.size()), null));
+      nested.add(new Nested(fs, inode, new DiskRegion.OfFile(region, path, inode.size()), null));
     }
     if (!wanted.isEmpty()) {
       junk(fs, directory, name, inode, content);
@@ -105,7 +109,7 @@ final class SpecialFiles {
       }
     }
     if (kind != null && wanted.contains(kind)) {
-      junk.add(new JunkFile(kind, place, directory.path(name), fs, inode, content, swap));
+      junk.add(new JunkFile(kind, region, directory.path(name), fs, inode, content, swap));
     }
   }
 

@@ -46,24 +46,26 @@ final class VolumeStack {
 
   private final ByteSource space;
   private final List<ImagePlan.Disk> disks;
-  private final PlaceReader reader;
+  private final RegionReader reader;
   private final List<Layer> partitions = new ArrayList<>();
 
   /** The partitions, followed by the volumes in order of depth. */
-  record Result(List<PlacePlan> places, List<Mirror> mirrors) {}
+  record Result(List<RegionPlan> regions, List<Mirror> mirrors) {}
 
-  /** A place with {@code depth} others below it; {@code member} is null if nothing can be on it. */
-  private record Layer(PlacePlan plan, @Nullable Member member, int depth) {
+  /**
+   * A region with {@code depth} others below it; {@code member} is null if nothing can be on it.
+   */
+  private record Layer(RegionPlan plan, @Nullable Member member, int depth) {
     String name() {
-      return plan.place().name();
+      return plan.region().name();
     }
 
     @Nullable Volume volume() {
-      return plan.place() instanceof Place.OfVolume at ? at.volume() : null;
+      return plan.region() instanceof DiskRegion.OfVolume at ? at.volume() : null;
     }
   }
 
-  VolumeStack(ByteSource space, List<ImagePlan.Disk> disks, PlaceReader reader) {
+  VolumeStack(ByteSource space, List<ImagePlan.Disk> disks, RegionReader reader) {
     this.space = space;
     this.disks = disks;
     this.reader = reader;
@@ -73,14 +75,14 @@ final class VolumeStack {
   }
 
   /** Identifies a partition of a disk, and adds it. */
-  PlacePlan probe(Place.OfPartition place, Member disk) throws IOException {
-    Member member = member(place.name(), place.map(), place.partition(), disk);
-    partitions.add(new Layer(reader.probe(place, member), member, 0));
+  RegionPlan probe(DiskRegion.OfPartition region, Member disk) throws IOException {
+    Member member = member(region.name(), region.map(), region.partition(), disk);
+    partitions.add(new Layer(reader.probe(region, member), member, 0));
     return partitions.getLast().plan;
   }
 
   /** Adds a partition that is not looked into. */
-  void add(PlacePlan partition) {
+  void add(RegionPlan partition) {
     partitions.add(new Layer(partition, null, 0));
   }
 
@@ -122,7 +124,7 @@ final class VolumeStack {
     return new Member(name, VolumeSource.open(space, name, map), map, partition, disk);
   }
 
-  /** The volumes that can be assembled from the places of the previous round. */
+  /** The volumes that can be assembled from the regions of the previous round. */
   private final class Round {
     private final List<Layer> known;
     private final Map<String, Layer> byName = new HashMap<>();
@@ -171,15 +173,15 @@ final class VolumeStack {
     }
 
     Result result() {
-      List<PlacePlan> places = new ArrayList<>();
+      List<RegionPlan> regions = new ArrayList<>();
       for (Layer layer : layers) {
-        PlacePlan plan = layer.plan;
-        places.add(
+        RegionPlan plan = layer.plan;
+        regions.add(
             opened.contains(layer.name())
-                ? new PlacePlan(plan.place(), plan.signature(), null, problems.get(layer.name()))
+                ? new RegionPlan(plan.region(), plan.signature(), null, problems.get(layer.name()))
                 : plan);
       }
-      return new Result(places, mirrors);
+      return new Result(regions, mirrors);
     }
 
     /** A volume's members, the deepest last. */
@@ -194,7 +196,7 @@ final class VolumeStack {
     /** Whether another volume may be added. If not, that becomes a problem of its member. */
     private boolean hasRoom(Layer member) {
       boolean hasRoom =
-          layers.size() < PlanLimits.MAX_PLACES && fragments <= 2L * VolumeMap.MAX_SEGMENTS;
+          layers.size() < PlanLimits.MAX_REGIONS && fragments <= 2L * VolumeMap.MAX_SEGMENTS;
       if (!hasRoom) {
         problems.putIfAbsent(member.name(), "the image has too many volumes" + AS_BLOCKS);
       }
@@ -208,22 +210,23 @@ final class VolumeStack {
       if (!hasRoom(below.getFirst())) {
         return;
       }
-      Place.OfVolume place = new Place.OfVolume(disk(map, below), stacked(found, below));
+      DiskRegion.OfVolume region = new DiskRegion.OfVolume(disk(map, below), stacked(found, below));
       int depth = below.getLast().depth + 1;
       if (map == null) {
         layers.add(
-            new Layer(new PlacePlan(place, null, null, found.problem() + AS_BLOCKS), null, depth));
+            new Layer(
+                new RegionPlan(region, null, null, found.problem() + AS_BLOCKS), null, depth));
         return;
       }
       fragments += map.segments().size();
       Member member =
-          member(place.name(), map, partition, partition == null ? null : below.getFirst().member);
-      PlacePlan plan = reader.probe(place, member);
+          member(region.name(), map, partition, partition == null ? null : below.getFirst().member);
+      RegionPlan plan = reader.probe(region, member);
       if (plan.signature() == null && plan.problem() == null) {
         if (partition != null && PartitionTypes.holdsNoFiles(partition.type())) {
           return; // the manifest has no field for the type that shows it to be harmless
         }
-        if (!place.isMapStored()
+        if (!region.isMapStored()
             && map.segments().stream().anyMatch(each -> each.areaBytes() > 0)) {
           plan = plan.withProblem("unrecognized data" + AS_BLOCKS);
         }
@@ -279,19 +282,19 @@ final class VolumeStack {
               null,
               Set.of(outer.name()),
               "the overlay shares its partition with a squashfs");
-      Place place = new Place.OfVolume(outer.plan.place().disk(), volume);
-      PlacePlan plan =
+      DiskRegion region = new DiskRegion.OfVolume(outer.plan.region().disk(), volume);
+      RegionPlan plan =
           overlay.signature().startsWith("ext")
-              ? reader.probe(place, VolumeSource.open(space, place.name(), map))
-              : PlaceReader.unread(place, overlay.signature());
+              ? reader.probe(region, VolumeSource.open(space, region.name(), map))
+              : RegionReader.unread(region, overlay.signature());
       layers.add(new Layer(plan, null, 1));
     }
 
-    /** Adds the partitions of a place that holds a partition table. */
+    /** Adds the partitions of a region that holds a partition table. */
     private void addPartitions(Layer outer) throws IOException {
       Member disk = outer.member;
       if (disk == null
-          || !PlaceReader.isTable(outer.plan.signature())
+          || !RegionReader.isTable(outer.plan.signature())
           || outer.depth >= MAX_DEPTH) {
         return;
       }
@@ -338,6 +341,6 @@ final class VolumeStack {
         return disk;
       }
     }
-    return below.getFirst().plan.place().disk();
+    return below.getFirst().plan.region().disk();
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.MessageDigests;
-import io.intarsia.library.checkin.cut.FileHashing;
+import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.plan.TestPlans;
 import io.intarsia.library.fixture.FakeFileSystem;
 import io.intarsia.library.fixture.Seeded;

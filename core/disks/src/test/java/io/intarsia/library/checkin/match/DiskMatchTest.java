@@ -272,20 +272,20 @@ class DiskMatchTest {
     disk.chunk(chunk, 0, 8192); // split by the segment boundary
     disk.chunk(chunk, 16384, CHUNK - 16384); // follows a hole in its file
     disk.zeros(disk.left());
-    List<Stretch> found = new ArrayList<>();
+    List<StoredRange> found = new ArrayList<>();
     BlockMap map = disk.map();
-    Stretches stretches = new Stretches(chunks, found::add);
-    map.visit(0, map.diskSize(), stretches);
-    stretches.end();
+    StoredRanges ranges = new StoredRanges(chunks, found::add);
+    map.visit(0, map.diskSize(), ranges);
+    ranges.end();
 
-    Stretch.Parts parts =
-        new Stretch.Parts(
+    StoredRange.Parts parts =
+        new StoredRange.Parts(
             Fingerprint.ofChunk(chunk, 0, CHUNK),
             CHUNK,
             List.of(
-                new Stretch.Piece(SEGMENT - 5000, 0, 8192),
-                new Stretch.Piece(SEGMENT - 5000 + 8192, 16384, CHUNK - 16384)));
-    assertThat(found).contains(parts).filteredOn(Stretch.Parts.class::isInstance).hasSize(1);
+                new StoredRange.Piece(SEGMENT - 5000, 0, 8192),
+                new StoredRange.Piece(SEGMENT - 5000 + 8192, 16384, CHUNK - 16384)));
+    assertThat(found).contains(parts).filteredOn(StoredRange.Parts.class::isInstance).hasSize(1);
     assertThat(matches(disk.bytes, map)).isTrue();
   }
 }

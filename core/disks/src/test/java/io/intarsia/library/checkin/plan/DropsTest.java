@@ -27,7 +27,7 @@ class DropsTest {
     return fs;
   }
 
-  /** Plans the disk, asserts which ranges are zeroed, and returns each place's problem. */
+  /** Plans the disk, asserts which ranges are zeroed, and returns each region's problem. */
   private List<String> plan(int... zeroRanges) throws IOException {
     ImagePlan plan = TestPlans.plan(disk, partitions, true);
     byte[] expected = bytes.clone();
@@ -38,7 +38,7 @@ class DropsTest {
     }
     assertThat(plan.bytes().read(0, bytes.length)).isEqualTo(expected);
     assertThat(plan.droppedBytes()).isEqualTo(dropped);
-    return plan.places().stream().map(p -> String.valueOf(p.problem())).toList();
+    return plan.regions().stream().map(p -> String.valueOf(p.problem())).toList();
   }
 
   @Test

@@ -31,14 +31,15 @@ public final class TestPlans {
   public static ImagePlan plan(
       ByteSource disk, Map<Partition, ? extends FileSystem> fileSystems, boolean drop)
       throws IOException {
-    Map<Place, FileSystem> places = new LinkedHashMap<>();
-    fileSystems.forEach((partition, fs) -> places.put(new Place.OfPartition(0, 0, partition), fs));
-    return planPlaces(disk, places, drop);
+    Map<DiskRegion, FileSystem> regions = new LinkedHashMap<>();
+    fileSystems.forEach(
+        (partition, fs) -> regions.put(new DiskRegion.OfPartition(0, 0, partition), fs));
+    return planRegions(disk, regions, drop);
   }
 
-  /** Plans file systems in places of any kind. */
-  public static ImagePlan planPlaces(
-      ByteSource disk, Map<Place, ? extends FileSystem> fileSystems, boolean drop)
+  /** Plans file systems in regions of any kind. */
+  public static ImagePlan planRegions(
+      ByteSource disk, Map<DiskRegion, ? extends FileSystem> fileSystems, boolean drop)
       throws IOException {
     HiddenRanges hidden = new HiddenRanges();
     ByteSource shown = drop ? new HidingSource(disk, hidden) : disk;
@@ -46,9 +47,9 @@ public final class TestPlans {
     Contents contents = new Contents(shown, claims);
     PlanState state =
         new PlanState(contents, claims, new PlanTotals(disk.size()), new PlanMemory(claims), false);
-    List<PlacePlan> places = new ArrayList<>();
+    List<RegionPlan> regions = new ArrayList<>();
     List<Partition> partitions = new ArrayList<>();
-    for (Entry<Place, ? extends FileSystem> entry : fileSystems.entrySet()) {
+    for (Entry<DiskRegion, ? extends FileSystem> entry : fileSystems.entrySet()) {
       Problems problems = new Problems();
       SpecialFiles special = new SpecialFiles(entry.getKey(), Set.of(), false);
       try (ExecutorService readers = Threads.start("inodes", 1)) {
@@ -56,24 +57,24 @@ public final class TestPlans {
             new FileSystemWalk(
                 entry.getValue(), entry.getKey(), state, special, problems, null, readers);
         ContentOfInode contentOf = walk.walk();
-        PlacePlan.FilePlan files =
-            new PlacePlan.FilePlan(entry.getValue(), "fake/1", contentOf, walk.files());
-        places.add(new PlacePlan(entry.getKey(), "fake", files, problems.summary()));
+        RegionPlan.FilePlan files =
+            new RegionPlan.FilePlan(entry.getValue(), "fake/1", contentOf, walk.files());
+        regions.add(new RegionPlan(entry.getKey(), "fake", files, problems.summary()));
       }
-      if (entry.getKey() instanceof Place.OfPartition at) {
+      if (entry.getKey() instanceof DiskRegion.OfPartition at) {
         partitions.add(at.partition());
       }
     }
     OwnedRanges owned = OwnedRanges.settle(claims);
     if (drop) {
-      new Drops(disk, places, contents, owned, hidden).freeSpace();
+      new Drops(disk, regions, contents, owned, hidden).freeSpace();
       hidden.settle();
     }
     PartitionTable table = new PartitionTable("gpt", partitions, List.of(), 512);
     return new ImagePlan(
         shown,
         List.of(new ImagePlan.Disk(0, disk.size(), table, 0)),
-        places,
+        regions,
         contents,
         owned,
         Copies.NONE,

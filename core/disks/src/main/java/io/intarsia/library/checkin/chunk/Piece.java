@@ -1,0 +1,56 @@
+package io.intarsia.library.checkin.chunk;
+
+import io.intarsia.store.chunk.Fingerprint;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fingerprinted piece of a run.
+ *
+ * @param offset its offset in the content or on the disk
+ * @param length the number of bytes that it covers there
+ * @param fingerprint the chunk's fingerprint; null for zeros
+ * @param from its offset in the chunk
+ * @param bufferOffset the chunk's offset in the batch's buffer
+ * @param chunkLength the length of the whole chunk
+ * @param sha256 in a content's first piece, the SHA-256 of the whole content if it is known and
+ *     differs from the fingerprint
+ * @param partialDigest the content's SHA-256 state after its first chunk, if more chunks follow
+ */
+public record Piece(
+    long offset,
+    long length,
+    @Nullable Fingerprint fingerprint,
+    int from,
+    int bufferOffset,
+    int chunkLength,
+    @Nullable Fingerprint sha256,
+    @Nullable MessageDigest partialDigest) {
+  private static final int NOT_READ = -1;
+
+  static Piece zeros(long offset, long length) {
+    return new Piece(offset, length, null, 0, 0, 0, null, null);
+  }
+
+  static Piece chunk(long offset, int length, Fingerprint fingerprint, int bufferOffset) {
+    return new Piece(offset, length, fingerprint, 0, bufferOffset, length, null, null);
+  }
+
+  static Piece known(long offset, int length, Fingerprint fingerprint) {
+    return new Piece(offset, length, fingerprint, 0, NOT_READ, length, null, null);
+  }
+
+  /** Whether the buffer has the chunk's bytes. */
+  public boolean isRead() {
+    return bufferOffset != NOT_READ;
+  }
+
+  Piece withSha256(Fingerprint hash) {
+    return new Piece(
+        offset, length, fingerprint, from, bufferOffset, chunkLength, hash, partialDigest);
+  }
+
+  Piece withPartialDigest(MessageDigest whole) {
+    return new Piece(offset, length, fingerprint, from, bufferOffset, chunkLength, sha256, whole);
+  }
+}

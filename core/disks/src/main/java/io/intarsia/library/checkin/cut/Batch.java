@@ -1,6 +1,0 @@
-package io.intarsia.library.checkin.cut;
-
-import java.util.List;
-
-/** Runs that one thread reads and chunks together, in disk order. */
-public record Batch(List<Run> runs) {}

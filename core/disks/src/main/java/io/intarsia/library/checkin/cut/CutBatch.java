@@ -1,6 +1,0 @@
-package io.intarsia.library.checkin.cut;
-
-import java.util.List;
-
-/** The pieces of each run of a batch, and the buffer with their data, which the holder owns. */
-public record CutBatch(Batch batch, List<List<Piece>> pieces, byte[] buffer) {}

@@ -1,8 +1,0 @@
-/**
- * Finds the unchanged parts of an image's file systems in a stored version, so that only the rest
- * is planned.
- */
-@NullMarked
-package io.intarsia.library.checkin.kept;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package io.intarsia.library.checkin.plan;
+
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a stored file system tree that is still valid. The plan lists only the other files.
+ */
+public final class UnchangedFiles {
+  private final @Nullable Fingerprint whole;
+  private final @Nullable String problem;
+  private final Map<Long, ChangedDirectory> changed = new HashMap<>();
+  private final Map<Fingerprint, List<DirectoryEntry>> predecessors = new HashMap<>();
+  private List<List<byte[]>> hardLinks = List.of();
+  private List<Nested> nested = List.of();
+  private long files;
+  private long directories;
+  private long contents;
+
+  /** A file that holds a file system, whose {@code files} are null if they must be listed. */
+  public record Nested(byte[] path, Inode inode, @Nullable UnchangedFiles files) {}
+
+  private UnchangedFiles(@Nullable Fingerprint whole, @Nullable String problem) {
+    this.whole = whole;
+    this.problem = problem;
+  }
+
+  /** Starts with no unchanged files. */
+  public static UnchangedFiles some() {
+    return new UnchangedFiles(null, null);
+  }
+
+  /** A file system that remains unlisted, for the reason that the stored version gives. */
+  public static UnchangedFiles asBlocks(String problem) {
+    return new UnchangedFiles(null, problem);
+  }
+
+  /** An unchanged file system, given the fingerprint of its manifest. */
+  public static UnchangedFiles all(
+      Fingerprint manifest, long contents, List<Nested> nested, @Nullable String problem) {
+    UnchangedFiles all = new UnchangedFiles(manifest, problem);
+    all.contents = contents;
+    all.nested = nested;
+    return all;
+  }
+
+  /** The file systems nested in an unchanged one. */
+  List<Nested> nested() {
+    return nested;
+  }
+
+  /** The manifest of a file system that did not change, else null. */
+  public @Nullable Fingerprint whole() {
+    return whole;
+  }
+
+  /** The problem of a file system that is not listed again, or null. */
+  @Nullable String problem() {
+    return problem;
+  }
+
+  /** Reuses the unchanged entries of a directory, with all that is below them. */
+  public void reuse(long inode, ChangedDirectory directory) {
+    changed.put(inode, directory);
+  }
+
+  /** A directory with entries that can be reused; null if it has none. */
+  public @Nullable ChangedDirectory directory(long inode) {
+    return changed.get(inode);
+  }
+
+  /** Visits the entries of a directory that are new or have changed. */
+  public static void list(
+      @Nullable UnchangedFiles unchanged,
+      FileSystem fs,
+      Inode directory,
+      FileSystem.EntryVisitor visitor)
+      throws IOException {
+    ChangedDirectory known = unchanged == null ? null : unchanged.directory(directory.number());
+    if (known == null) {
+      fs.list(directory, visitor);
+    } else {
+      known.names().list(visitor);
+    }
+  }
+
+  /** Adds entries of a large stored directory that its new entries may resemble. */
+  public void addPredecessors(Fingerprint directory, Collection<DirectoryEntry> entries) {
+    predecessors.computeIfAbsent(directory, _ -> new ArrayList<>()).addAll(entries);
+  }
+
+  /** The entries of {@link #addPredecessors}, by directory. */
+  public Map<Fingerprint, List<DirectoryEntry>> predecessors() {
+    return predecessors;
+  }
+
+  /**
+   * Sets the counts of unchanged file names and directories, and the unchanged hard link groups.
+   */
+  public void count(long fileNames, long directoryCount, List<List<byte[]>> linked) {
+    files = fileNames;
+    directories = directoryCount;
+    hardLinks = linked;
+    contents = fileNames - linked.stream().mapToLong(paths -> paths.size() - 1L).sum();
+  }
+
+  /** Names of regular files that are unchanged. */
+  public long files() {
+    return files;
+  }
+
+  public long directories() {
+    return directories;
+  }
+
+  /** Regular files that are unchanged, each once. */
+  long contents() {
+    return contents;
+  }
+
+  /** The paths of unchanged files with several hard links. */
+  public List<List<byte[]>> hardLinks() {
+    return hardLinks;
+  }
+}

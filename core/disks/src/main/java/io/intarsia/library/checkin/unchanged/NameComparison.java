@@ -1,0 +1,114 @@
+package io.intarsia.library.checkin.unchanged;
+
+import io.intarsia.bytes.LongIntMap;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.checkin.plan.NameChanges;
+import io.intarsia.library.checkin.plan.NameChanges.Child;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Compares the entries of one directory in two states. Only the earlier ones are held in memory.
+ */
+final class NameComparison {
+  private static final long FNV_OFFSET = 0xCBF29CE484222325L;
+  private static final long FNV_PRIME = 0x100000001B3L;
+
+  private final FileSystem now;
+  private final FileSystemChanges changes;
+  private final List<Child> earlier = new ArrayList<>();
+  private final LongIntMap earlierByHash = new LongIntMap();
+  private final BitSet unchanged = new BitSet();
+  private final BitSet stillNamed = new BitSet();
+  private final Set<byte[]> newNames = new TreeSet<>(Arrays::compareUnsigned);
+  private final List<Child> added = new ArrayList<>();
+  private final NavigableMap<byte[], Long> removed = new TreeMap<>(Arrays::compareUnsigned);
+  private final int maxNames;
+  private boolean hasDuplicate;
+
+  /** With more than {@code maxNames} in memory, the comparison throws. */
+  NameComparison(FileSystem now, FileSystemChanges changes, int maxNames) {
+    this.now = now;
+    this.changes = changes;
+    this.maxNames = maxNames;
+  }
+
+  /** Call it once. */
+  NameChanges compare(Inode directory, FileSystem before, Inode old) throws IOException {
+    boolean hasSameNames = changes.hasSameNames(directory.number());
+    if (!hasSameNames) {
+      before.list(old, this::addEarlier);
+    }
+    MalformedException damage = null;
+    try {
+      now.list(directory, hasSameNames ? this::addIfChanged : this::match);
+    } catch (MalformedException e) {
+      if (hasSameNames) {
+        throw e; // the names that were lost are unknown
+      }
+      damage = e;
+    }
+    if (hasDuplicate) {
+      throw new MalformedException(now.type(), "a directory contains a duplicate name");
+    }
+    for (int i = unchanged.nextClearBit(0); i < earlier.size(); i = unchanged.nextClearBit(i + 1)) {
+      removed.put(earlier.get(i).name(), earlier.get(i).inode());
+    }
+    return new NameChanges(added, removed, damage);
+  }
+
+  /** Names with equal hashes count as duplicates, which costs only a full listing. */
+  private void addEarlier(byte[] name, long inode) throws IOException {
+    hasDuplicate |= !earlierByHash.putIfAbsent(hash(name), earlier.size());
+    hold(earlier, name, inode);
+  }
+
+  private void addIfChanged(byte[] name, long inode) throws IOException {
+    if (!changes.isSame(inode)) {
+      hold(added, name, inode);
+      removed.put(name, inode);
+    }
+  }
+
+  private void match(byte[] name, long inode) throws IOException {
+    int index = earlierByHash.get(hash(name));
+    if (index == LongIntMap.ABSENT || !Arrays.equals(earlier.get(index).name(), name)) {
+      hasDuplicate |= !newNames.add(name);
+      hold(added, name, inode);
+      return;
+    }
+    hasDuplicate |= stillNamed.get(index);
+    stillNamed.set(index);
+    if (earlier.get(index).inode() == inode && changes.isSame(inode)) {
+      unchanged.set(index);
+    } else {
+      hold(added, name, inode);
+    }
+  }
+
+  private void hold(List<Child> children, byte[] name, long inode) throws IOException {
+    if (earlier.size() + added.size() >= maxNames) {
+      throw new UnsupportedException(now.type(), "too many directory entries to compare");
+    }
+    children.add(new Child(name, inode));
+  }
+
+  private static long hash(byte[] name) {
+    long hash = FNV_OFFSET;
+    for (byte each : name) {
+      hash = (hash ^ each) * FNV_PRIME;
+    }
+    return hash >>> 1;
+  }
+}

@@ -1,0 +1,219 @@
+package io.intarsia.library.checkin.unchanged;
+
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.checkin.plan.ChangedDirectory;
+import io.intarsia.library.checkin.plan.DirectoryParts;
+import io.intarsia.library.checkin.plan.NameChanges;
+import io.intarsia.library.checkin.plan.PlanLimits;
+import io.intarsia.library.checkin.plan.UnchangedFiles;
+import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.library.manifest.DirectoryObject;
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.manifest.HardLinks;
+import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.InvalidObjectException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks the changed subtrees of a stored tree and keeps the entries that are still valid: those
+ * whose name still refers to the same, unchanged inode. Only the others stay in memory.
+ */
+final class UnchangedTree {
+
+  private final ObjectSource objects;
+  private final FileSystemManifest stored;
+  private final FileSystem now;
+  private final FileSystem before;
+  private final FileSystemChanges changes;
+  private final UnchangedFiles unchanged = UnchangedFiles.some();
+
+  /** In inode order, because the stored metadata of neighbors shares its frames. */
+  private final Queue<DirectoryPair> common =
+      new PriorityQueue<>(Comparator.comparingLong(pair -> pair.now.number()));
+
+  /** The names by which directories were entered. */
+  private final Set<Name> entered = new HashSet<>();
+
+  private long files;
+  private long directories;
+
+  /** How many more names fit into memory. Beyond that, everything is listed again. */
+  private int namesLeft = PlanLimits.maxFiles();
+
+  /** A directory that exists in both versions and has changes in or below it. */
+  private record DirectoryPair(Inode now, Inode before, Fingerprint stored) {}
+
+  private record Name(long directory, ByteBuffer name) {}
+
+  UnchangedTree(
+      ObjectSource objects,
+      FileSystemManifest stored,
+      FileSystem now,
+      FileSystem before,
+      FileSystemChanges changes) {
+    this.objects = objects;
+    this.stored = stored;
+    this.now = now;
+    this.before = before;
+    this.changes = changes;
+    this.files = stored.files();
+    this.directories = stored.directories();
+  }
+
+  /** Finds the unchanged entries; null if hard links make it uncertain. */
+  @Nullable UnchangedFiles find() throws IOException {
+    enter(new DirectoryPair(now.root(), before.root(), stored.root().requireDirectory()));
+    while (!common.isEmpty()) {
+      compare(common.remove());
+    }
+    List<List<byte[]>> links = hardLinks();
+    if (links == null) {
+      return null;
+    }
+    unchanged.count(files, directories, links);
+    return unchanged;
+  }
+
+  private void enter(DirectoryPair directory) {
+    directories--;
+    common.add(directory);
+  }
+
+  private void compare(DirectoryPair directory) throws IOException {
+    if (unchanged.directory(directory.now.number()) != null) {
+      throw new MalformedException(now.type(), "a directory is hard-linked");
+    }
+    NameChanges names =
+        new NameComparison(now, changes, namesLeft)
+            .compare(directory.now, before, directory.before);
+    namesLeft -= names.added().size() + names.removed().size();
+    DirectoryParts parts = new DirectoryParts(objects, directory.stored);
+    BitSet touched = new BitSet();
+    Map<byte[], Long> added = new TreeMap<>(Arrays::compareUnsigned);
+    for (NameChanges.Child child : names.added()) {
+      added.put(child.name(), child.inode());
+      touched.set(parts.partOf(child.name()));
+    }
+    for (byte[] name : names.removed().keySet()) {
+      touched.set(parts.partOf(name));
+    }
+    Predecessors predecessors = new Predecessors(added.keySet());
+    for (int part : touched.stream().toArray()) {
+      parts.read(
+          part,
+          entry -> {
+            predecessors.offer(entry);
+            Long number = names.removed().get(entry.name());
+            if (number != null) {
+              remove(directory, entry, number, number.equals(added.get(entry.name())));
+            }
+          });
+    }
+    unchanged.reuse(directory.now.number(), new ChangedDirectory(parts, touched, names));
+    if (parts.count() > 1) {
+      unchanged.addPredecessors(directory.stored, predecessors.entries());
+    }
+  }
+
+  /** Subtracts a stored entry, and enters it if it is a directory that is still there. */
+  private void remove(DirectoryPair directory, DirectoryEntry entry, long number, boolean sameInode)
+      throws IOException {
+    if (entry.type() == FileType.FILE) {
+      files--;
+    } else if (entry.type() == FileType.DIRECTORY) {
+      Inode inode = sameInode ? directory(now, number) : null;
+      Inode old = sameInode ? directory(before, number) : null;
+      if (inode != null && old != null) {
+        entered.add(new Name(directory.now.number(), ByteBuffer.wrap(entry.name())));
+        enter(new DirectoryPair(inode, old, entry.requireDirectory()));
+      } else {
+        subtractSubtree(entry.requireDirectory());
+      }
+    }
+  }
+
+  private static @Nullable Inode directory(FileSystem fs, long number) throws IOException {
+    try {
+      Inode inode = fs.inode(number);
+      return inode.type() == FileType.DIRECTORY ? inode : null;
+    } catch (MalformedException e) {
+      return null;
+    }
+  }
+
+  /** Counts the contents of a stored directory that was deleted or moved. */
+  private void subtractSubtree(Fingerprint directory) throws IOException {
+    ArrayDeque<Fingerprint> removed = new ArrayDeque<>();
+    removed.push(directory);
+    while (!removed.isEmpty()) {
+      if (--directories < 0) {
+        throw new InvalidObjectException("a file system has more directories than it counts");
+      }
+      DirectoryObject.read(
+          objects,
+          removed.pop(),
+          entry -> {
+            if (entry.type() == FileType.FILE) {
+              files--;
+            } else if (entry.type() == FileType.DIRECTORY) {
+              removed.push(entry.requireDirectory());
+            }
+          });
+    }
+  }
+
+  /** The unchanged hard link groups; null if only some paths of a group are unchanged. */
+  private @Nullable List<List<byte[]>> hardLinks() throws IOException {
+    List<List<byte[]>> groups = new ArrayList<>();
+    long root = now.root().number();
+    boolean[] isSplit = {false};
+    HardLinks.read(
+        objects,
+        stored.hardLinks(),
+        paths -> {
+          int unchangedPaths = 0;
+          for (byte[] path : paths) {
+            unchangedPaths += isUnchanged(root, path) ? 1 : 0;
+          }
+          isSplit[0] |= unchangedPaths != 0 && unchangedPaths != paths.size();
+          if (unchangedPaths == paths.size()) {
+            groups.add(paths);
+          }
+        });
+    return isSplit[0] ? null : groups;
+  }
+
+  /** Whether a stored path, or one of its ancestors, is unchanged. */
+  private boolean isUnchanged(long root, byte[] path) {
+    long inode = root;
+    for (byte[] name : EntryNames.split(path)) {
+      Long removed = Objects.requireNonNull(unchanged.directory(inode)).names().removed().get(name);
+      if (removed == null || !entered.contains(new Name(inode, ByteBuffer.wrap(name)))) {
+        return removed == null;
+      }
+      inode = removed;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,117 @@
+package io.intarsia.store.gc;
+
+import io.intarsia.store.GcPolicy;
+import io.intarsia.store.PackId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Chooses dependent packs to recompress so that their bases can be freed. While too much of the
+ * store is reclaimable, it takes the packs that save most per byte, along with those worth
+ * rewriting for their own garbage.
+ */
+final class BaseReplacement {
+  private final Set<PackId> dependentPacks = new HashSet<>();
+  private double savedBytes;
+  private double keptBytes;
+
+  /** Packs that save space together; empty if the saving is only a pack's own garbage. */
+  private record Item(
+      List<PackId> dependentPacks, double savedBytes, double length, double deadBytes) {
+    double savingRatio() {
+      return (savedBytes + deadBytes) / Math.max(1, length);
+    }
+  }
+
+  /**
+   * Makes the choice.
+   *
+   * @param candidates rewritable packs with live data
+   * @param rewritten packs that are rewritten in any case
+   * @param allLiveBytes stored bytes in the whole store that are live other than as bases
+   */
+  static BaseReplacement of(
+      Collection<BaseGroups.Group> groups,
+      Collection<PackUse> candidates,
+      Collection<PackUse> rewritten,
+      double allLiveBytes,
+      GcPolicy policy) {
+    BaseReplacement choice = new BaseReplacement();
+    List<Item> items = items(groups, candidates, rewritten, policy.rewriteBelow() / 100.0);
+    items.sort(Comparator.comparingDouble(Item::savingRatio).reversed());
+    double left = 0;
+    for (Item item : items) {
+      left += item.savedBytes + item.deadBytes;
+    }
+    for (Item item : items) {
+      if (left > allLiveBytes * policy.slack() / 100) {
+        left -= item.savedBytes + item.deadBytes;
+        choice.dependentPacks.addAll(item.dependentPacks);
+        choice.savedBytes += item.savedBytes;
+      } else {
+        choice.keptBytes += item.savedBytes;
+      }
+    }
+    return choice;
+  }
+
+  private static List<Item> items(
+      Collection<BaseGroups.Group> groups,
+      Collection<PackUse> candidates,
+      Collection<PackUse> rewritten,
+      double rewriteBelow) {
+    Map<PackId, PackUse> uses = new HashMap<>();
+    candidates.forEach(use -> uses.put(use.pack().id(), use));
+    Set<PackId> free = new HashSet<>();
+    rewritten.forEach(use -> free.add(use.pack().id()));
+    for (PackUse use : candidates) {
+      if (use.liveFraction() < rewriteBelow) {
+        free.add(use.pack().id());
+      }
+    }
+    List<Item> items = new ArrayList<>();
+    Set<PackId> grouped = new HashSet<>();
+    for (BaseGroups.Group group : groups) {
+      double length = group.savedBytes();
+      double dead = 0;
+      boolean possible = group.savedBytes() > 0;
+      for (PackId pack : group.packs()) {
+        PackUse use = uses.get(pack);
+        possible &= use != null || free.contains(pack);
+        if (use != null && !free.contains(pack)) {
+          dead += use.deadStoredBytes();
+          length += use.pack().length();
+        }
+      }
+      if (possible) {
+        items.add(new Item(group.packs(), group.savedBytes(), length, dead));
+        grouped.addAll(group.packs());
+      }
+    }
+    for (PackUse use : candidates) {
+      if (!free.contains(use.pack().id()) && !grouped.contains(use.pack().id())) {
+        items.add(new Item(List.of(), 0, use.pack().length(), use.deadStoredBytes()));
+      }
+    }
+    return items;
+  }
+
+  Set<PackId> dependentPacks() {
+    return dependentPacks;
+  }
+
+  double savedBytes() {
+    return savedBytes;
+  }
+
+  /** Stored bytes that could be saved and are not. */
+  double keptBytes() {
+    return keptBytes;
+  }
+}
