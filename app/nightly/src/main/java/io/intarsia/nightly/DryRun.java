@@ -49,7 +49,7 @@ public final class DryRun {
       List<Vm> vms = vms(store, hasStore);
       for (Vm vm : vms) {
         Plan plain = new Plan(vm, settings.retentionText(vm), null, List.of());
-        if (settings.isOn(Key.SKIP, vm)) {
+        if (settings.of(vm).skip()) {
           plans.add(new Plan(vm, "all", "excluded by the settings", List.of()));
         } else {
           plans.add(hasStore ? store.call(library -> withHistory(plain, library)) : plain);
@@ -61,13 +61,13 @@ public final class DryRun {
   }
 
   private void planSteps(StoreSteps storeSteps) {
-    if (settings.isOn(Key.BEFORE_JOB)) {
+    if (settings.general().beforeJob() != null) {
       steps.add(Key.BEFORE_JOB.text());
     }
     steps.addAll(storeSteps.beforeBackups().keySet());
     steps.add("backup");
     steps.addAll(storeSteps.afterBackups(true).keySet());
-    if (settings.isOn(Key.AFTER_JOB)) {
+    if (settings.general().afterJob() != null) {
       steps.add(Key.AFTER_JOB.text());
     }
   }
@@ -76,14 +76,14 @@ public final class DryRun {
     try {
       ExpectedStore expected = new ExpectedStore(settings, host, store);
       if (expected.isYetToBeCreated()) {
-        warnings.add("the store " + settings.get(Key.STORE) + " does not exist yet");
+        warnings.add("the store " + settings.store().location() + " does not exist yet");
         return false;
       }
       expected.check();
       return true;
     } catch (IOException e) {
       String why = Failure.of(e).message();
-      if (settings.isOn(Key.BEFORE_JOB)) {
+      if (settings.general().beforeJob() != null) {
         warnings.add("removals are not shown, because before-job has not run: " + why);
       } else {
         errors.add(why);
@@ -128,7 +128,7 @@ public final class DryRun {
               library.removed(image),
               AttachedDisks.of(library::cat, image),
               vm.uuid(),
-              Set.copyOf(settings.list(Key.EXCLUDE_DISKS, vm)),
+              Set.copyOf(settings.of(vm).excludedDisks()),
               settings.retention(vm),
               Instant.now());
       warnOfNeededBases(library, image, numbers);

@@ -7,7 +7,6 @@ import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.store.Store;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Keeps the job from using a new store where a disk with the real one should be mounted. */
@@ -25,7 +24,7 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
     }
     String id = check();
     try {
-      new HostMemory(settings).setStoreId(id);
+      new HostState(settings).setStoreId(id);
     } catch (IOException e) {
       step.note(
           "cannot remember the store, so a replacement would go unnoticed: "
@@ -39,10 +38,10 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
    */
   boolean isYetToBeCreated() throws IOException {
     if (!settings.isDefault(Key.STORE)
-        || store.bounded(() -> Store.exists(Path.of(settings.get(Key.STORE))))) {
+        || store.bounded(() -> Store.exists(settings.store().path()))) {
       return false;
     }
-    if (!new HostMemory(settings).storeId().isEmpty()) {
+    if (!new HostState(settings).storeId().isEmpty()) {
       throw unexpected("is missing");
     }
     return true;
@@ -50,11 +49,11 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
 
   /** The job creates only unencrypted stores. */
   void requireNoKey() throws LibraryException {
-    if (settings.isOn(Key.KEY_FILE)
+    if (settings.store().keyFile() != null
         || !settings.environment().getOrDefault("INTARSIA_KEY_COMMAND", "").isEmpty()) {
       throw new LibraryException(
           "a key is configured, but there is no store in "
-              + settings.get(Key.STORE)
+              + settings.store().location()
               + "; create one with 'intarsia init --encrypt'");
     }
   }
@@ -62,7 +61,7 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
   /** Returns the store's ID, or fails if the store is new to this host and another was here. */
   String check() throws IOException {
     String id = store.call(library -> library.backups().storeId());
-    String expected = new HostMemory(settings).storeId();
+    String expected = new HostState(settings).storeId();
     if (!expected.isEmpty() && !expected.equals(id) && !wasUsedBefore()) {
       throw unexpected("has been replaced by a new one");
     }
@@ -80,6 +79,6 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
     return new LibraryException(
         ("the store that this host backs up to, %s, %s; check that its disk is mounted. To start"
                 + " over with a new store, run the job once with --new-store")
-            .formatted(settings.get(Key.STORE), what));
+            .formatted(settings.store().location(), what));
   }
 }

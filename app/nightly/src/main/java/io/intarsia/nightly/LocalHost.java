@@ -12,7 +12,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.nightly.process.Launcher;
 import io.intarsia.nightly.process.SupervisedProcess;
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.nightly.worker.SupervisedWorker;
@@ -48,10 +47,10 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   public Virsh virsh() {
-    String uri =
-        settings.isOn(Key.CONNECT)
-            ? settings.get(Key.CONNECT)
-            : settings.environment().get("LIBVIRT_DEFAULT_URI");
+    String uri = settings.general().connect();
+    if (uri == null) {
+      uri = settings.environment().get("LIBVIRT_DEFAULT_URI");
+    }
     return uri == null ? Virsh.forDefaultUri() : new Virsh(uri);
   }
 
@@ -82,23 +81,23 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
 
   @Override
   public @Nullable String sharedDisk(List<Vm> vms) {
-    List<Vm> included = vms.stream().filter(vm -> !settings.isOn(Key.SKIP, vm)).toList();
-    return settings.hasRemoteStore()
+    List<Vm> included = vms.stream().filter(vm -> !settings.of(vm).skip()).toList();
+    return settings.store().isRemote()
         ? null
-        : SharedDisk.warning(virsh(), Path.of(settings.get(Key.STORE)), included);
+        : SharedDisk.warning(virsh(), settings.store().path(), included);
   }
 
   @Override
   public Library openStore() throws IOException {
-    String store = settings.get(Key.STORE);
+    String store = settings.store().location();
     ServerAddress server = ServerAddress.parse(store);
     if (server != null) {
       return program.stores().open(server);
     }
-    Path keyFile = settings.isOn(Key.KEY_FILE) ? Path.of(settings.get(Key.KEY_FILE)) : null;
+
     return Libraries.open(
         program.stores().place(Path.of(store)),
-        new KeyInput(keyFile, program.streams()),
+        new KeyInput(settings.store().keyPath(), program.streams()),
         Principal.ofProcess());
   }
 
@@ -115,14 +114,14 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   @Override
   public BackupWorker newWorker() {
     Map<String, String> environment = environment();
-    int jobs = Integer.parseInt(settings.get(Key.JOBS));
+    int jobs = settings.general().jobs();
     if (jobs > 1) {
       environment.put("INTARSIA_THREADS", "" + Math.max(1, Budget.threadLimit() / jobs));
     }
     return new SupervisedWorker(
         command(new StepCommands(settings, this).worker()),
         environment,
-        settings.duration(Key.STEP_TIMEOUT, null),
+        settings.general().stepTimeout(),
         name());
   }
 

@@ -12,7 +12,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.SupervisedProcess;
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -95,7 +94,7 @@ public final class NightlyJob {
       }
       recorder.end(stop == null ? State.SUCCEEDED : State.STOPPED);
       recordEnd(store, warnings);
-      if (!settings.isOn(Key.AFTER_JOB)) {
+      if (settings.general().afterJob() == null) {
         return finish(warnings, store);
       }
     }
@@ -114,9 +113,7 @@ public final class NightlyJob {
       step.run(_ -> VmSteps.hooks(settings, vm, step).after(vm, BackupOutcome.Kind.FAILED));
     }
     recorder.end(State.KILLED);
-    if (settings.isOn(Key.AFTER_JOB)) {
-      afterJob();
-    }
+    afterJob();
     return finish(List.of(), null);
   }
 
@@ -134,13 +131,13 @@ public final class NightlyJob {
   static StoreConnection link(NightlySettings settings, NightlyHost host, Duration timeout) {
     return new StoreConnection(
         host,
-        settings.get(Key.STORE),
-        Collections.min(List.of(timeout, settings.duration(Key.STEP_TIMEOUT, null))));
+        settings.store().location(),
+        Collections.min(List.of(timeout, settings.general().stepTimeout())));
   }
 
   /** Returns why the steps were stopped, or null. */
   private @Nullable String runWithinLimit(StoreConnection store) {
-    Duration limit = settings.duration(Key.TIMEOUT, null);
+    Duration limit = settings.general().timeout();
     String stop = null;
     try (ExecutorService threads = Threads.start("nightly", 2)) {
       Future<?> heartbeat = threads.submit(() -> beat(store));
@@ -185,7 +182,8 @@ public final class NightlyJob {
   private void runSteps(StoreConnection store) {
     StoreSteps storeSteps = new StoreSteps(settings, new StepCommands(settings, host), store);
     Step check = recorder.add("settings");
-    boolean isPrepared = !settings.isOn(Key.BEFORE_JOB) || beforeJob();
+    String before = settings.general().beforeJob();
+    boolean isPrepared = before == null || beforeJob(before);
     ExpectedStore expected = new ExpectedStore(settings, host, store);
     isStoreOpen = start(recorder.add("store"), step -> expected.open(step, isPrepared));
     List<Vm> vms = new ArrayList<>();
@@ -207,10 +205,10 @@ public final class NightlyJob {
     if (isPartial()) {
       new VmSteps(vms, settings, host, store, recorder).run();
     } else if (isStoreOpen) {
-      List<Vm> included = vms.stream().filter(vm -> !settings.isOn(Key.SKIP, vm)).toList();
+      List<Vm> included = vms.stream().filter(vm -> !settings.of(vm).skip()).toList();
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
       VmSteps backups = new VmSteps(included, settings, host, store, recorder);
-      Duration limit = settings.duration(Key.TIMEOUT, null);
+      Duration limit = settings.general().timeout();
       EarlyCopies early = new EarlyCopies(storeSteps.copies(isPrepared), limit, recorder);
       planned.add(() -> early.during(backups::run));
       planned.add(() -> {
@@ -244,12 +242,12 @@ public final class NightlyJob {
     return !Thread.currentThread().isInterrupted() && step.run(work);
   }
 
-  private boolean beforeJob() {
+  private boolean beforeJob(String command) {
     return start(
         recorder.add("before-job"),
         step -> {
           recordEarly();
-          hook(step, Key.BEFORE_JOB, SupervisedProcess.Kind.HOOK, "");
+          hook(step, command, SupervisedProcess.Kind.HOOK, "");
         });
   }
 
@@ -261,20 +259,24 @@ public final class NightlyJob {
   }
 
   private void afterJob() {
+    String command = settings.general().afterJob();
+    if (command == null) {
+      return;
+    }
     String result = recorder.snapshot().state().isFailure() ? "failed" : "ok";
     recorder
         .add("after-job")
-        .run(step -> hook(step, Key.AFTER_JOB, SupervisedProcess.Kind.CLEANUP, result));
+        .run(step -> hook(step, command, SupervisedProcess.Kind.CLEANUP, result));
     Thread.interrupted(); // the notifications are still due
   }
 
-  private void hook(Step step, Key key, SupervisedProcess.Kind kind, String result)
+  private void hook(Step step, String command, SupervisedProcess.Kind kind, String result)
       throws IOException {
     Map<String, String> environment = settings.environment();
     environment.put("INTARSIA_RESULT", result);
     environment.put("INTARSIA_RUN", isPartial() ? "partial" : "full");
-    new SupervisedProcess("the command", kind, settings.duration(Key.HOOK_TIMEOUT, null))
-        .runShell(settings.get(key), environment, step::err);
+    new SupervisedProcess("the command", kind, settings.general().hookTimeout())
+        .runShell(command, environment, step::err);
   }
 
   private void listVms(Step step, StoreConnection store, List<Vm> vms) throws IOException {
@@ -283,7 +285,7 @@ public final class NightlyJob {
       step.note("libvirt has no VMs to back up");
     }
     for (Vm vm : vms) {
-      if (settings.isOn(Key.SKIP, vm)) {
+      if (settings.of(vm).skip()) {
         step.out(MessageLine.safe(vm.name() + ": skipped, because the settings exclude it"));
       }
     }
@@ -310,7 +312,7 @@ public final class NightlyJob {
     SettingsCheck check = new SettingsCheck(settings, host, store);
     check.run(vms);
     check.respectOtherJobs(
-        vms, isPartial() || recorder.wasRecorded() || !settings.hasRemoteStore());
+        vms, isPartial() || recorder.wasRecorded() || !settings.store().isRemote());
     if (check.isFirstUse()) {
       check.warnOfSharedDisk(vms, step::note);
     }
@@ -367,7 +369,7 @@ public final class NightlyJob {
     if (!isPartial()) {
       notifier.send(recorder, warnings);
     }
-    if (store != null && (notifier.isConfigured() || settings.isOn(Key.AFTER_JOB))) {
+    if (store != null && (notifier.isConfigured() || settings.general().afterJob() != null)) {
       recordIfReachable(store);
     }
     NightlyRun run = recorder.snapshot();

@@ -70,7 +70,7 @@ final class Notifier {
   /** Adds a step for each channel. The ping is last, so that it also covers the others. */
   void send(RunRecorder recorder, List<String> warnings) {
     NightlyRun run = recorder.snapshot();
-    if (run.state().isFailure() || settings.get(Key.NOTIFY).equals("always")) {
+    if (run.state().isFailure() || settings.general().alwaysNotifies()) {
       Message message = Message.of(run, warnings, recorder.wasRecorded());
       if (settings.isOn(Key.WEBHOOK)) {
         Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));

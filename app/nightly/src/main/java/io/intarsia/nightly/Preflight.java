@@ -46,7 +46,7 @@ public final class Preflight {
     List<Vm> vms = new ArrayList<>();
     boolean hasStore;
     try (StoreConnection store = NightlyJob.link(settings, host, NightlyJob.STORE_TIMEOUT)) {
-      String name = settings.get(Key.STORE);
+      String name = settings.store().location();
       hasStore =
           checks.run(
               "store",
@@ -98,9 +98,9 @@ public final class Preflight {
         return true;
       });
     }
-    if (!settings.hasRemoteStore()) {
+    if (!settings.store().isRemote()) {
       store.bounded(() -> {
-        checkSpace(step, Path.of(settings.get(Key.STORE)));
+        checkSpace(step, settings.store().path());
         return true;
       });
     }
@@ -124,7 +124,7 @@ public final class Preflight {
 
   private void listVms(Step step, List<Vm> vms) throws IOException {
     vms.addAll(host.vms());
-    if (vms.stream().allMatch(vm -> settings.isOn(Key.SKIP, vm))) {
+    if (vms.stream().allMatch(vm -> settings.of(vm).skip())) {
       step.note("there is no VM to back up");
     }
   }
@@ -147,7 +147,7 @@ public final class Preflight {
           "hooks",
           Status.SKIPPED,
           "a test runs no hooks",
-          checks.hasFailed() && settings.isOn(Key.BEFORE_JOB)
+          checks.hasFailed() && settings.general().beforeJob() != null
               ? "if a failed check needs before-job, run that command yourself, and test again"
               : null);
     }

@@ -7,7 +7,6 @@ import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -47,14 +46,14 @@ final class RecentBackups {
   /** Once a transient VM has ended, nothing else distinguishes it from a VM that was lost. */
   void rememberTransientVms(Step step) {
     try {
-      HostMemory memory = new HostMemory(settings);
-      Set<String> uuids = new HashSet<>(memory.transientVms());
+      HostState state = new HostState(settings);
+      Set<String> uuids = new HashSet<>(state.transientVms());
       if (!uuids.isEmpty()) {
         uuids.retainAll(statuses().stream().map(BackupStatus::uuid).toList());
       }
       listed.forEach(vm -> uuids.remove(vm.uuid()));
       uuids.addAll(host.transientVms());
-      memory.setTransientVms(uuids);
+      state.setTransientVms(uuids);
     } catch (IOException e) {
       step.note("cannot remember which VMs are transient: " + Failure.of(e).message());
     }
@@ -90,7 +89,7 @@ final class RecentBackups {
   List<Finding> find(List<Vm> skipped) throws IOException {
     List<Finding> findings = new ArrayList<>();
     List<BackupStatus> all = statuses();
-    List<String> mayEnd = new HostMemory(settings).transientVms();
+    List<String> mayEnd = new HostState(settings).transientVms();
     for (Vm vm : skipped) {
       List<BackupStatus> own = all.stream().filter(each -> vm.is(each.uuid())).toList();
       if (!own.isEmpty()
@@ -110,7 +109,7 @@ final class RecentBackups {
     String here = absent.isEmpty() ? "" : host.libvirtHostname();
     for (BackupStatus status : absent) {
       Vm vm = new Vm(status.uuid(), status.vm());
-      if (OtherHost.isSame(status.host(), here) && !settings.isOn(Key.SKIP, vm)) {
+      if (OtherHost.isSame(status.host(), here) && !settings.of(vm).skip()) {
         boolean isUnique = all.stream().filter(each -> each.vm().equals(vm.name())).count() == 1;
         String text =
             ("libvirt no longer has this VM, and %s. If it is gone for good, run 'intarsia backups"
@@ -131,8 +130,7 @@ final class RecentBackups {
     BackupStatus.GoodBackup good = status.lastGood();
     Instant now = Objects.requireNonNullElseGet(status.listed(), Instant::now);
     Instant since = good == null ? status.tried() : good.time();
-    return status.isDatedInFuture()
-        || since.isBefore(now.minus(settings.duration(Key.MAX_AGE, vm)));
+    return status.isDatedInFuture() || since.isBefore(now.minus(settings.of(vm).maxAge()));
   }
 
   private static String lastBackup(BackupStatus status) {

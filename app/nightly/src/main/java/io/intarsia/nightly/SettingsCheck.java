@@ -2,7 +2,6 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -17,7 +16,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
     settings.checkSkipped(vms);
     settings.checkVms(withVmsOfOtherHosts(vms));
     for (Vm vm : vms) {
-      if (!settings.isOn(Key.SKIP, vm) && !settings.list(Key.EXCLUDE_DISKS, vm).isEmpty()) {
+      if (!settings.of(vm).skip() && !settings.of(vm).excludedDisks().isEmpty()) {
         try {
           settings.checkExcludedDisks(vm, host.diskTargets(vm));
         } catch (IOException e) {

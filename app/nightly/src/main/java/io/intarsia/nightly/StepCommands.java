@@ -1,81 +1,79 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.policy.BackupTask;
-import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.history.Retention;
-import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.JobSettings;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.VmSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the settings into commands of Intarsia, and runs them for a step. */
 record StepCommands(NightlySettings settings, NightlyHost host) {
 
   List<String> worker() {
     List<String> words = new ArrayList<>(List.of("backup", "--worker"));
-    option(words, "--connect", Key.CONNECT);
-    option(words, "--key-file", Key.KEY_FILE);
+    option(words, "--connect", settings.general().connect());
+    option(words, "--key-file", settings.store().keyFile());
     return words;
   }
 
   /** A skipped VM is backed up only on request, and the policy was not written for it. */
   BackupTask backup(Vm vm) {
-    Tracking tracking = settings.isOn(Key.CHECKPOINT, vm) ? Tracking.CHECKPOINT : Tracking.NONE;
-    RateLimit limit =
-        settings.isOn(Key.LIMIT_RATE, vm)
-            ? Converters.rate(settings.get(Key.LIMIT_RATE, vm))
-            : RateLimit.NONE;
+    VmSettings own = settings.of(vm);
     return new BackupTask(
         vm,
         null,
-        settings.list(Key.EXCLUDE_DISKS, vm),
-        settings.isOn(Key.SCRATCH, vm) ? settings.get(Key.SCRATCH, vm) : null,
-        settings.get(Key.CHECKPOINT, vm).equals("memory") ? Tracking.BITMAPS : tracking,
-        settings.isOn(Key.FREEZE, vm),
-        limit.bytesPerSecond(),
+        own.excludedDisks(),
+        own.scratch(),
+        own.tracking(),
+        own.freeze(),
+        own.bytesPerSecond(),
         false,
-        settings.isOn(Key.SKIP, vm) ? Retention.NOTHING : settings.retention(vm));
+        own.skip() ? Retention.NOTHING : settings.retention(vm));
   }
 
   List<String> push(String destination) {
+    JobSettings.Push push = settings.general().push();
     List<String> words = new ArrayList<>(List.of("push", "--backups", destination));
-    option(words, "--limit-rate", Key.PUSH_LIMIT_RATE);
-    option(words, "--from-key-file", Key.PUSH_KEY_FILE);
-    option(words, "--verify", Key.PUSH_VERIFY);
+    option(words, "--limit-rate", push.limitRate());
+    option(words, "--from-key-file", push.keyFile());
+    option(words, "--verify", push.verify());
     keep(words, settings.pushRetention(destination));
     return words;
   }
 
   List<String> mirror(String destination) {
+    JobSettings.Mirror mirror = settings.general().mirror();
     List<String> words = new ArrayList<>(List.of("mirror", destination));
-    option(words, "--limit-rate", Key.MIRROR_LIMIT_RATE);
-    option(words, "--verify", Key.MIRROR_VERIFY);
+    option(words, "--limit-rate", mirror.limitRate());
+    option(words, "--verify", mirror.verify());
     return words;
   }
 
   List<String> testBoot(String version) {
+    JobSettings.TestBoot boot = settings.general().testBoot();
     List<String> words = new ArrayList<>(List.of("test-boot", version));
-    words.add("--timeout=" + settings.duration(Key.TEST_BOOT_TIMEOUT, null).toSeconds());
-    option(words, "--memory", Key.TEST_BOOT_MEMORY);
-    option(words, "--cpus", Key.TEST_BOOT_CPUS);
-    option(words, "--firmware", Key.TEST_BOOT_FIRMWARE);
-    option(words, "--output", Key.TEST_BOOT_OUTPUT);
-    if (!settings.isOn(Key.TEST_BOOT_KVM)) {
+    words.add("--timeout=" + boot.timeout().toSeconds());
+    option(words, "--memory", boot.memory());
+    option(words, "--cpus", boot.cpus());
+    option(words, "--firmware", boot.firmware());
+    option(words, "--output", boot.output());
+    if (!boot.kvm()) {
       words.add("--no-kvm");
     }
     return words;
   }
 
-  private void option(List<String> words, String option, Key key) {
-    if (settings.isOn(key)) {
-      words.add(option + "=" + settings.get(key));
+  private static void option(List<String> words, String option, @Nullable String value) {
+    if (value != null) {
+      words.add(option + "=" + value);
     }
   }
 
@@ -97,10 +95,10 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
 
   int run(Step step, List<String> words) throws IOException {
     List<String> whole = new ArrayList<>(words);
-    option(whole, "--key-file", Key.KEY_FILE);
-    Duration timeout = settings.duration(Key.STEP_TIMEOUT, null);
+    option(whole, "--key-file", settings.store().keyFile());
+    Duration timeout = settings.general().stepTimeout();
     if (words.getFirst().equals("test-boot")) {
-      timeout = timeout.plus(settings.duration(Key.TEST_BOOT_TIMEOUT, null));
+      timeout = timeout.plus(settings.general().testBoot().timeout());
     }
     step.takeLastError();
     return host.intarsia(whole, timeout, step::out, step::err);

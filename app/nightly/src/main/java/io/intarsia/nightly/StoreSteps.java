@@ -9,6 +9,7 @@ import io.intarsia.mirror.KnownMirrors;
 import io.intarsia.mirror.Remote;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
 
   /** Verification comes first, so that tonight's backups store lost data again. */
   Map<String, Step.Work> beforeBackups() {
-    return settings.isOn(Key.VERIFY) && !settings.hasRemoteStore()
+    return settings.general().verify() != null && !settings.store().isRemote()
         ? Map.of("verify", this::verify)
         : Map.of();
   }
@@ -36,10 +37,10 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
    */
   Map<String, Step.Work> afterBackups(boolean isPrepared) {
     Map<String, Step.Work> steps = pushes();
-    if (settings.isOn(Key.TEST_BOOT)) {
+    if (settings.general().testBoot().percent() > 0) {
       steps.put("test-boot", this::testBoot);
     }
-    if (settings.isOn(Key.GC)) {
+    if (settings.general().gc()) {
       steps.put("gc", this::gc);
     }
     steps.putAll(mirrors(isPrepared));
@@ -58,14 +59,16 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
    * get the same VMs every time.
    */
   private Map<String, Step.Work> pushes() {
-    List<String> destinations = new ArrayList<>(settings.destinations(Key.PUSH));
+    List<String> destinations = new ArrayList<>(settings.general().push().destinations());
     Collections.shuffle(destinations);
     return steps(Key.PUSH, destinations, to -> step -> commands.require(step, commands.push(to)));
   }
 
   private Map<String, Step.Work> mirrors(boolean isPrepared) {
     return steps(
-        Key.MIRROR, settings.destinations(Key.MIRROR), to -> step -> mirror(step, to, isPrepared));
+        Key.MIRROR,
+        settings.general().mirror().destinations(),
+        to -> step -> mirror(step, to, isPrepared));
   }
 
   private Map<String, Step.Work> steps(
@@ -82,8 +85,8 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   }
 
   private void verify(Step step) throws IOException {
-    String directory = settings.get(Key.STORE);
-    List<String> words = List.of("verify", "--sample=" + settings.get(Key.VERIFY));
+    String directory = settings.store().location();
+    List<String> words = List.of("verify", "--sample=" + settings.general().verify());
     if (!store.bounded(() -> Files.isDirectory(Path.of(directory)))) {
       step.skip("the job does not verify a cluster");
       return;
@@ -101,10 +104,10 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   }
 
   private void testBoot(Step step) throws IOException {
-    double percent = Double.parseDouble(settings.get(Key.TEST_BOOT).replace("%", ""));
+    double percent = settings.general().testBoot().percent();
     for (String version : store.call(it -> BootRotation.next(it.backups().list(), percent))) {
       try {
-        if (settings.isOn(Key.VERIFY)) {
+        if (settings.general().verify() != null) {
           commands.require(step, List.of("verify", version));
         }
         int status = commands.run(step, commands.testBoot(version));
@@ -119,7 +122,7 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
 
   /** A new mirror would fill the mount point of a disk that before-job has failed to mount. */
   private void mirror(Step step, String destination, boolean isPrepared) throws IOException {
-    KnownMirrors known = new KnownMirrors(Path.of(settings.get(Key.STORE)));
+    KnownMirrors known = new KnownMirrors(settings.store().path());
     if (isPrepared || store.bounded(() -> known.contains(destination))) {
       if (commands.require(step, commands.mirror(destination)) == ExitStatus.DONE) {
         reportRepair(step, destination);
@@ -143,7 +146,7 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   private void gc(Step step) throws IOException {
     if (!settings.problems().isEmpty()) {
       step.skip("a setting is wrong");
-    } else if (settings.get(Key.STORE).contains("://")) {
+    } else if (settings.store().kind() == StoreSettings.Kind.URL) {
       step.skip("a server frees its own space"); // tokens rarely have permission to run gc
     } else {
       commands.require(step, List.of("gc"));

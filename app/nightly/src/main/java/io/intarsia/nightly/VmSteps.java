@@ -10,7 +10,6 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.BackupHooks;
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.remote.protocol.Failure;
@@ -51,7 +50,7 @@ final class VmSteps {
     this.store = store;
     this.recorder = recorder;
     for (Vm vm : vms) {
-      String kept = settings.isOn(Key.SKIP, vm) ? "all" : settings.retentionText(vm);
+      String kept = settings.of(vm).skip() ? "all" : settings.retentionText(vm);
       steps.put(vm, recorder.add("backup " + vm.name(), vm, kept));
     }
   }
@@ -63,7 +62,7 @@ final class VmSteps {
       queues.computeIfAbsent(ImageName.plain(vm), _ -> new ArrayList<>()).add(vm);
     }
     Queue<List<Vm>> waiting = new ConcurrentLinkedQueue<>(queues.values());
-    int jobs = Integer.parseInt(settings.get(Key.JOBS));
+    int jobs = settings.general().jobs();
     CountDownLatch allStarted = new CountDownLatch(1);
     try (ExecutorService pool = Threads.start("vm", jobs + 1)) {
       for (int i = 0; i < jobs; i++) {
@@ -75,13 +74,13 @@ final class VmSteps {
           }
         });
       }
-      pool.execute(() -> relieve(waiting, allStarted));
+      pool.execute(() -> addWorkerIfSlow(waiting, allStarted));
     }
   }
 
   /** Adds a worker once a single VM has taken a quarter of the job's time. */
-  private void relieve(Queue<List<Vm>> waiting, CountDownLatch allStarted) {
-    long quarterMillis = settings.duration(Key.TIMEOUT, null).toMillis() / 4;
+  private void addWorkerIfSlow(Queue<List<Vm>> waiting, CountDownLatch allStarted) {
+    long quarterMillis = settings.general().timeout().toMillis() / 4;
     try {
       while (!allStarted.await(quarterMillis / 16 + 1, TimeUnit.MILLISECONDS)) {
         if (recorder.snapshot().steps().stream()
@@ -178,9 +177,9 @@ final class VmSteps {
 
   static BackupHooks hooks(NightlySettings settings, Vm vm, Step step) {
     return new BackupHooks(
-        settings.get(Key.PRE_COMMAND, vm),
-        settings.get(Key.POST_COMMAND, vm),
-        settings.duration(Key.HOOK_TIMEOUT, vm),
+        settings.of(vm).preCommand(),
+        settings.of(vm).postCommand(),
+        settings.of(vm).hookTimeout(),
         settings.environment(),
         step::err);
   }

@@ -15,7 +15,7 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.nightly.Checklist;
 import io.intarsia.nightly.DryRun;
-import io.intarsia.nightly.HostMemory;
+import io.intarsia.nightly.HostState;
 import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.LocalHost;
@@ -180,7 +180,7 @@ final class NightlyCommand extends Subcommand {
   }
 
   private int cleanUp(NightlySettings settings) throws IOException {
-    try (JobLock lock = JobLock.tryLock(settings.get(Key.STORE), settings.environment())) {
+    try (JobLock lock = JobLock.tryLock(settings.store().location(), settings.environment())) {
       List<Vm> active = lock == null ? null : lock.leftovers();
       if (lock != null && active != null) {
         LocalHost host = host(settings, lock);
@@ -194,10 +194,10 @@ final class NightlyCommand extends Subcommand {
 
   /** The backup of one VM must not cost the others their night, so the whole job waits for it. */
   private @Nullable JobLock lock(NightlySettings settings) throws IOException {
-    long maxSeconds = settings.duration(Key.TIMEOUT, null).toSeconds() / 4;
+    long maxSeconds = settings.general().timeout().toSeconds() / 4;
     AtomicLong seconds = new AtomicLong();
     return JobLock.tryLock(
-        settings.get(Key.STORE),
+        settings.store().location(),
         settings.environment(),
         selection() != null,
         () -> {
@@ -214,7 +214,7 @@ final class NightlyCommand extends Subcommand {
   }
 
   private int run(NightlySettings settings) throws IOException {
-    String store = settings.get(Key.STORE);
+    String store = settings.store().location();
     try (JobLock lock = lock(settings)) {
       NightlyJob job = new NightlyJob(settings, host(settings, lock), output(), selection());
       if (lock == null) {
@@ -226,7 +226,7 @@ final class NightlyCommand extends Subcommand {
                 + " run, call 'intarsia nightly --cleanup' before the next one");
       }
       if (newStore.get()) {
-        new HostMemory(settings).forgetStore();
+        new HostState(settings).forgetStore();
       }
       lock.markRunning(List.of());
       NightlyJob.Result result = job.run();
@@ -248,7 +248,7 @@ final class NightlyCommand extends Subcommand {
     if (!jobs.isAbsent()) {
       settings.set(Key.JOBS, jobs.get().toString(), "--jobs");
     }
-    int wanted = Integer.parseInt(settings.get(Key.JOBS));
+    int wanted = settings.general().jobs();
     int affordable = Math.max(1, Budget.spareProcesses());
     if (wanted > affordable) {
       program.note("not enough memory for " + wanted + " backups at once; using " + affordable);

@@ -11,7 +11,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.nightly.HostMemory;
+import io.intarsia.nightly.HostState;
 import io.intarsia.nightly.NightlyJob.Result;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
@@ -127,7 +127,7 @@ class NightlyOutcomeTest {
       assertThat(refused.run().stepOf(WEB.uuid())).isNull();
     }
 
-    new HostMemory(settings("nightly.toml", "")).forgetStore();
+    new HostState(settings("nightly.toml", "")).forgetStore();
     assertThat(runJob("").status()).isZero();
     Files.move(home.resolve("store"), home.resolve("second"));
     Files.move(first, home.resolve("store"));

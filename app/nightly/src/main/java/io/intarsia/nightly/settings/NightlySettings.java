@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ public final class NightlySettings {
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
   private final Map<String, String> environment;
   private final String job;
+  private final Map<Vm, VmSettings> byVm = new ConcurrentHashMap<>();
+  private volatile JobSettings general;
   private volatile OtherJobs otherJobs = new OtherJobs(List.of());
 
   /**
@@ -60,6 +63,7 @@ public final class NightlySettings {
           .filter(later -> !later.values().equals(earlier.values()) && !later.key().isList())
           .ifPresent(later -> resolve(earlier, later));
     }
+    this.general = JobSettings.parse(this);
   }
 
   /** Some settings of another job. */
@@ -68,6 +72,7 @@ public final class NightlySettings {
     this.environment = Map.of();
     this.ofFile = List.of();
     add(recorded);
+    this.general = JobSettings.parse(this);
   }
 
   private static String job(Path toml, @Nullable Path variables) {
@@ -115,6 +120,20 @@ public final class NightlySettings {
     Assignments found = new Assignments();
     found.add(null, key, key.text(), List.of(value), source);
     add(found);
+    general = JobSettings.parse(this);
+    byVm.clear();
+  }
+
+  public JobSettings general() {
+    return general;
+  }
+
+  public StoreSettings store() {
+    return general.store();
+  }
+
+  public VmSettings of(Vm vm) {
+    return byVm.computeIfAbsent(vm, _ -> VmSettings.parse(this, vm));
   }
 
   /** Notes a mistake that was found elsewhere. */
@@ -223,11 +242,6 @@ public final class NightlySettings {
     return get(key).equals(key.defaultValue);
   }
 
-  /** Whether the store is behind a server or SSH. Other stores have absolute paths. */
-  public boolean hasRemoteStore() {
-    return !get(Key.STORE).startsWith("/");
-  }
-
   /** The file and line, or the variable, of a general setting. */
   public String source(Key key) {
     return isSet(key) ? find(key, null).getLast().source() : "default";
@@ -237,7 +251,7 @@ public final class NightlySettings {
     return get(key, null);
   }
 
-  public String get(Key key, @Nullable Vm vm) {
+  String get(Key key, @Nullable Vm vm) {
     List<Assignment> found = find(key, vm);
     return found.isEmpty() ? key.defaultValue : String.join(", ", found.getLast().values());
   }
@@ -278,7 +292,11 @@ public final class NightlySettings {
     return isOn(key, null);
   }
 
-  public Duration duration(Key key, @Nullable Vm vm) {
+  @Nullable String optional(Key key) {
+    return isOn(key) ? get(key) : null;
+  }
+
+  Duration duration(Key key, @Nullable Vm vm) {
     return Durations.parse(get(key, vm));
   }
 

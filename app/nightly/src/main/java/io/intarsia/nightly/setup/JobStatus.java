@@ -84,7 +84,7 @@ public final class JobStatus {
 
   private void readStore() throws IOException {
     try (StoreConnection store =
-        new StoreConnection(host, settings.get(Key.STORE), STORE_TIMEOUT)) {
+        new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
       if (store.bounded(() -> StoreSetup.isNew(settings))) {
         storeState = "new";
         return;
@@ -123,9 +123,7 @@ public final class JobStatus {
   private String state(Vm vm) {
     BackupStatus status = status(vm);
     return BackupCheck.text(
-        status == null
-            ? BackupStatus.State.MISSING
-            : status.state(settings.duration(Key.MAX_AGE, vm)));
+        status == null ? BackupStatus.State.MISSING : status.state(settings.of(vm).maxAge()));
   }
 
   private @Nullable Instant goodTime(Vm vm) {
@@ -134,7 +132,7 @@ public final class JobStatus {
   }
 
   public void text(TextOutput text) throws IOException {
-    text.line(MessageLine.of("store: %s (%s)".formatted(settings.get(Key.STORE), storeState)));
+    text.line(MessageLine.of("store: %s (%s)".formatted(settings.store().location(), storeState)));
     text.line("timer: " + (schedule.isOn() ? schedule.time() : "off"));
     if (lastRun != null) {
       text.line(NightlyRunReport.headline(lastRun));
@@ -156,7 +154,7 @@ public final class JobStatus {
     if (hasLibvirt && !defined.contains(vm)) {
       return "not on this host";
     }
-    return settings.isOn(Key.SKIP, vm) ? "skipped" : "-";
+    return settings.of(vm).skip() ? "skipped" : "-";
   }
 
   public void json(JsonOutput json) {
@@ -171,7 +169,7 @@ public final class JobStatus {
         .endObject();
     json.put("next", schedule.isOn() ? Objects.toString(host.nextRun(), null) : null);
     json.object("store").put("state", storeState).put("encrypted", isEncrypted).endObject();
-    json.array("storeArguments").add("--store=" + settings.get(Key.STORE));
+    json.array("storeArguments").add("--store=" + settings.store().location());
     settings.values(Key.KEY_FILE).forEach(file -> json.add("--key-file=" + file));
     json.endArray().put("connect", host.virsh().uri());
     if (lastRun != null) {
@@ -188,7 +186,7 @@ public final class JobStatus {
         .put("uuid", vm.uuid())
         .put("defined", defined.contains(vm))
         .put("running", running.contains(vm.uuid()))
-        .put("skip", settings.isOn(Key.SKIP, vm))
+        .put("skip", settings.of(vm).skip())
         .put("host", status == null ? null : status.host())
         .put("state", state(vm))
         .put("goodTime", Objects.toString(goodTime(vm), null))

@@ -60,7 +60,7 @@ public record Setup(
     String timerError = setTimer(timerChanges, changed);
     return new SetupReport(
         changed,
-        createsStore ? settings.get(Key.STORE) : null,
+        createsStore ? settings.store().location() : null,
         recoveryKey,
         destinations.stream().map(Login::prepare).toList(),
         timerError);
@@ -93,7 +93,7 @@ public record Setup(
       warnings.accept(Failure.of(e).message());
     }
     try (StoreConnection store =
-        new StoreConnection(host, settings.get(Key.STORE), JobStatus.STORE_TIMEOUT)) {
+        new StoreConnection(host, settings.store().location(), JobStatus.STORE_TIMEOUT)) {
       return Vm.known(own, store.call(library -> library.backups().list()));
     } catch (IOException e) {
       return own; // the store may be new
@@ -102,7 +102,7 @@ public record Setup(
 
   private static List<SshDestination> sshDestinations(NightlySettings settings) throws IOException {
     List<SshDestination> destinations = new ArrayList<>();
-    for (String url : settings.destinations(Key.PUSH)) {
+    for (String url : settings.general().push().destinations()) {
       SshAddress address = SshAddress.parse(url);
       if (address != null) {
         destinations.add(new SshDestination(address, settings.environment()));

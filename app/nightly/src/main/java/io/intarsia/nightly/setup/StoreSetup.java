@@ -7,7 +7,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.mirror.LocalDisks;
 import io.intarsia.mirror.Remote;
-import io.intarsia.nightly.HostMemory;
+import io.intarsia.nightly.HostState;
 import io.intarsia.nightly.settings.EditedFile;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -32,23 +32,19 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
   /** Whether the store is a directory that has yet to be created, rather than to be mounted. */
   static boolean isNew(NightlySettings settings) throws IOException {
     return isDirectory(settings)
-        && !Store.exists(path(settings))
-        && new HostMemory(settings).storeId().isEmpty();
+        && !Store.exists(settings.store().path())
+        && new HostState(settings).storeId().isEmpty();
   }
 
   private static boolean isDirectory(NightlySettings settings) {
-    return !settings.hasRemoteStore()
-        && !settings.get(Key.STORE).endsWith(".toml")
-        && !Files.isRegularFile(path(settings));
-  }
-
-  private static Path path(NightlySettings settings) {
-    return Path.of(settings.get(Key.STORE));
+    return !settings.store().isRemote()
+        && !settings.store().location().endsWith(".toml")
+        && !Files.isRegularFile(settings.store().path());
   }
 
   private static KeyInput key(NightlySettings settings) {
     return new KeyInput(
-        settings.isOn(Key.KEY_FILE) ? Path.of(settings.get(Key.KEY_FILE)) : null,
+        settings.store().keyPath(),
         Streams.silent(OutputStream.nullOutputStream(), settings.environment()));
   }
 
@@ -67,16 +63,16 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
     boolean isNeeded =
         isChosen || request.has(Key.STORE.text()) || request.isTrue(SetupRequest.TIMER);
     boolean creates = isNeeded && isNew(settings);
-    if (creates && settings.isOn(Key.BEFORE_JOB)) {
+    if (creates && settings.general().beforeJob() != null) {
       if (isChosen) {
         throw new LibraryException(
             "before-job may mount a disk for %s; mount it, create the store with 'intarsia init', and try again"
-                .formatted(path(settings)));
+                .formatted(settings.store().path()));
       }
       return false;
     }
     if (creates) {
-      requireMounted(path(settings));
+      requireMounted(settings.store().path());
       if (encrypts && !key(settings).isConfigured()) {
         draft.set(Key.KEY_FILE, draft.path().resolveSibling("backup.key").toString());
       }
@@ -85,7 +81,7 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
     }
     if (draft.hasChanged(Key.MIRROR)
         && !key(draft.settings()).isConfigured()
-        && !settings.destinations(Key.MIRROR).stream().allMatch(Remote::isLocal)) {
+        && !settings.general().mirror().destinations().stream().allMatch(Remote::isLocal)) {
       warnings.accept(
           "the store is not encrypted, so the mirror's provider can read the backups, unless it is an rclone crypt remote");
     }
@@ -101,7 +97,7 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
   }
 
   private static void checkExisting(NightlySettings settings, boolean encrypts) throws IOException {
-    Path store = path(settings);
+    Path store = settings.store().path();
     if (!Store.exists(store)) {
       throw new LibraryException(
           "this host has backed up to %s, but the store is missing; mount its disk, or choose another directory"
@@ -126,19 +122,20 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
   @Nullable String create() throws IOException {
     NightlySettings settings = draft.settings();
     if (!key(settings).isConfigured()) {
-      Libraries.create(path(settings), StoreOptions.DEFAULT).close();
+      Libraries.create(settings.store().path(), StoreOptions.DEFAULT).close();
       return null;
     }
     Path keyFile = Path.of(settings.get(Key.KEY_FILE));
     if (request.isTrue(SetupRequest.ENCRYPT)
-        && settings.isOn(Key.KEY_FILE)
+        && settings.store().keyFile() != null
         && Files.notExists(keyFile)) {
       byte[] key = new byte[KEY_BYTES];
       new SecureRandom().nextBytes(key);
       new EditedFile(keyFile).save(HexFormat.of().formatHex(key) + "\n", EditedFile.PRIVATE);
     }
     Libraries.Encrypted created =
-        Libraries.createEncrypted(path(settings), StoreOptions.DEFAULT, key(settings).newSecret());
+        Libraries.createEncrypted(
+            settings.store().path(), StoreOptions.DEFAULT, key(settings).newSecret());
     created.library().close();
     return created.recoveryKey();
   }

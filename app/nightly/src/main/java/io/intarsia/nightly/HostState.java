@@ -1,6 +1,5 @@
 package io.intarsia.nightly;
 
-import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +16,13 @@ import java.util.UUID;
  * What this host remembers about a store, outside the store. Specified in
  * docs/internals/formats/nightly.md.
  */
-public final class HostMemory {
+public final class HostState {
   private final Path directory;
   private final String name;
 
-  public HostMemory(NightlySettings settings) {
+  public HostState(NightlySettings settings) {
     String home = settings.environment().getOrDefault("HOME", System.getProperty("user.home"));
-    byte[] store = settings.get(Key.STORE).getBytes(StandardCharsets.UTF_8);
+    byte[] store = settings.store().location().getBytes(StandardCharsets.UTF_8);
     this.directory = Path.of(home, ".local/state/intarsia/nightly");
     this.name = UUID.nameUUIDFromBytes(store).toString();
   }
