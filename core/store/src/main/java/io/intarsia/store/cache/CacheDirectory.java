@@ -69,7 +69,7 @@ public final class CacheDirectory {
   /** Changes the setting for all processes, and shrinks the cache to it. */
   public void changeSetting(long setting) throws IOException {
     limit.set(setting);
-    giveWay();
+    shrinkToLimit();
   }
 
   /** The size that the cache may reach at present. */
@@ -99,7 +99,7 @@ public final class CacheDirectory {
   }
 
   /** Shrinks the cache if it exceeds its limit. */
-  void giveWay() {
+  void shrinkToLimit() {
     long used = usedBytes();
     if (used > 0 && used > limit.bytes(used)) {
       makeRoom(0, Long.MAX_VALUE);

@@ -18,38 +18,38 @@ final class FrameFile {
 
   private final Path path;
   private final FileChannel file;
-  private final BlockSeal seal;
+  private final BlockCodec codec;
   private final int plainLength;
 
   /** Whether it was read since {@link #recordUse}. A race loses one use at worst. */
   private boolean isUsed;
 
-  FrameFile(Path path, BlockSeal seal, int plainLength) throws IOException {
+  FrameFile(Path path, BlockCodec codec, int plainLength) throws IOException {
     this.path = path;
     this.file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-    this.seal = seal;
+    this.codec = codec;
     this.plainLength = plainLength;
   }
 
   /** The size of the file for so many plain bytes. */
-  static int sealedBytes(BlockSeal seal, int plainLength) {
-    return plainLength + Math.ceilDiv(plainLength, seal.blockBytes()) * seal.tagBytes();
+  static int encodedBytes(BlockCodec codec, int plainLength) {
+    return plainLength + Math.ceilDiv(plainLength, codec.blockBytes()) * codec.tagBytes();
   }
 
-  static void write(FileChannel file, BlockSeal seal, byte[] plain, int plainLength)
+  static void write(FileChannel file, BlockCodec codec, byte[] plain, int plainLength)
       throws IOException {
     byte[] buffer = takeBuffer();
     try {
-      ByteBuffer sealed = ByteBuffer.wrap(buffer);
+      ByteBuffer encoded = ByteBuffer.wrap(buffer);
       for (int at = 0; at < plainLength; ) {
-        int length = Math.min(seal.blockBytes(), plainLength - at);
-        seal.seal(at / seal.blockBytes(), plain, at, length, sealed);
+        int length = Math.min(codec.blockBytes(), plainLength - at);
+        codec.encode(at / codec.blockBytes(), plain, at, length, encoded);
         at += length;
         if (at % STEP_BYTES == 0 || at == plainLength) {
-          for (sealed.flip(); sealed.hasRemaining(); ) {
-            file.write(sealed);
+          for (encoded.flip(); encoded.hasRemaining(); ) {
+            file.write(encoded);
           }
-          sealed.clear();
+          encoded.clear();
         }
       }
     } finally {
@@ -61,25 +61,25 @@ final class FrameFile {
   boolean read(int from, ByteBuffer into) throws IOException {
     isUsed = true;
     int end = from + into.remaining();
-    int blockBytes = seal.blockBytes();
+    int blockBytes = codec.blockBytes();
     byte[] buffer = takeBuffer();
     try {
       for (int start = from / blockBytes * blockBytes; start < end; start += STEP_BYTES) {
         int stepEnd = Math.min(end, start + STEP_BYTES);
         int blocksEnd = Math.min(plainLength, Math.ceilDiv(stepEnd, blockBytes) * blockBytes);
-        if (!readFully(sealedBytes(seal, start), buffer, sealedBytes(seal, blocksEnd - start))) {
+        if (!readFully(encodedBytes(codec, start), buffer, encodedBytes(codec, blocksEnd - start))) {
           return false;
         }
         int offset = 0;
         for (int at = start; at < stepEnd; at += blockBytes) {
           int length = Math.min(blockBytes, plainLength - at);
-          if (!seal.open(at / blockBytes, buffer, offset, length)) {
+          if (!codec.decode(at / blockBytes, buffer, offset, length)) {
             return false;
           }
           int first = Math.max(at, from);
           int count = Math.min(at + length, end) - first;
           into.put(into.position() + first - from, buffer, offset + first - at, count);
-          offset += length + seal.tagBytes();
+          offset += length + codec.tagBytes();
         }
       }
       return true;

@@ -89,7 +89,7 @@ public final class FrameFiles {
   private FrameFile open(FrameId frame) throws IOException {
     int epoch = epoch();
     Path path = directory.file(frame, epoch);
-    return open.add(frame, new FrameFile(path, seal(frame, epoch), frame.plainLength()));
+    return open.add(frame, new FrameFile(path, codec(frame, epoch), frame.plainLength()));
   }
 
   private static boolean await(Path file) throws IOException {
@@ -128,7 +128,7 @@ public final class FrameFiles {
   }
 
   /** Like {@link #has}, but also opens the file and has the kernel read it ahead. */
-  public boolean expect(FrameId frame) {
+  public boolean readAhead(FrameId frame) {
     if (open.find(frame) != null) {
       return true;
     }
@@ -162,9 +162,9 @@ public final class FrameFiles {
         }
         delete(unfinished(file));
       }
-      BlockSeal seal = seal(frame, epoch);
-      return reserve(FrameFile.sealedBytes(seal, frame.plainLength()), reason)
-          ? new Claim(file, seal, frame.plainLength())
+      BlockCodec codec = codec(frame, epoch);
+      return reserve(FrameFile.encodedBytes(codec, frame.plainLength()), reason)
+          ? new Claim(file, codec, frame.plainLength())
           : null;
     } catch (IOException e) {
       return null;
@@ -206,14 +206,14 @@ public final class FrameFiles {
   /** The right to write a frame. Closing it without {@link #write} gives it up. */
   public static final class Claim implements AutoCloseable {
     private final Path file;
-    private final BlockSeal seal;
+    private final BlockCodec codec;
     private final int plainLength;
     private final FileChannel channel;
     private boolean isWritten;
 
-    private Claim(Path file, BlockSeal seal, int plainLength) throws IOException {
+    private Claim(Path file, BlockCodec codec, int plainLength) throws IOException {
       this.file = file;
-      this.seal = seal;
+      this.codec = codec;
       this.plainLength = plainLength;
       this.channel = CacheDirectory.createNew(unfinished(file));
     }
@@ -221,7 +221,7 @@ public final class FrameFiles {
     /** Returns whether it succeeded. The file is not synced: its tags reveal any loss. */
     public boolean write(byte[] plain) {
       try (channel) {
-        FrameFile.write(channel, seal, plain, plainLength);
+        FrameFile.write(channel, codec, plain, plainLength);
         Files.move(unfinished(file), file, StandardCopyOption.ATOMIC_MOVE);
         isWritten = true;
       } catch (IOException e) {
@@ -259,8 +259,8 @@ public final class FrameFiles {
     return keys == null ? 0 : keys.epoch();
   }
 
-  private BlockSeal seal(FrameId frame, int epoch) throws IOException {
-    return keys == null ? new ChecksumSeal(frame) : new CipherSeal(keys, epoch, frame);
+  private BlockCodec codec(FrameId frame, int epoch) throws IOException {
+    return keys == null ? new ChecksumCodec(frame) : new CipherCodec(keys, epoch, frame);
   }
 
   /** Closes the open files. */

@@ -34,7 +34,7 @@ public final class SpaceWatch implements AutoCloseable {
     long pauseMillis = MAX_PAUSE_MILLIS;
     try {
       if (directory.exists()) {
-        directory.giveWay();
+        directory.shrinkToLimit();
         long millis = directory.slackBytes() / FASTEST_BYTES_PER_MILLI;
         pauseMillis = Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
       }

@@ -118,7 +118,7 @@ public final class FrameCache {
   }
 
   private boolean isCached(FrameId frame, @Nullable FrameFiles files) {
-    return heap.find(frame) != null || (files != null && files.expect(frame));
+    return heap.find(frame) != null || (files != null && files.readAhead(frame));
   }
 
   /** Whether requests keep all processors busy with loads. */

@@ -5,14 +5,14 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.frame.TwinCrc;
 import java.nio.ByteBuffer;
 
-/** The seal of an unencrypted store: a checksum. */
-final class ChecksumSeal implements BlockSeal {
+/** The codec of an unencrypted store: a checksum. */
+final class ChecksumCodec implements BlockCodec {
   static final int BLOCK_BYTES = 4 << 10;
 
   private final long identity;
 
-  ChecksumSeal(FrameId frame) {
-    byte[] bytes = BlockSeal.identity(frame);
+  ChecksumCodec(FrameId frame) {
+    byte[] bytes = BlockCodec.identity(frame);
     this.identity = TwinCrc.of(bytes, 0, bytes.length);
   }
 
@@ -27,14 +27,14 @@ final class ChecksumSeal implements BlockSeal {
   }
 
   @Override
-  public void seal(int number, byte[] plain, int offset, int length, ByteBuffer sealed) {
-    sealed
+  public void encode(int number, byte[] plain, int offset, int length, ByteBuffer encoded) {
+    encoded
         .put(plain, offset, length)
         .putLong(Long.reverseBytes(tag(number, plain, offset, length)));
   }
 
   @Override
-  public boolean open(int number, byte[] bytes, int offset, int plainLength) {
+  public boolean decode(int number, byte[] bytes, int offset, int plainLength) {
     return LittleEndian.i64(bytes, offset + plainLength) == tag(number, bytes, offset, plainLength);
   }
 

@@ -9,16 +9,16 @@ import java.nio.ByteOrder;
  * frame's identity and the block's number, so intact bytes in the wrong place are rejected too.
  * Thread-safe.
  */
-sealed interface BlockSeal permits ChecksumSeal, CipherSeal {
+sealed interface BlockCodec permits ChecksumCodec, CipherCodec {
   int blockBytes();
 
   int tagBytes();
 
-  /** Writes a block and its tag to the start of {@code sealed}'s free space. */
-  void seal(int number, byte[] plain, int offset, int length, ByteBuffer sealed);
+  /** Writes a block and its tag to the start of {@code encoded}'s free space. */
+  void encode(int number, byte[] plain, int offset, int length, ByteBuffer encoded);
 
   /** Replaces a block and its tag by the plain bytes; false if they are damaged. */
-  boolean open(int number, byte[] bytes, int offset, int plainLength);
+  boolean decode(int number, byte[] bytes, int offset, int plainLength);
 
   /** What distinguishes a frame from all others. */
   static byte[] identity(FrameId frame) {

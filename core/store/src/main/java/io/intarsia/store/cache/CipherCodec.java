@@ -14,10 +14,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seal of an encrypted store: AES-256-GCM, with a key for each frame and the block's number as
+ * The codec of an encrypted store: AES-256-GCM, with a key for each frame and the block's number as
  * the nonce. A frame never changes, so a nonce that is used again encrypts the same bytes.
  */
-final class CipherSeal implements BlockSeal {
+final class CipherCodec implements BlockCodec {
   /** Larger than a guest's blocks, because setting up the cipher costs as much as 4 KiB of data. */
   private static final int BLOCK_BYTES = 16 << 10;
 
@@ -32,9 +32,9 @@ final class CipherSeal implements BlockSeal {
   /** The JDK refuses to use one cipher twice with a key and nonce, so encryptors are not pooled. */
   private @Nullable Cipher encryptor;
 
-  CipherSeal(KeyRing keys, int epoch, FrameId frame) throws IOException {
+  CipherCodec(KeyRing keys, int epoch, FrameId frame) throws IOException {
     this.key =
-        new SecretKeySpec(keys.derive(epoch, BlockSeal.identity(frame), "read cache"), "AES");
+        new SecretKeySpec(keys.derive(epoch, BlockCodec.identity(frame), "read cache"), "AES");
   }
 
   @Override
@@ -48,22 +48,22 @@ final class CipherSeal implements BlockSeal {
   }
 
   @Override
-  public synchronized void seal(
-      int number, byte[] plain, int offset, int length, ByteBuffer sealed) {
+  public synchronized void encode(
+      int number, byte[] plain, int offset, int length, ByteBuffer encoded) {
     try {
       Cipher cipher = encryptor == null ? newCipher() : encryptor;
       encryptor = cipher;
       cipher.init(Cipher.ENCRYPT_MODE, key, nonce(number));
-      int at = sealed.arrayOffset() + sealed.position();
-      int count = cipher.doFinal(plain, offset, length, sealed.array(), at);
-      sealed.position(sealed.position() + count);
+      int at = encoded.arrayOffset() + encoded.position();
+      int count = cipher.doFinal(plain, offset, length, encoded.array(), at);
+      encoded.position(encoded.position() + count);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES-GCM is not available", e);
     }
   }
 
   @Override
-  public boolean open(int number, byte[] bytes, int offset, int plainLength) {
+  public boolean decode(int number, byte[] bytes, int offset, int plainLength) {
     try {
       Cipher idle = DECRYPTORS.pollFirst();
       Cipher cipher = idle == null ? newCipher() : idle;
