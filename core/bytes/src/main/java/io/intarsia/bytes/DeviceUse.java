@@ -1,7 +1,6 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.List;
 
 /** The users of a block device, as reported by the kernel. */
 final class DeviceUse {
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Path SYSTEM = Path.of("/sys/dev/block");
   private static final Path DEVICES = Path.of("/dev");
 
@@ -50,15 +48,11 @@ final class DeviceUse {
   private static boolean isMountedReadOnly(Path device) throws IOException {
     String number = DeviceNumber.of(device);
     boolean mounted = false;
-    for (String line : Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1)) {
-      List<String> fields = List.of(line.split(" ", -1));
-      int separator = fields.indexOf("-");
-      if (separator < 0
-          || fields.size() <= separator + 3
-          || !isMountOf(number, fields.get(2), fields.get(separator + 2))) {
+    for (MountInfo mount : MountInfo.list()) {
+      if (!isMountOf(number, mount)) {
         continue;
       }
-      if (!fields.get(separator + 3).startsWith("ro")) {
+      if (!mount.isFileSystemReadOnly()) {
         return false;
       }
       mounted = true;
@@ -67,12 +61,11 @@ final class DeviceUse {
   }
 
   /** Mounts of btrfs have a number of their own; their source names the device. */
-  private static boolean isMountOf(String device, String mountNumber, String source)
-      throws IOException {
-    if (!mountNumber.startsWith("0:") || !source.startsWith("/")) {
-      return mountNumber.equals(device);
+  private static boolean isMountOf(String device, MountInfo mount) throws IOException {
+    if (!mount.device().startsWith("0:") || !mount.source().startsWith("/")) {
+      return mount.device().equals(device);
     }
-    Path named = Path.of(source);
+    Path named = Path.of(mount.source());
     return Files.exists(named)
         && FileState.isBlockDevice(named)
         && DeviceNumber.of(named).equals(device);

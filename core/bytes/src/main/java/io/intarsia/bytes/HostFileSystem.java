@@ -1,10 +1,8 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +38,6 @@ public final class HostFileSystem {
           Map.entry(0x6B414653, "AFS"),
           Map.entry(0x01021997, "9P"));
 
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Set<String> COMMON_LOCAL = Set.of("ext4", "xfs", "zfs", "tmpfs");
 
   private HostFileSystem() {}
@@ -86,10 +83,9 @@ public final class HostFileSystem {
   static boolean isCommonLocal(Path path) {
     try {
       String device = DeviceNumber.text((Long) Files.getAttribute(path, "unix:dev"));
-      for (String mount : Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1)) {
-        List<String> fields = List.of(mount.split(" ", -1));
-        if (fields.get(2).equals(device)) {
-          return COMMON_LOCAL.contains(fields.get(fields.indexOf("-") + 1));
+      for (MountInfo mount : MountInfo.list()) {
+        if (mount.device().equals(device)) {
+          return COMMON_LOCAL.contains(mount.type());
         }
       }
       return false;

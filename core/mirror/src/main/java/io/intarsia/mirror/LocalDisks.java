@@ -2,6 +2,7 @@ package io.intarsia.mirror;
 
 import io.intarsia.bytes.DurationText;
 import io.intarsia.bytes.HostFileSystem;
+import io.intarsia.bytes.MountInfo;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreFile;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The file systems of this host that hold a destination. There are none for a server or bucket. */
@@ -102,8 +104,9 @@ public final class LocalDisks {
     if (isEmpty()) {
       return null;
     }
-    List<Path> mounted = mountPoints(Path.of("/proc/self/mountinfo"), 4);
-    return mountPoints(fstab, 1).stream()
+    List<MountInfo> mounts = Files.isReadable(MountInfo.TABLE) ? MountInfo.list() : List.of();
+    List<Path> mounted = paths(mounts.stream().map(MountInfo::mountPoint));
+    return paths(configuredMountPoints(fstab)).stream()
         .filter(point -> devices.keySet().stream().anyMatch(path -> path.startsWith(point)))
         .filter(point -> mounted.stream().noneMatch(used -> covers(used, point)))
         .findFirst()
@@ -117,18 +120,19 @@ public final class LocalDisks {
   }
 
   /** Without symbolic links resolved, because that would touch every network file system. */
-  private static List<Path> mountPoints(Path table, int column) throws IOException {
-    if (!Files.isReadable(table)) {
-      return List.of();
+  private static List<Path> paths(Stream<String> mountPoints) {
+    return mountPoints.filter(point -> point.matches("/[ -~]+")).map(Path::of).toList();
+  }
+
+  private static Stream<String> configuredMountPoints(Path fstab) throws IOException {
+    if (!Files.isReadable(fstab)) {
+      return Stream.empty();
     }
-    return new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
+    return new String(Files.readAllBytes(fstab), StandardCharsets.UTF_8)
         .lines()
         .map(line -> line.strip().split("\\s+", -1))
-        .filter(fields -> fields.length > column && !fields[0].startsWith("#"))
-        .map(fields -> fields[column].replace("\\040", " "))
-        .filter(point -> point.matches("/[ -~]+"))
-        .map(Path::of)
-        .toList();
+        .filter(fields -> fields.length > 1 && !fields[0].startsWith("#"))
+        .map(fields -> fields[1].replace("\\040", " "));
   }
 
   /** After a disk is unmounted, rclone would carry on in its mount point. */

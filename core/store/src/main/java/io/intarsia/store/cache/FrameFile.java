@@ -67,7 +67,8 @@ final class FrameFile {
       for (int start = from / blockBytes * blockBytes; start < end; start += STEP_BYTES) {
         int stepEnd = Math.min(end, start + STEP_BYTES);
         int blocksEnd = Math.min(plainLength, Math.ceilDiv(stepEnd, blockBytes) * blockBytes);
-        if (!readFully(encodedBytes(codec, start), buffer, encodedBytes(codec, blocksEnd - start))) {
+        if (!readFully(
+            encodedBytes(codec, start), buffer, encodedBytes(codec, blocksEnd - start))) {
           return false;
         }
         int offset = 0;

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.kernel;
 
+import io.intarsia.bytes.MountInfo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public final class MountHolder {
   private static final Path PROCESSES = Path.of("/proc");
   private static final String TABLE = "mountinfo";
-  private static final int DEVICE = 2;
 
   private MountHolder() {}
 
@@ -41,10 +41,9 @@ public final class MountHolder {
 
   private static Set<String> devices(Path process, String source) throws IOException {
     Set<String> devices = new HashSet<>();
-    String table = Files.readString(process.resolve(TABLE), StandardCharsets.ISO_8859_1);
-    for (String line : table.split("\n", -1)) {
-      if (line.contains(" - fuse.intarsia " + source + " ")) {
-        devices.add(line.split(" ", -1)[DEVICE]);
+    for (MountInfo mount : MountInfo.read(process.resolve(TABLE))) {
+      if (mount.type().equals(MountTable.TYPE) && mount.source().equals(source)) {
+        devices.add(mount.device());
       }
     }
     return devices;

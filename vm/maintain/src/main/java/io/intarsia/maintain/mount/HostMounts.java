@@ -1,10 +1,9 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.MountInfo;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The host's mounts, read from the kernel's table without touching the directories. */
 final class HostMounts {
-  private static final Path TABLE = Path.of("/proc/self/mountinfo");
-  private static final String END_OF_OPTIONS = " - ";
-  private static final int DIRECTORY = 4;
-  private static final int TYPE = 0;
-  private static final int SOURCE = 1;
   private static final String DEVICES = "/dev/";
   private static final String LOOP = "/dev/loop";
 
@@ -40,28 +34,10 @@ final class HostMounts {
 
   /** All mounts, oldest first. */
   static List<Mounted> list() throws IOException {
-    List<Mounted> mounts = new ArrayList<>();
-    String table = new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8);
-    for (String line : table.split("\n", -1)) {
-      int end = line.indexOf(END_OF_OPTIONS);
-      if (end >= 0) {
-        String directory = line.split(" ", -1)[DIRECTORY];
-        String[] fields = line.substring(end + END_OF_OPTIONS.length()).split(" ", -1);
-        boolean isShared = line.substring(0, end).contains(" shared:");
-        mounts.add(
-            new Mounted(
-                Path.of(unescape(directory)), unescape(fields[SOURCE]), fields[TYPE], isShared));
-      }
-    }
-    return mounts;
-  }
-
-  /** Decodes the kernel's escapes for spaces, tabs, newlines and backslashes. */
-  private static String unescape(String text) {
-    return text.replace("\\040", " ")
-        .replace("\\011", "\t")
-        .replace("\\012", "\n")
-        .replace("\\134", "\\");
+    return MountInfo.list().stream()
+        .map(each ->
+            new Mounted(Path.of(each.mountPoint()), each.source(), each.type(), each.isShared()))
+        .toList();
   }
 
   /** Unmounts the topmost mount; throws {@link LibraryException} if it is busy. */
