@@ -9,6 +9,7 @@ import io.intarsia.library.backup.NightlyRun.State;
 import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -94,6 +95,25 @@ class NightlyRunsTest {
       assertThat(NightlyRun.retention(backups.latestRuns(), backups.list().getFirst()))
           .isEqualTo("7 daily");
     }
+  }
+
+  @Test
+  void runFromBeforeThisHostBootedCountsAsKilledAtOnce() throws IOException {
+    String here = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    String process = "another-boot pid:[1] 1 1";
+
+    assertThat(checked(here, process, Instant.EPOCH)).isEqualTo(State.KILLED);
+    assertThat(checked("not-" + here, process, Instant.EPOCH)).isEqualTo(State.RUNNING);
+    assertThat(checked(here, process, Instant.now())).as("a namesake").isEqualTo(State.RUNNING);
+    assertThat(checked(here, JobProcess.current(), Instant.EPOCH))
+        .as("the clock was set")
+        .isEqualTo(State.RUNNING);
+  }
+
+  private static State checked(String host, String process, Instant time) {
+    return new NightlyRun("1", host, process, time, time, State.RUNNING, NEXT, List.of(), List.of())
+        .checkedOnThisHost()
+        .state();
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /**
  * Identifies a process, so that others on its host can tell at once that it was killed. An identity
@@ -46,6 +47,21 @@ public final class JobProcess {
     }
   }
 
+  /**
+   * Whether the process ran in an earlier boot of this host. Host names are not unique, but a job
+   * that still runs elsewhere is soon seen again.
+   */
+  static boolean predatesBoot(String identity, String host, Instant lastSeen) {
+    try {
+      String uptime = Files.readString(Path.of("/proc/uptime")).split("\\.", 2)[0];
+      return host.equals(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip())
+          && !identity.startsWith(bootId())
+          && lastSeen.isBefore(Instant.now().minusSeconds(Long.parseLong(uptime)));
+    } catch (IOException | NumberFormatException e) {
+      return false;
+    }
+  }
+
   private static String identity(String pid) throws IOException {
     String stat = Files.readString(Path.of("/proc", pid, "stat"), StandardCharsets.ISO_8859_1);
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
@@ -54,8 +70,10 @@ public final class JobProcess {
   }
 
   private static String namespace() throws IOException {
-    return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
-        + " "
-        + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
+    return bootId() + " " + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
+  }
+
+  private static String bootId() throws IOException {
+    return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
   }
 }

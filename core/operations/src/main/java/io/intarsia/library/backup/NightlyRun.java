@@ -240,7 +240,10 @@ public record NightlyRun(
 
   /** This run, as killed if it claims to be running on this host and its process is gone. */
   public NightlyRun checkedOnThisHost() {
-    return state == State.RUNNING && JobProcess.hasEnded(process) ? killed() : this;
+    boolean isGone =
+        state == State.RUNNING
+            && (JobProcess.hasEnded(process) || JobProcess.predatesBoot(process, host, updated));
+    return isGone ? killed() : this;
   }
 
   NightlyRun checkedAt(Instant now) {
