@@ -1,6 +1,7 @@
 #!/bin/bash
 # Backs up and restores a VM in each way that a security module could deny. The VM stays paused: QEMU's monitor writes in the
 # guest's place, and qemu-io writes the same to a model.
+# shellcheck source=interop/hosts/expect.sh
 . ./expect.sh
 
 # write BYTE MIB

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Breaks the system in several ways, and checks that `doctor` names each cause and leaves nothing behind.
+# shellcheck source=interop/hosts/expect.sh
 . ./expect.sh
 doctor() { intarsia doctor --timeout 600 "$@"; }
 

@@ -17,6 +17,7 @@ if [ $$ != 1 ]; then
   exit
 fi
 
+# shellcheck disable=SC2153
 root=$WORK/root
 mkdir "$WORK"/{root,upper,work}
 mount -t overlay -o "lowerdir=$system/root,upperdir=$WORK/upper,workdir=$WORK/work" overlay "$root"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Logs in to a cloud image with `run`, with QEMU and its firmware where other distributions keep them.
 # /mnt/cloud-uefi.raw is a disk of ../boot/disks.sh.
+# shellcheck source=interop/hosts/expect.sh
 . ./expect.sh
 
 # Without systemd's credentials, the login depends on cloud-init's seed.

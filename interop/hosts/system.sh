@@ -13,6 +13,7 @@ mmdebstrap --quiet --variant=apt --aptopt="$PWD/apt.conf" --dpkgopt=force-unsafe
   --include=libvirt-daemon,libvirt-daemon-driver-qemu,libvirt-daemon-log,libvirt-clients,qemu-system-x86,qemu-utils,ovmf,dmidecode \
   --include=openssh-client,iproute2,procps,e2fsprogs,mount,systemd-sysv,dbus,udev,kmod,tiny-initramfs,linux-image-cloud-amd64 \
   --include=apparmor,selinux-basics,selinux-policy-default,auditd \
+  --include=busybox,dropbear-bin,grub-pc-bin,passwd,qemu-guest-agent,fuse3,fdisk,jq,socat,openssl,nfs-kernel-server \
   trixie root "deb ${DEBIAN_MIRROR:-http://deb.debian.org/debian} trixie main"
 rm -f apt.conf root/.autorelabel
 echo debian13 >root/etc/hostname
@@ -34,9 +35,11 @@ ExecStart=/bin/bash /opt/command
 WantedBy=multi-user.target
 END
 chroot root systemctl -q enable command.service
+chroot root systemctl -q disable nfs-server.service nfs-client.target nfs-blkmap.service fsidd.service rpcbind.service rpcbind.socket
 # An emulated guest is slow.
 chroot root systemctl -q mask apt-daily.timer apt-daily-upgrade.timer e2scrub_reap.service getty@.service serial-getty@.service
 printf 'DefaultDeviceTimeoutSec=1800\nDefaultTimeoutStartSec=1800\n' >>root/etc/systemd/system.conf
+# shellcheck disable=SC2016
 TMPDIR=/tmp chroot root sh -c 'mktirfs -o /boot/initrd -m no -M no --include-modules=virtio_pci,virtio_blk,ext4 $(ls /lib/modules)'
 
 policy=/etc/selinux/default
