@@ -1,6 +1,7 @@
 package io.intarsia.cli;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cli.command.HelpCommand;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;
@@ -8,6 +9,8 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.ThreadLimit;
 import io.intarsia.library.reference.NameBytes;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.IExecutionStrategy;
@@ -23,6 +26,9 @@ import tools.jackson.core.exc.JacksonIOException;
 record Execution(Intarsia program) implements IExecutionStrategy {
   @Override
   public int execute(ParseResult parsed) {
+    if (DebugLog.isOn()) {
+      DebugLog.event("command started: {}", names(parsed));
+    }
     try {
       if (parsed.originalArgs().isEmpty()) {
         HelpCommand.print(program.line(), program.streams());
@@ -45,6 +51,16 @@ record Execution(Intarsia program) implements IExecutionStrategy {
       throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
     return new RunLast().execute(parsed);
+  }
+
+  /** The command and its options as the program defines them, without anything that was typed. */
+  private static List<DebugLog.Name> names(ParseResult parsed) {
+    List<DebugLog.Name> names = new ArrayList<>();
+    for (ParseResult each = parsed; each != null; each = each.subcommand()) {
+      names.add(DebugLog.name(each.commandSpec().name()));
+      each.matchedOptions().forEach(option -> names.add(DebugLog.name(option.longestName())));
+    }
+    return names;
   }
 
   /** The JVM passes invalid UTF-8 to a program as '?', which a shell takes for a wildcard. */

@@ -1,6 +1,7 @@
 package io.intarsia.cli;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -42,6 +43,7 @@ final class Failures {
   }
 
   static int print(Throwable e, Intarsia program) {
+    DebugLog.failed("the command", e);
     Streams streams = program.streams();
     String message = Interruption.isInProgress() ? "interrupted" : MessageLine.safe(message(e));
     if (program.hasJsonProgress()) {
@@ -79,12 +81,7 @@ final class Failures {
           "the store's index is unreadable or was truncated while in use; run 'intarsia verify' to check for damage";
       case UncheckedIOException unchecked -> message(Objects.requireNonNull(unchecked.getCause()));
       case IOException io when io.getMessage() != null -> io.getMessage();
-      default ->
-          "internal error: "
-              + e
-              + "; set "
-              + TRACE
-              + "=1 for a stack trace, and please report this bug";
+      default -> Failure.internalError(e);
     };
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.cli;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cli.terminal.Signals;
 
 /**
@@ -24,6 +25,7 @@ final class Interruption {
 
   private static void interrupt(Thread command) {
     inProgress = true;
+    DebugLog.event("received a signal to stop");
     Signals.deliver(command);
     try {
       command.join(Signals.waitForCommand() ? 0 : Signals.grace().toMillis());

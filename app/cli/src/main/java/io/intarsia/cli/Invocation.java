@@ -1,5 +1,8 @@
 package io.intarsia.cli;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
+import io.intarsia.cli.command.DebugSetting;
 import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.cli.command.SwappedArguments;
@@ -35,6 +38,15 @@ final class Invocation {
    * Runs a command and returns its exit status. Any failure is reported as one line on {@code err}.
    */
   static int run(String[] args, Streams streams) {
+    long startNanos = System.nanoTime();
+    DebugSetting.apply(streams.environment(), streams.err());
+    int status = execute(args, streams);
+    Programs.logRemaining();
+    DebugLog.event("command ended with status {} after {}", status, DebugLog.since(startNanos));
+    return status;
+  }
+
+  private static int execute(String[] args, Streams streams) {
     Intarsia program = new Intarsia(streams, new StoreLocator());
     try {
       CommandLine line = commandLine(args, program);

@@ -288,6 +288,42 @@ class ArchitectureTest {
         .containsExactly(ROOT + "bytes.Budget");
   }
 
+  private static Stream<String> callersOf(String... members) {
+    return classes.stream()
+        .filter(each -> !Collections.disjoint(each.calls(), List.of(members)))
+        .map(CompiledClass::name);
+  }
+
+  @Test
+  void onlyOneClassStartsPrograms() {
+    assertThat(
+            callersOf(
+                "java.lang.ProcessBuilder.start",
+                "java.lang.ProcessBuilder.startPipeline",
+                "java.lang.Runtime.exec"))
+        .as("use Programs.start, which writes to the debug log")
+        .containsExactly(ROOT + "bytes.Programs");
+    assertThat(callersOf("POSIX_SPAWNP", "EXECV"))
+        .as("these need the C library, and write their own entries")
+        .isNotEmpty()
+        .allMatch(named("LibC|Fusermount|ServerProcess"));
+  }
+
+  @Test
+  void debugMessagesAreLiterals() throws IOException {
+    Pattern other =
+        Pattern.compile(
+            "DebugLog\\s*(\\.|::)(event|ignored|retry|failed)(?!\\((\\s*\"[^\"]*\"\\s*\\+?)+[,)])");
+    for (String module : modules()) {
+      for (Path file : javaFiles(SOURCES.resolve(module + "/src/main/java"))) {
+        String source = Files.readString(file);
+        assertThat(source.contains("DebugLog") && other.matcher(source).find())
+            .as("%s computes a message, which could contain a secret", file)
+            .isFalse();
+      }
+    }
+  }
+
   @Test
   void onlyOneClassLooksUpNativeFunctions() {
     forbid(

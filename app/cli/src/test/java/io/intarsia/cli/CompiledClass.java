@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param uses the classes that its code, signatures and annotations refer to
  * @param constructs the classes whose constructors it calls
- * @param calls the names of the methods that it calls
+ * @param calls the names of the methods that it calls, both alone and after that of their class
  */
 record CompiledClass(String name, Set<String> uses, Set<String> constructs, Set<String> calls) {
   private static final Pattern TYPE_IN_SIGNATURE = Pattern.compile("L(\\w+/[\\w/$]+)[;<]");
@@ -66,6 +66,7 @@ record CompiledClass(String name, Set<String> uses, Set<String> constructs, Set<
         constructs.add(nameOf(method.owner()));
       } else if (entry instanceof MemberRefEntry member) {
         calls.add(member.name().stringValue());
+        calls.add(nameOf(member.owner()) + "." + member.name().stringValue());
       } else if (entry instanceof Utf8Entry text) {
         for (Matcher type = TYPE_IN_SIGNATURE.matcher(text.stringValue()); type.find(); ) {
           uses.add(type.group(1).replace('/', '.'));

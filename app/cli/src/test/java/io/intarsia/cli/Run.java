@@ -38,7 +38,7 @@ record Run(int status, byte[] out, String err) {
     return into(out, Map.of("HOME", home.toString()), false, args);
   }
 
-  private static Run into(
+  static Run into(
       OutputStream out, Map<String, String> environment, boolean terminal, String... args) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Streams streams =

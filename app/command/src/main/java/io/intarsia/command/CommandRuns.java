@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -46,6 +47,7 @@ public record CommandRuns(List<Run> runs) {
     try {
       return parse(files.read(FILE));
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the history of gc and verify", e);
       return new CommandRuns(List.of());
     }
   }
@@ -88,6 +90,7 @@ public record CommandRuns(List<Run> runs) {
       Run run = new Run(kind, object, user, started, Instant.now(), result, error);
       Libraries.serviceFiles(all).changeOrBeginAnew(FILE, old -> JsonText.of(parse(old).with(run)));
     } catch (IOException | RuntimeException e) {
+      DebugLog.ignored("cannot save the history of gc and verify", e);
       // gc and verify must also work on a full, read-only or damaged store
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 
@@ -33,7 +34,7 @@ final class DemoCommand extends Subcommand {
       throw new LibraryException(
           "the demo must be started through the launcher script; run 'intarsia demo'");
     }
-    int status = new ProcessBuilder("sh", script, launcher).inheritIO().start().waitFor();
+    int status = Programs.start(new ProcessBuilder("sh", script, launcher).inheritIO()).waitFor();
     return status == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.store.Store;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class HostStores {
     try {
       return new HostStores(root, DefaultStore.ofHost(environment));
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the host's store settings", e);
       return new HostStores(root, null);
     }
   }

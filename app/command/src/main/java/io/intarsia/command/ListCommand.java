@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.report.VersionsReport;
 import io.intarsia.command.terminal.Argument;
@@ -127,6 +128,7 @@ final class ListCommand extends LibraryCommand {
     try {
       return SpaceService.of(library).estimate();
     } catch (IOException e) {
+      DebugLog.ignored("cannot measure the space of the images", e);
       return SpaceReport.NONE;
     }
   }

@@ -1,5 +1,7 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -25,7 +27,8 @@ final class CockpitPage {
     }
     try {
       Process show =
-          new ProcessBuilder("systemctl", "show", "--property=ActiveState,Listen", SOCKET).start();
+          Programs.start(
+              new ProcessBuilder("systemctl", "show", "--property=ActiveState,Listen", SOCKET));
       String unit = HostProgram.await(show, "", Duration.ofSeconds(30)).output();
       Matcher port = PORT.matcher(unit);
       return unit.lines().anyMatch("ActiveState=active"::equals) && port.find()
@@ -33,6 +36,7 @@ final class CockpitPage {
               new Setting("cockpit", "https://" + host + ":" + port.group(1) + "/intarsia", SOCKET))
           : List.of();
     } catch (IOException | TimeoutException e) {
+      DebugLog.ignored("cannot query Cockpit's socket", e);
       return List.of();
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.OverlappingFileLockException;
@@ -123,6 +124,7 @@ public final class JobLock implements AutoCloseable {
       file.write(bytes);
       file.setLength(bytes.length);
     } catch (IOException e) {
+      DebugLog.ignored("cannot save the job's state in its lock file", e);
       // The backups matter more. The next one also cleans up after a killed one.
     }
   }

@@ -2,6 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;
@@ -149,7 +150,8 @@ public final class NightlyJob {
       } catch (TimeoutException e) {
         stop = "timed out: the job's time limit is " + Durations.brief(limit);
       } catch (ExecutionException e) {
-        stop = "internal error: " + e.getCause();
+        DebugLog.failed("the nightly job", e);
+        stop = Failure.internalError(e.getCause());
       }
       steps.cancel(true);
       heartbeat.cancel(true);
@@ -330,6 +332,7 @@ public final class NightlyJob {
           .flatMap(run -> run.steps().stream())
           .forEach(step -> millis.put(String.valueOf(step.vm()), step.millis()));
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the durations of the previous run", e);
       // The usual order will do.
     }
     return millis;
@@ -383,6 +386,7 @@ public final class NightlyJob {
     try {
       recorder.record(store);
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the run in the store", e);
       // The job's commands may mount and unmount the store.
     }
   }

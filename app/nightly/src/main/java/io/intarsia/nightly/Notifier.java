@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
@@ -149,6 +150,7 @@ final class Notifier {
         if (attempt == PING_ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("the ping failed", e);
         LockSupport.parkNanos(PING_PAUSE.toNanos());
       }
     }

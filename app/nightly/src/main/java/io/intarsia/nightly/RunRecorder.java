@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.JobProcess;
 import io.intarsia.library.backup.NightlyRun;
@@ -131,6 +132,7 @@ final class RunRecorder {
     } catch (InterruptedIOException e) {
       // The job is ending, and records itself once more.
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the run's progress", e);
       if (!hasFailed) {
         output.note("cannot record this run in the store: " + Failure.of(e).message());
       }

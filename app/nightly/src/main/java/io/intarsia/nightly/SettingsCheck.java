@@ -2,6 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -20,6 +21,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
         try {
           settings.checkExcludedDisks(vm, host.diskTargets(vm));
         } catch (IOException e) {
+          DebugLog.ignored("cannot list a VM's disks", e);
           // The VM's backup reports that libvirt cannot describe it.
         }
       }
@@ -61,6 +63,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
     try {
       return Vm.known(own, store.call(it -> it.backups().list()));
     } catch (IOException e) {
+      DebugLog.ignored("cannot list the VMs of other hosts", e);
       return own; // the others' settings then count as wrong, which only suspends retention
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;
@@ -46,17 +47,24 @@ final class Step {
       outcome = Outcome.RUNNING;
       startNanos = System.nanoTime();
     }
+    // The rest of the name may be a destination.
+    DebugLog.Name logged =
+        DebugLog.name(name.split(" ", 2)[0] + (vm == null ? "" : " " + vm.name()));
+    DebugLog.event("step {} started", logged);
     progress(new TaskProgress(name, 0, -1));
     try {
       work.run(this);
     } catch (IOException e) {
+      DebugLog.failed("a step of the nightly job", e);
       fail(Failure.of(e).message());
     } catch (RuntimeException e) {
-      fail("internal error: " + e);
+      DebugLog.failed("a step of the nightly job", e);
+      fail(Failure.internalError(e));
     }
     synchronized (this) {
       millis = elapsedMillis();
       outcome = outcome == Outcome.RUNNING ? Outcome.OK : outcome;
+      DebugLog.event("step {}: {} after {} ms", logged, outcome, millis);
       return outcome != Outcome.FAILED;
     }
   }

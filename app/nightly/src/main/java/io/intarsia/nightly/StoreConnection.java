@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.Library;
@@ -108,6 +109,7 @@ public final class StoreConnection implements AutoCloseable {
     try {
       bounded(this::release);
     } catch (IOException e) {
+      DebugLog.ignored("cannot close the store", e);
       var _ = thread.submit(this::release); // whenever the store responds again
     }
     thread.shutdown();

@@ -1,5 +1,7 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +50,7 @@ final class SystemdTimer {
       }
       return times.stream().min(Comparator.naturalOrder()).orElse(null);
     } catch (IOException | TimeoutException | DateTimeParseException e) {
+      DebugLog.ignored("cannot query the timer", e);
       return null;
     }
   }
@@ -62,7 +65,7 @@ final class SystemdTimer {
   }
 
   private static String output(String... words) throws IOException, TimeoutException {
-    return HostProgram.await(new ProcessBuilder(words).start(), "", Duration.ofSeconds(30))
+    return HostProgram.await(Programs.start(new ProcessBuilder(words)), "", Duration.ofSeconds(30))
         .output();
   }
 }

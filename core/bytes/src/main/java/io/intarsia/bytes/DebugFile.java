@@ -96,8 +96,9 @@ final class DebugFile implements System.Logger, Closeable {
   }
 
   @Override
-  public void log(Level level, @Nullable ResourceBundle bundle, String message, Throwable error) {
-    append(message, ": " + DebugValues.stackTrace(error));
+  public void log(
+      Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable error) {
+    append(message, error == null ? "" : ": " + DebugValues.stackTrace(error));
   }
 
   private void append(String message, String trace) {

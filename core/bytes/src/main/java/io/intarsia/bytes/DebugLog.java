@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class DebugLog {
   /** The environment variable that names the file. */
   public static final String VARIABLE = "INTARSIA_DEBUG_LOG";
+
+  private static final int MAX_CALLERS = 4;
 
   private static volatile @Nullable DebugFile file;
 
@@ -60,28 +63,22 @@ public final class DebugLog {
 
   /** Logs a message, with a value in place of each {@code {}}. */
   public static void event(String message, @Nullable Object... values) {
-    Logger logger = file;
-    if (logger != null) {
-      logger.log(Level.DEBUG, DebugValues.format(message, values));
-    }
+    write("", message, values, null, null);
   }
 
   /** Logs an error that the caller does not pass on, with a message such as "cannot read {}". */
   public static void ignored(String message, Throwable error, @Nullable Object... values) {
-    failure("ignored: ", message, error, values);
+    write("ignored: ", message, values, error, null);
   }
 
   /** Logs an error after which the caller tries again. */
   public static void retry(String message, Throwable error, @Nullable Object... values) {
-    failure("retrying: ", message, error, values);
+    write("retrying: ", message, values, error, null);
   }
 
   /** Logs an error that ends a command, a request or a job, with its stack trace. */
   public static void failed(String message, Throwable error, @Nullable Object... values) {
-    Logger logger = file;
-    if (logger != null) {
-      logger.log(Level.DEBUG, "failed: " + DebugValues.format(message, values), error);
-    }
+    write("failed: ", message, values, null, error);
   }
 
   /** The time since a reading of {@link System#nanoTime}. */
@@ -89,12 +86,35 @@ public final class DebugLog {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
-  private static void failure(
-      String prefix, String message, Throwable error, @Nullable Object[] values) {
+  /** A value that tells which code has called. It is costly, so check {@link #isOn} first. */
+  public static Name callers() {
+    return name(
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(type -> type.matches("io\\.intarsia\\.(?!bytes\\.).*"))
+                    .map(type -> type.replaceAll(".*\\.|\\$.*", ""))
+                    .distinct()
+                    .limit(MAX_CALLERS)
+                    .collect(Collectors.joining(" < "))));
+  }
+
+  private static void write(
+      String prefix,
+      String message,
+      @Nullable Object[] values,
+      @Nullable Throwable summarized,
+      @Nullable Throwable traced) {
     Logger logger = file;
-    if (logger != null) {
-      logger.log(
-          Level.DEBUG, prefix + DebugValues.format(message, values) + ": " + DebugValues.of(error));
+    if (logger == null) {
+      return;
+    }
+    try {
+      String reason = summarized == null ? "" : ": " + DebugValues.of(summarized);
+      logger.log(Level.DEBUG, prefix + DebugValues.format(message, values) + reason, traced);
+    } catch (OutOfMemoryError e) {
+      // The caller may be recovering from the same error.
     }
   }
 }

@@ -59,6 +59,7 @@ public final class DirectFile implements Closeable {
     try {
       return FileChannel.open(path, StandardOpenOption.WRITE, DIRECT);
     } catch (IOException | UnsupportedOperationException e) {
+      DebugLog.ignored("direct I/O is unavailable", e);
       return null;
     }
   }
@@ -80,6 +81,7 @@ public final class DirectFile implements Closeable {
       try {
         FullWrites.write(channel, buffer, position);
       } catch (IOException e) {
+        DebugLog.retry("a direct write failed", e);
         direct = null; // larger blocks than ALIGNMENT, or an error that the plain way reports
         channel.close();
       }

@@ -81,6 +81,7 @@ final class ScratchPages {
       }
       return file.map(FileChannel.MapMode.READ_WRITE, start, PAGE_BYTES);
     } catch (IOException e) {
+      DebugLog.ignored("cannot map a scratch file, so the heap is used", e);
       return ByteBuffer.allocate(PAGE_BYTES);
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ final class HostStore {
     try {
       HostValue.of(directory.resolve(FILE), word -> !word.isEmpty(), store);
     } catch (IOException e) {
+      DebugLog.ignored("cannot update the host's directory for the cluster", e);
       return; // reading must work on a full disk; the next command retries
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
@@ -223,6 +224,7 @@ final class LocalLibrary
     try {
       workspaces.run(UsageHistory::record);
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the store's usage", e);
       // the next call tries again
     }
   }

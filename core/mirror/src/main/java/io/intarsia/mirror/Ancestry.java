@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
@@ -178,6 +179,7 @@ final class Ancestry {
     } catch (TooNewException e) {
       throw refusal("is ahead of this store: a later release has written its " + record);
     } catch (StoreException | KeyException | EOFException e) {
+      DebugLog.ignored("cannot compare the mirror's history with the store's", e);
       return false;
     }
     throw refusal(

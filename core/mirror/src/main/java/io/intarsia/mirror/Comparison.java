@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -46,6 +47,7 @@ record Comparison(List<String> same, List<String> different, List<String> absent
       } catch (NoSuchFileException e) {
         // re-encrypted under a new name
       } catch (IOException e) {
+        DebugLog.ignored("cannot compare a file with its mirrored copy", e);
         different.add(file); // the verification before an upload reports it
       }
     }

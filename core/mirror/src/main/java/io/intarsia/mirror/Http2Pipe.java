@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DurationText;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.store.object.BodyWriter;
@@ -76,6 +77,7 @@ final class Http2Pipe implements AutoCloseable {
               .array());
       send(WINDOW_UPDATE, 0, 0, number(WINDOW_BYTES));
     } catch (IOException e) {
+      DebugLog.event("the connection to rclone failed: {}", e);
       close();
     }
     Thread.ofPlatform().daemon().name("rclone").start(this::receiveAll);

@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.error.LibraryException;
@@ -107,6 +108,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
         if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("a pack was replaced during the upload", e);
         progress.note(e.getMessage() + "; starting again");
         store.parts().coordination().lock(Coordination.Lock.GC).close(); // awaits re-encryption
         workspace.reopenStore();

@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
@@ -117,6 +118,7 @@ final class MirrorDamage {
       // gc may have changed its mind about a pack that an update has deleted.
       packs.removeAll(Condemned.read(store.parts().keys().blobs(raw)).packs().keySet());
     } catch (StoreException | KeyException | EOFException e) {
+      DebugLog.ignored("cannot read the mirror's index", e);
       return Set.of();
     }
     return packs;

@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.Json;
@@ -111,7 +112,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
   /** Runs a command whose output is not text. */
   Outcome run(List<String> words, Redirect output, Progress progress) throws IOException {
-    Process process = process(words).redirectOutput(output).start();
+    Process process = Programs.start(process(words).redirectOutput(output));
     try {
       process.getOutputStream().close();
       return await(process, new Output(progress));

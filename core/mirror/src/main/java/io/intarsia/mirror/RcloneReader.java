@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
@@ -69,7 +70,7 @@ public final class RcloneReader implements MirrorSource {
     if (server == null || !server.isOpen()) {
       server =
           new Http2Pipe(
-              rclone.process(SERVE).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+              Programs.start(rclone.process(SERVE).redirectError(ProcessBuilder.Redirect.DISCARD)));
     }
     return server;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.store;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.index.Compaction;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class IndexMerging {
         Compaction.run(parts.blobs(), parts.index().view(), parts.segmentNames());
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot merge index segments", e);
       // harmless: lookups search more segments, and readers report any damage
       return;
     }

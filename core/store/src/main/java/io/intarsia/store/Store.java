@@ -1,6 +1,7 @@
 package io.intarsia.store;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.cache.CacheDirectory;
@@ -413,6 +414,7 @@ public final class Store implements AutoCloseable {
     try {
       OrphanPacks.publish(parts);
     } catch (StoreFullException | ClusterException e) {
+      DebugLog.ignored("cannot index orphaned packs", e);
       parts.index().refresh();
     }
   }
@@ -460,6 +462,7 @@ public final class Store implements AutoCloseable {
     try {
       parts.reserve().restore();
     } catch (IOException e) {
+      DebugLog.ignored("cannot restore the space reserve", e);
       return;
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.store;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.LostKeys;
 import io.intarsia.store.crypt.StoreKeys;
@@ -66,6 +67,7 @@ final class StoreOpening {
         store.publishOrphans();
       }
     } catch (StoreFullException | ClusterException e) {
+      DebugLog.ignored("cannot complete the index", e);
       parts.index().refresh();
     }
   }
@@ -75,6 +77,7 @@ final class StoreOpening {
     try {
       return location.coordination().begin();
     } catch (StoreFullException e) {
+      DebugLog.retry("the store is full, so its reserve is released", e);
       location.reserve().release();
       return location.coordination().begin();
     } catch (FileSystemException e) {

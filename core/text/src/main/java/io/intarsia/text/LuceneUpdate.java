@@ -3,6 +3,7 @@ package io.intarsia.text;
 import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.search.TextIndex;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
@@ -66,6 +67,7 @@ final class LuceneUpdate implements TextIndex.Update {
         if (!LuceneText.isUnusable(e)) {
           throw e;
         }
+        DebugLog.retry("the text index is unusable", e);
         for (String key : blobs.list(BlobDirectory.FOLDER)) {
           blobs.delete(key);
         }

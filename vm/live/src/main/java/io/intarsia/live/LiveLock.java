@@ -1,5 +1,6 @@
 package io.intarsia.live;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
@@ -124,6 +125,7 @@ final class LiveLock implements AutoCloseable {
     try {
       owner.write(directory.resolve(OWNER));
     } catch (IOException e) {
+      DebugLog.ignored("cannot announce the owner of a live image", e);
       // commits by other processes must wait until this one ends
     }
   }

@@ -2,6 +2,7 @@ package io.intarsia.live;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.Library;
@@ -69,6 +70,7 @@ public final class VmMarker implements Closeable {
       Files.move(state.file(live), next.file(live), StandardCopyOption.ATOMIC_MOVE);
       state = next;
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the VM's state", e);
       // Listings keep showing the previous state.
     }
   }

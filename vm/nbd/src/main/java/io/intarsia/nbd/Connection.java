@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ final class Connection {
     } catch (SSLException e) {
       log.accept("TLS handshake with a client failed: " + e.getMessage());
     } catch (IOException e) {
+      DebugLog.event("an NBD client disconnected: {}", e);
       // The client disconnected or timed out.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ClientHandshake.ExportInfo;
 import java.io.Closeable;
@@ -86,8 +87,10 @@ final class ReconnectingClient implements Closeable {
         if (++errors == MAX_ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("the NBD server returned an error", e);
         pause(errors * PAUSE_MILLIS);
       } catch (IOException e) {
+        DebugLog.retry("the NBD connection broke", e);
         brokenSince = brokenSince == null ? System.nanoTime() : brokenSince;
         replace(open, e, brokenSince);
       }
@@ -117,6 +120,7 @@ final class ReconnectingClient implements Closeable {
       } catch (LibraryException e) {
         fatalError = e;
       } catch (IOException e) {
+        DebugLog.event("cannot reconnect to the NBD server: {}", e);
         problem = e;
       }
     }

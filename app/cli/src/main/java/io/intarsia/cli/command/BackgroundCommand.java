@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.command.Intarsia;
 import io.intarsia.fuse.kernel.ServerProcess;
 import io.intarsia.nightly.process.Launcher;
@@ -35,7 +36,7 @@ public final class BackgroundCommand {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectOutput(Redirect.PIPE);
     builder.environment().putAll(program.streams().environment());
     builder.environment().put(VARIABLE, "1");
-    Process process = builder.start();
+    Process process = Programs.start(builder);
     FutureTask<byte[]> reading = new FutureTask<>(process.getInputStream()::readAllBytes);
     Thread.ofPlatform().daemon().start(reading);
     try {

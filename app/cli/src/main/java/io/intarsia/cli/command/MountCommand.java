@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -155,10 +156,10 @@ final class MountCommand extends LibraryCommand {
     ProcessBuilder builder = new ProcessBuilder(Arrays.copyOf(words, words.length - 1));
     builder.environment().put(IN_BACKGROUND, "1");
     Process process =
-        builder
-            .redirectInput(ProcessBuilder.Redirect.INHERIT)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        Programs.start(
+            builder
+                .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT));
     byte[] output = process.getInputStream().readAllBytes();
     try (TextOutput text = report()) {
       text.text(output);

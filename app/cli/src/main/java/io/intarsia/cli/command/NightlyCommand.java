@@ -3,6 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.backup.take.Leftovers;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -242,6 +243,9 @@ final class NightlyCommand extends Subcommand {
     }
     NightlySettings settings =
         new NightlySettings(config.orElse(SETTINGS), variablesFile(), environment);
+    if (!environment.containsKey(DebugLog.VARIABLE)) {
+      DebugSetting.apply(settings.environment(), program.streams().err());
+    }
     if (program.stores().keyFile() != null) {
       settings.set(Key.KEY_FILE, program.stores().keyFile().toString(), "--key-file");
     }

@@ -5,6 +5,7 @@ import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restore;
 import io.intarsia.backup.restore.RestoreRequest;
 import io.intarsia.backup.restore.Restored;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.cli.terminal.Signals;
@@ -302,6 +303,7 @@ final class RestoreCommand extends LibraryCommand {
               + " $INTARSIA_KEY_COMMAND. To restore without an NBD server, use --copy DIR");
     }
     variables.keySet().retainAll(needed);
+    variables.compute(DebugLog.VARIABLE, (_, _) -> DebugLog.path());
     MirrorAddress mirror = program.stores().mirror();
     if (mirror != null && !dryRun.get()) {
       variables.putAll(

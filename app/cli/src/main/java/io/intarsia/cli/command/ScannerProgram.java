@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.scan.ContentScanner;
 import io.intarsia.packages.files.TextFile;
@@ -43,10 +44,10 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
     files.forEach(file -> words.add(file.toString()));
     Path errors = Files.createTempFile("intarsia-scan", ".err");
     Process process =
-        new ProcessBuilder(words)
-            .redirectInput(Path.of("/dev/null").toFile())
-            .redirectError(errors.toFile())
-            .start();
+        Programs.start(
+            new ProcessBuilder(words)
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectError(errors.toFile()));
     try {
       Map<Path, String> found = read(process, new HashSet<>(files));
       int status = process.waitFor();

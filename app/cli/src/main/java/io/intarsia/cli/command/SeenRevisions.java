@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.AtomicFile;
 import io.intarsia.remote.download.Checksum;
@@ -20,6 +21,7 @@ record SeenRevisions(Intarsia program) {
     try {
       return stored.withRevision(Files.readString(file(stored)).strip());
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the revisions that were already downloaded", e);
       return stored; // at worst, the file is downloaded again
     }
   }

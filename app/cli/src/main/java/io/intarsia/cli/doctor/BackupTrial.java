@@ -9,6 +9,7 @@ import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.take.BackupRequest;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.VmBackup;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -54,6 +55,7 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
                 "please report this bug");
       }
     } catch (IOException e) {
+      DebugLog.failed("the trial backup", e);
       return Finding.failed(
           "cannot " + step + ": " + Probe.message(e),
           "if the cause is unclear, report a bug with this output");

@@ -1,5 +1,7 @@
 package io.intarsia.cli.doctor;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.remote.protocol.Failure;
@@ -38,6 +40,7 @@ final class Probe {
           "no answer within " + timeout.toSeconds() + " s",
           "look for a hung daemon, mount or server; on a slow host, raise --timeout");
     } catch (ExecutionException e) {
+      DebugLog.failed("a check of the host", e);
       return Finding.failed(message(e.getCause() == null ? e : e.getCause()), null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -76,7 +79,7 @@ final class Probe {
     try {
       HostProgram.Outcome outcome =
           HostProgram.await(
-              HostProgram.untranslated(List.of(words)).start(), "", Duration.ofDays(1));
+              Programs.start(HostProgram.untranslated(List.of(words))), "", Duration.ofDays(1));
       if (outcome.status() != 0) {
         throw new LibraryException(
             words[0] + " exited with status " + outcome.status() + ": " + outcome.errorSummary());

@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.Programs;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -53,19 +54,19 @@ final class ThrowawayVm {
     this.directory = parent.resolve(identity.name());
     String log = directories.log(identity.name()).toString();
     this.guard =
-        new ProcessBuilder(
-                "setsid",
-                "sh",
-                "-c",
-                GUARD,
-                "intarsia-guard",
-                virsh.uri(),
-                uuid,
-                directory.toString(),
-                log)
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
-            .start();
+        Programs.start(
+            new ProcessBuilder(
+                    "setsid",
+                    "sh",
+                    "-c",
+                    GUARD,
+                    "intarsia-guard",
+                    virsh.uri(),
+                    uuid,
+                    directory.toString(),
+                    log)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD));
   }
 
   Vm identity() {

@@ -1,5 +1,6 @@
 package io.intarsia.cli.terminal;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.command.terminal.Streams;
 import java.io.File;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class TerminalWidth {
         new ProcessBuilder("stty", "size")
             .redirectInput(new File("/proc/self/fd/1"))
             .redirectError(ProcessBuilder.Redirect.DISCARD);
-    try (InputStream out = stty.start().getInputStream()) {
+    try (InputStream out = Programs.start(stty).getInputStream()) {
       String rowsAndColumns = new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip();
       return rowsAndColumns.substring(rowsAndColumns.indexOf(' ') + 1);
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;
@@ -133,10 +134,10 @@ public final class KeyInput implements KeySource {
 
   private Secret run(String shellCommand) throws IOException {
     Process process =
-        new ProcessBuilder("/bin/sh", "-c", shellCommand)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .redirectInput(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        Programs.start(
+            new ProcessBuilder("/bin/sh", "-c", shellCommand)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectInput(ProcessBuilder.Redirect.INHERIT));
     try (InputStream out = process.getInputStream()) {
       byte[] bytes = out.readNBytes(Secret.MAX_LENGTH + 1);
       int status = process.waitFor();

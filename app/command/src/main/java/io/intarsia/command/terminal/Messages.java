@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.progress.Progress;
 import java.io.PrintStream;
@@ -17,6 +18,7 @@ public final class Messages implements Progress {
   private final Progress lines;
   private final Set<String> warnings = new LinkedHashSet<>();
   private volatile RateLimit limit = RateLimit.NONE;
+  private volatile long startNanos = System.nanoTime();
 
   private Messages(Progress steps, Progress lines) {
     this.steps = steps;
@@ -40,6 +42,11 @@ public final class Messages implements Progress {
 
   @Override
   public void begin(String what, long totalBytes) {
+    if (DebugLog.isOn()) {
+      // The description may contain an address or the name of a guest's file.
+      DebugLog.event("task started (from {})", DebugLog.callers());
+      startNanos = System.nanoTime();
+    }
     steps.begin(what, totalBytes);
   }
 
@@ -51,11 +58,15 @@ public final class Messages implements Progress {
 
   @Override
   public void end() {
+    DebugLog.event("task ended after {}", DebugLog.since(startNanos));
     steps.end();
   }
 
   @Override
   public void note(String text) {
+    if (DebugLog.isOn()) {
+      DebugLog.event("printed a warning (from {})", DebugLog.callers());
+    }
     synchronized (warnings) {
       if (warnings.size() < MAX_KEPT) {
         warnings.add(text);

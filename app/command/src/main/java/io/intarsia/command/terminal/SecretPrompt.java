@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.Programs;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class SecretPrompt {
 
   /** Returns the output, or null on failure. Works after an interrupt too. */
   private static @Nullable String stty(String setting) throws IOException {
-    Process stty = new ProcessBuilder("stty", "-F", TERMINAL, setting).start();
+    Process stty = Programs.start(new ProcessBuilder("stty", "-F", TERMINAL, setting));
     String output = stty.inputReader(StandardCharsets.UTF_8).readAllAsString().strip();
     return stty.onExit().join().exitValue() == 0 ? output : null;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.nightly.process;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class SupervisedProcess {
   public void runShell(String command, Map<String, String> environment, Consumer<String> lines)
       throws IOException {
     List<Process> pipeline =
-        ProcessBuilder.startPipeline(
+        Programs.startPipeline(
             List.of(
                 builder(List.of("/bin/sh", "-c", command), environment).redirectErrorStream(true),
                 new ProcessBuilder("setsid", "/bin/sh", "-c", RELAY)
@@ -95,7 +96,7 @@ public final class SupervisedProcess {
       Consumer<String> out,
       Consumer<String> err)
       throws IOException {
-    Process process = builder(command, environment).start();
+    Process process = Programs.start(builder(command, environment));
     Supervisor supervisor = new Supervisor(name, kind, process);
     supervisor.follow(process.getInputStream(), out);
     supervisor.follow(process.getErrorStream(), err);

@@ -1,5 +1,7 @@
 package io.intarsia.nightly.process;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import io.intarsia.nightly.process.SupervisedProcess.Kind;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.Wire;
@@ -57,13 +59,13 @@ public final class WorkerProcess {
     words.addAll(command);
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().putAll(environment);
-    process = builder.start();
+    process = Programs.start(builder);
     try {
       watchdog =
-          new ProcessBuilder("setsid", "/bin/sh", "-c", WATCHDOG, "sh", "" + process.pid())
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
+          Programs.start(
+              new ProcessBuilder("setsid", "/bin/sh", "-c", WATCHDOG, "sh", "" + process.pid())
+                  .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                  .redirectError(ProcessBuilder.Redirect.DISCARD));
     } catch (IOException e) {
       process.destroyForcibly();
       throw e;
@@ -100,6 +102,7 @@ public final class WorkerProcess {
           completed.release();
         }
       } catch (MalformedMessageException e) {
+        DebugLog.ignored("the worker sent a malformed message", e);
         // The JVM writes here too when it crashes, or when it is asked for a thread dump.
       } catch (IOException e) {
         return; // the process has ended
@@ -120,6 +123,7 @@ public final class WorkerProcess {
       wire.send(kind, request);
       wire.flush();
     } catch (IOException e) {
+      DebugLog.ignored("cannot send a task to the worker", e);
       // The process has exited, which ends the wait.
     }
     try {

@@ -1,5 +1,6 @@
 package io.intarsia.nightly.setup;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.library.error.LibraryException;
@@ -150,7 +151,7 @@ record SshDestination(SshAddress address, Map<String, String> environment) {
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().putAll(environment);
     try {
-      return HostProgram.await(builder.start(), "", TIMEOUT);
+      return HostProgram.await(Programs.start(builder), "", TIMEOUT);
     } catch (TimeoutException e) {
       throw new LibraryException("the host did not respond in time", e);
     }

@@ -2,6 +2,7 @@ package io.intarsia.nightly.worker;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.policy.BackupTask;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.nightly.process.WorkerProcess;
 import io.intarsia.remote.protocol.Failure;
@@ -65,6 +66,7 @@ public final class SupervisedWorker implements BackupWorker {
         status = worker.finish(timeout);
       }
     } catch (IOException e) {
+      DebugLog.failed("the backup worker", e);
       return failed(task, Failure.of(e).message());
     }
     BackupOutcome outcome = replies.outcome();
@@ -110,6 +112,7 @@ public final class SupervisedWorker implements BackupWorker {
         process.finish(timeout);
       }
     } catch (IOException e) {
+      DebugLog.ignored("the worker did not exit cleanly", e);
       // It has been killed, and its backups are complete.
     }
     process = null;

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RoundTrip;
@@ -228,6 +229,7 @@ final class Connections implements AutoCloseable {
         socket.close();
         throw e;
       } catch (IOException e) {
+        DebugLog.ignored("cannot connect to one of the server's addresses", e);
         socket.close();
         failure = failure == null ? e : failure;
       }

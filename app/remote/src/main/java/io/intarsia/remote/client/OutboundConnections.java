@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Authenticator;
@@ -124,6 +125,7 @@ public final class OutboundConnections {
         }
         return connection;
       } catch (IOException e) {
+        DebugLog.event("an outbound request failed: {}", e);
         connection.disconnect();
         if (isConnected && (body != null || e instanceof SocketTimeoutException)) {
           preferred.put(host, position + 1);

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -30,6 +31,7 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
       if (request.file() == null) {
         throw e; // standard input cannot be read again
       }
+      DebugLog.retry("the server has lost the base version", e);
       return attempt(request, progress);
     }
   }
@@ -107,6 +109,7 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
         return true;
       });
     } catch (RemoteDamageException e) {
+      DebugLog.ignored("cannot deduplicate against a damaged version", e);
       return; // do not deduplicate against a damaged version
     }
   }

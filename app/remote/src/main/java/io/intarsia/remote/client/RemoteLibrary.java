@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
@@ -110,6 +111,7 @@ public final class RemoteLibrary implements InvocationHandler {
       try {
         return call(operation, arguments);
       } catch (UnknownOperationException e) {
+        DebugLog.retry("the server is too old for an operation", e);
         return Dispatch.call(operation, new OlderInspection(proxy()), arguments);
       }
     }
@@ -130,6 +132,7 @@ public final class RemoteLibrary implements InvocationHandler {
       if (!machine.hasChanges() || !machine.canBeReadInFull()) {
         throw e;
       }
+      DebugLog.retry("the base version is damaged", e);
       @Nullable Object[] adjusted = arguments.clone();
       adjusted[0] = machine.inFull();
       CheckInResult result = (CheckInResult) Objects.requireNonNull(call(operation, adjusted));
@@ -142,7 +145,14 @@ public final class RemoteLibrary implements InvocationHandler {
       return reconnecting(operation, arguments);
     }
     Retries.Attempt<Object> call = () -> callOnce(operation, arguments);
-    return operation.sendsFiles() || operation.sendsBytes() ? call.run() : Retries.whileBusy(call);
+    long startNanos = System.nanoTime();
+    try {
+      return operation.sendsFiles() || operation.sendsBytes()
+          ? call.run()
+          : Retries.whileBusy(call);
+    } finally {
+      DebugLog.event("remote call {} ended after {}", operation, DebugLog.since(startNanos));
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.BulkOutputStream;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.RoundTrip;
 import io.intarsia.remote.protocol.Wire;
@@ -231,6 +232,7 @@ final class ResumableExchange implements Exchange {
       try {
         sendOnce(new RoundTrip(call, number + 1, RoundTrip.Next.GONE, 0, false), new byte[0]);
       } catch (IOException e) {
+        DebugLog.ignored("cannot end a call on the server", e);
         // the server will time the call out
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -82,6 +83,7 @@ public final class Retries {
       if (waited > TIMEOUT_MILLIS) {
         throw failure;
       }
+      DebugLog.retry("a call to the server failed; waiting {} ms", failure, pause);
       pause(pause);
       wait = Math.min(MAX_WAIT_MILLIS, 2 * wait);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DurationText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Operation;
@@ -81,6 +82,7 @@ record StallDetector(Connections connections, boolean isProbe) {
       probe.run();
       return true;
     } catch (IOException e) {
+      DebugLog.ignored("the server did not answer a probe", e);
       return probe.wasRefused();
     }
   }

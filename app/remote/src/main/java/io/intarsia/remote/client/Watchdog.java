@@ -2,6 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.BulkOutputStream;
+import io.intarsia.bytes.DebugLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,6 +89,7 @@ final class Watchdog implements AutoCloseable {
     try {
       limit.expiry.handle();
     } catch (IOException e) {
+      DebugLog.event("a call timed out: {}", e);
       timeoutError = e;
       close();
       abort.close();

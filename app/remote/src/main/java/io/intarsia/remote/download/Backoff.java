@@ -1,5 +1,6 @@
 package io.intarsia.remote.download;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.download.RetryableException.Remedy;
 import java.io.IOException;
@@ -67,6 +68,7 @@ final class Backoff {
     if (wait.compareTo(NOTICEABLE) >= 0) {
       client.warn(failure.getMessage() + "; retrying in " + wait.toSeconds() + " s");
     }
+    DebugLog.retry("a download failed; waiting {}", failure, wait);
     client.preferNextAddress();
     try {
       Thread.sleep(wait);

@@ -1,5 +1,6 @@
 package io.intarsia.remote.download;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -248,6 +249,7 @@ final class Download {
       } catch (RetryableException e) {
         throw e;
       } catch (LibraryException e) {
+        DebugLog.ignored("cannot resume the download", e);
         // The mirror's link may have expired.
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.library.error.DamagedVersionException;
@@ -18,6 +19,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a call failed.
@@ -27,6 +29,12 @@ import java.nio.file.NotDirectoryException;
 public record Failure(Kind kind, String message) {
   /** The kind of the message that carries a failure. */
   public static final String MESSAGE = "error";
+
+  private static final String HOW_TO_REPORT =
+      "; please report this bug to the project or your package's vendor, with the output of"
+          + " 'intarsia --version' and a debug log (set "
+          + DebugLog.VARIABLE
+          + "=FILE)";
 
   public enum Kind {
     /** The request cannot be fulfilled; the message says why. */
@@ -78,8 +86,13 @@ public record Failure(Kind kind, String message) {
           new Failure(Kind.REFUSED, file.getFile() + ": " + reason(file));
       case IOException _ -> new Failure(Kind.REFUSED, text(e));
       case OutOfMemoryError _ -> new Failure(Kind.BUSY, "the server is out of memory: try again");
-      default -> new Failure(Kind.INTERNAL, "internal server error: " + e);
+      default -> new Failure(Kind.INTERNAL, "internal server error: " + e + HOW_TO_REPORT);
     };
+  }
+
+  /** The message for an exception that reveals a bug. */
+  public static String internalError(@Nullable Throwable e) {
+    return "internal error: " + e + HOW_TO_REPORT;
   }
 
   private static String reason(FileSystemException e) {

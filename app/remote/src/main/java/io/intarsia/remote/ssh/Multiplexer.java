@@ -1,5 +1,6 @@
 package io.intarsia.remote.ssh;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -188,6 +189,7 @@ final class Multiplexer {
           try {
             task.run();
           } catch (IOException | InterruptedException e) {
+            DebugLog.event("the SSH connection ended: {}", e);
             // The connection has ended, which each channel reports to its user.
           }
         });

@@ -1,6 +1,7 @@
 package io.intarsia.remote.ssh;
 
 import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,7 +66,7 @@ public final class SshLogin implements AutoCloseable {
   private Multiplexer logIn() throws IOException {
     List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", command + " \"$@\"", "ssh"));
     words.addAll(address.arguments());
-    Process ssh = new ProcessBuilder(words).start();
+    Process ssh = Programs.start(new ProcessBuilder(words));
     Duration timeout = current == null ? limits.firstLogin : limits.laterLogin;
     FutureTask<@Nullable String> greeting =
         new FutureTask<>(() -> outputWithoutGreeting(ssh.getInputStream()));

@@ -1,5 +1,6 @@
 package io.intarsia.server.http;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
@@ -7,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.Response;
@@ -61,6 +63,14 @@ public record AccessLog(Consumer<String> lines) implements RequestLog {
             ? recorded
             : new Totals(request.getHeadersNanoTime(), Response.getContentBytesWritten(response));
     long nanos = System.nanoTime() - totals.begunNanos;
+    if (DebugLog.isOn()) {
+      DebugLog.event(
+          "{} request: status {}, {} bytes after {}",
+          HttpMethod.fromString(request.getMethod()),
+          response.getStatus(),
+          totals.bytes,
+          DebugLog.since(totals.begunNanos));
+    }
     lines.accept(
         String.join(
             " ",

@@ -1,5 +1,6 @@
 package io.intarsia.server.http;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -124,6 +125,9 @@ public final class RequestGate {
         failure.kind() == Failure.Kind.INTERNAL || failure.kind() == Failure.Kind.DAMAGED;
     if (isServerError && !(e instanceof EofException)) {
       log.accept(Passwords.hidden(what + ": " + failure.message() + causes(e)));
+      DebugLog.failed("a request", e);
+    } else {
+      DebugLog.event("a request was refused: {}", e);
     }
     return failure;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Workers;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
@@ -57,6 +58,7 @@ public final class BackgroundIndexer implements AutoCloseable {
       } catch (CancellationException e) {
         return;
       } catch (IOException | RuntimeException e) {
+        DebugLog.failed("background indexing", e);
         // Lucene throws unchecked exceptions, too, when the disk is full
         String message = "cannot index the text of new versions: " + e.getMessage();
         if (!message.equals(reported)) {

@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
@@ -79,10 +80,12 @@ final class RunningJob implements Progress, JobResult.Listener {
       gate.work(user, (library, _) -> run(library));
       return null;
     } catch (FailedJobException e) {
+      DebugLog.failed("a job of the server", e);
       storeResult(e.document());
       Failure failure = RefusedException.failure(e.getCause());
       return onResult == null ? failure : new Failure(failure.kind(), onResult.summary());
     } catch (IOException | RuntimeException | Error e) {
+      DebugLog.failed("a job of the server", e);
       String why = cancelled;
       return why == null ? RefusedException.failure(e) : new Failure(Failure.Kind.REFUSED, why);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.server.monitor;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
@@ -84,6 +85,7 @@ final class BackupMetrics implements MultiCollector {
       lastKnown = library.backups().list();
       return lastKnown;
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the backups for the metrics", e);
       return lastKnown;
     }
   }
@@ -93,6 +95,7 @@ final class BackupMetrics implements MultiCollector {
       lastKnownRuns = library.backups().latestRuns();
       return lastKnownRuns;
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the nightly runs for the metrics", e);
       return lastKnownRuns;
     }
   }

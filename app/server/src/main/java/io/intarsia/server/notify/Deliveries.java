@@ -1,5 +1,6 @@
 package io.intarsia.server.notify;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.remote.protocol.JsonText;
 import io.intarsia.store.error.DamagedException;
@@ -60,6 +61,7 @@ final class Deliveries {
         isSaved = true;
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot save the state of a notification", e);
       // the message matters most when the store fails
     }
     known.put(name, change.apply(before[0]));

@@ -1,5 +1,6 @@
 package io.intarsia.server.notify;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.service.ServiceFiles;
@@ -157,6 +158,7 @@ public final class Notifications {
       deliveries.change(channel, isStoreAvailable, old -> old.tried(message, now, null, Set.of()));
       return new State(channel, now, null);
     } catch (IOException | RuntimeException e) {
+      DebugLog.failed("a notification", e);
       String why = Failure.of(e).message();
       Set<String> reached =
           e instanceof Mail.PartlySentException part ? part.reached : message.reached();

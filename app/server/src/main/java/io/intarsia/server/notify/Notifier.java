@@ -1,5 +1,6 @@
 package io.intarsia.server.notify;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
@@ -51,6 +52,7 @@ public final class Notifier implements AutoCloseable {
           .flatMap(state -> Stream.ofNullable(state.error()))
           .toList();
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      DebugLog.failed("the periodic health check", e);
       return List.of(Failure.of(e).message());
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.backup.BackupStatus;
@@ -29,6 +30,7 @@ public final class ImagesPage {
     try {
       space = StoreState.space(visit);
     } catch (IOException e) {
+      DebugLog.ignored("cannot measure the space of the images", e);
       space = SpaceReport.NONE; // the list must also work if the index is damaged
     }
     String sort = visit.value("sort");

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.overview.Overview;
@@ -44,6 +45,7 @@ public record StoreState(
               : null;
       return measured == null ? known : measured;
     } catch (IOException e) {
+      DebugLog.ignored("cannot measure the store", e);
       return known;
     }
   }

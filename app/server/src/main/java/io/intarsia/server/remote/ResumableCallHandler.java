@@ -1,5 +1,6 @@
 package io.intarsia.server.remote;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Operation;
@@ -102,6 +103,7 @@ final class ResumableCallHandler implements AutoCloseable {
       }
       wire.flush();
     } catch (IOException e) {
+      DebugLog.ignored("cannot send the result of a call", e);
       // the client has disconnected
     } finally {
       call.end(status, failure);

@@ -1,5 +1,6 @@
 package io.intarsia.server.user;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
@@ -109,6 +110,7 @@ final class CredentialUsers implements Users {
     try {
       database.tokens.change(all -> all.changed(token.id(), before -> before.usedAt(now)));
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the use of a credential", e);
       // A full disk must not prevent reading.
     }
   }

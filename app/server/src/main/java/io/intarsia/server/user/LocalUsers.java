@@ -1,5 +1,6 @@
 package io.intarsia.server.user;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.rights.Principal;
@@ -70,7 +71,7 @@ public final class LocalUsers implements Users {
    * NUL-terminated, because Active Directory groups contain spaces.
    */
   private static Set<String> lookUp(String name) throws IOException {
-    Process id = new ProcessBuilder("id", "-Gnz", "--", name).start();
+    Process id = Programs.start(new ProcessBuilder("id", "-Gnz", "--", name));
     try {
       return names(HostProgram.await(id, "", LOOK_UP_TIMEOUT).output());
     } catch (TimeoutException e) {

@@ -2,6 +2,7 @@ package io.intarsia.cluster.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
@@ -144,6 +145,7 @@ public final class Database implements AutoCloseable {
             throw new ClusterException(
                 "the database is not responding: " + reason(e) + "; try again later", e);
           }
+          DebugLog.retry("a database transaction failed", e);
         }
       }
     }

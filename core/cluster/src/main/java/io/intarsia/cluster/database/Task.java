@@ -1,5 +1,6 @@
 package io.intarsia.cluster.database;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 
 /** Work without a result, usually on the database. */
@@ -14,6 +15,7 @@ public interface Task {
     try {
       task.run();
     } catch (IOException e) {
+      DebugLog.ignored("a periodic database task failed", e);
       return;
     }
   }

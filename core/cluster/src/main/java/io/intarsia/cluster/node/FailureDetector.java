@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.cluster.peer.net.PeerClient;
@@ -64,6 +65,7 @@ final class FailureDetector {
     try {
       return address != null && client.reaches(address, "");
     } catch (IOException e) {
+      DebugLog.event("a probe failed: {}", e);
       return false;
     }
   }

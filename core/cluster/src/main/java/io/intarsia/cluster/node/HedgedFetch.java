@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.net.PeerClient.BusyException;
 import io.intarsia.store.error.ClusterException;
@@ -82,6 +83,7 @@ final class HedgedFetch {
           try {
             outcome = new Outcome(step, step.run(), null);
           } catch (IOException | RuntimeException e) {
+            DebugLog.event("a node's fetch failed: {}", e);
             outcome = new Outcome(step, null, e);
           }
           outcomes.add(outcome);

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.database.Changes;
 import io.intarsia.cluster.database.Changes.Entry;
 import io.intarsia.cluster.database.Changes.Mark;
@@ -80,6 +81,7 @@ final class MirrorFile implements Closeable {
     try {
       return checked(file);
     } catch (DamagedException e) {
+      DebugLog.retry("the node's copy of the database is damaged", e);
       for (String end : List.of("", "-wal", "-shm")) {
         Files.deleteIfExists(Path.of(file + end));
       }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.database.Task;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class PeriodicTasks implements AutoCloseable {
     try {
       work.run();
     } catch (IOException | RuntimeException e) {
+      DebugLog.ignored("a periodic task of the node failed", e);
       return; // it is retried soon, and the node's state shows the problem
     }
   }

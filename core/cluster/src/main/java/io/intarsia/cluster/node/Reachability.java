@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.database.Task;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
@@ -73,6 +74,7 @@ final class Reachability {
       try {
         return runWithTimeout(timeout, database);
       } catch (ClusterException e) {
+        DebugLog.ignored("the cluster is unreachable", e);
         markDown();
       }
     }

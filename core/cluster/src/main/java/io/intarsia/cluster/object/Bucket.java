@@ -1,6 +1,7 @@
 package io.intarsia.cluster.object;
 
 import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.TrustedCertificates;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.error.ClusterException;
@@ -165,6 +166,7 @@ public final class Bucket implements AutoCloseable {
       return client().getBucketVersioning(request -> request.bucket(name)).status()
           == BucketVersioningStatus.ENABLED;
     } catch (SdkException e) {
+      DebugLog.ignored("cannot query the bucket's versioning", e);
       return false; // not every service or key supports this query
     }
   }
@@ -187,6 +189,7 @@ public final class Bucket implements AutoCloseable {
       if (digest != null || !mayRequireMd5(e.getCause())) {
         throw e;
       }
+      DebugLog.retry("the bucket may require Content-MD5", e);
       requiresMd5 = true;
       put(object, file, work, digest(file));
     }
@@ -305,6 +308,7 @@ public final class Bucket implements AutoCloseable {
                     + "; try again later",
                 e);
           }
+          DebugLog.retry("a request to the bucket failed", e);
         }
       }
     }

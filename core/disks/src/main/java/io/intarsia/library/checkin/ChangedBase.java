@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
@@ -280,6 +281,7 @@ final class ChangedBase {
       changes = ChangedRanges.of(differing, now.size());
       return differing;
     } catch (StoreException e) {
+      DebugLog.ignored("cannot read the base version", e);
       return changed; // the new data replaces the part of the base that cannot be read
     }
   }

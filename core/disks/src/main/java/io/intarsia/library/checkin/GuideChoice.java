@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
@@ -59,6 +60,7 @@ final class GuideChoice {
       StoredImage image = StoredImage.of(objects, Fingerprint.read(version.manifest(), 0));
       return of(objects, image, plan, chunkSize);
     } catch (StoreException e) {
+      DebugLog.ignored("cannot read similar versions", e);
       return Guides.none();
     }
   }

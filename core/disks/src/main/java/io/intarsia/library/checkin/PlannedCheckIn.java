@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.WorkerPool;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
@@ -123,6 +124,7 @@ final class PlannedCheckIn {
         return store(
             planning, first.withSectorBytes(sectorSizes()), derivedFrom, planning.dataBytes());
       } catch (StoreException e) {
+        DebugLog.retry("cannot reuse the stored version", e);
         // Part of the stored version is missing or damaged, so plan and read everything.
         first = planning.planAll();
       }

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.ChunkReader;
@@ -46,6 +47,7 @@ final class FrameWriter {
     try {
       reader.readFrame(work.frame(), plain);
     } catch (DamagedException e) {
+      DebugLog.retry("a frame is damaged", e);
       readOtherCopies(work.frame(), pieces, plain, 0, e);
       writePieces(pieces, plain, 0);
       return;

@@ -1,5 +1,7 @@
 package io.intarsia.library.host;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +62,7 @@ public final class HostProgram {
   public static Outcome attempt(List<String> command) throws IOException {
     Process process;
     try {
-      process = untranslated(command).start();
+      process = Programs.start(untranslated(command));
     } catch (IOException e) {
       throw new LibraryException(
           "the required program '"
@@ -114,6 +116,7 @@ public final class HostProgram {
       FutureTask<String> errors = read(process.getErrorStream());
       Thread.ofPlatform().daemon().start(() -> write(process, input));
       if (!process.waitFor(timeout)) {
+        DebugLog.event("process {} timed out after {}", process.pid(), timeout);
         throw new TimeoutException();
       }
       // A child that it has left running may hold the pipes open.
@@ -134,6 +137,7 @@ public final class HostProgram {
   /** Kills a process and its descendants, without waiting for them or for their pipes. */
   public static void kill(Process process) {
     if (process.isAlive()) {
+      DebugLog.event("killing process {}", process.pid());
       List<ProcessHandle> descendants = process.descendants().toList();
       process.toHandle().destroyForcibly();
       descendants.forEach(ProcessHandle::destroyForcibly);

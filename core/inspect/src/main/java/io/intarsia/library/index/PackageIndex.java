@@ -1,5 +1,6 @@
 package io.intarsia.library.index;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Root;
@@ -176,6 +177,7 @@ public final class PackageIndex {
     try {
       Blobs.writeLosable(blobs, FILE, bytes);
     } catch (FileSystemException | StoreException e) {
+      DebugLog.ignored("cannot save the package index", e);
       return; // on a full disk the next search makes it again
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.library.index;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ScratchBytes;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -129,6 +130,7 @@ final class PartFiles {
         index.own(blob);
         return source(blob);
       } catch (FileSystemException | StoreException e) {
+        DebugLog.ignored("cannot save the search index", e);
         isWritable = false; // on a full disk the next search tries again
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.software;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -127,6 +128,7 @@ public final class VersionSoftware {
       }
       facts.save();
     } catch (IOException | RuntimeException e) {
+      DebugLog.ignored("cannot list the packages of the new version", e);
       return; // the version is stored all the same
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.mirror.read;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DurationText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.error.UnreadableException;
@@ -50,6 +51,7 @@ final class Retrying {
       } catch (NoSuchFileException | EOFException | UnreadableException | ArchivedException e) {
         throw e;
       } catch (IOException e) {
+        DebugLog.event("a read from the mirror failed: {}", e);
         pause(0);
         if (failures < 2) {
           continue;

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
@@ -87,6 +88,7 @@ record BackupFiles(Workspace workspace) {
     try {
       return list.decode(name, ServiceFiles.read(workspace, name));
     } catch (DamagedException e) {
+      DebugLog.ignored("the summary of the backups is damaged", e);
       return List.of(); // the entries are usable without it, and the next report rebuilds the file
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.service.EntryList;
@@ -162,6 +163,7 @@ record NightlyFiles(Workspace workspace) {
           ? runs.stream().map(MirroredRuns::finished).toList()
           : runs;
     } catch (DamagedException | InvalidObjectException e) {
+      DebugLog.ignored("the record of the nightly runs is damaged", e);
       return List.of(); // the next run replaces the file
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.boot;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.Root;
@@ -34,6 +35,7 @@ public final class BootTraces {
       String text = parent == null ? own : ServiceFiles.read(workspace, name(parent));
       return text == null ? BootTrace.EMPTY : decode(text);
     } catch (DamagedException e) {
+      DebugLog.ignored("a boot trace is damaged", e);
       return BootTrace.EMPTY;
     }
   }

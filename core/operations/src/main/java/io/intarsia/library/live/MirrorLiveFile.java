@@ -1,5 +1,6 @@
 package io.intarsia.library.live;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Workspace;
@@ -55,6 +56,7 @@ final class MirrorLiveFile {
       byte[] bytes = files(blobs).read();
       return bytes == null ? new MirrorLiveFile() : decode(KEY, bytes);
     } catch (DamagedException e) {
+      DebugLog.retry("the mirror's list of live images is damaged", e);
       return decode(COPY, Blobs.readAll(blobs, COPY, MAX_BYTES));
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
@@ -71,6 +72,7 @@ public final class UsageHistory {
         add(workspace, new UsageSample(today, storedBytes, disk == null ? 0 : disk.freeBytes()));
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot record the store's usage", e);
       // for example a full disk; the next operation tries again
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.publish;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.CatalogChange.DefaultSet;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.VersionId;
@@ -42,6 +43,7 @@ record PublicationFile(Workspace workspace) {
       try {
         change(_ -> {});
       } catch (IOException e) {
+        DebugLog.ignored("cannot save the list of published images", e);
         // on a full or read-only disk, the next reader replays the records again
       }
     }

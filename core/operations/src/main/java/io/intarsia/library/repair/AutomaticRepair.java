@@ -1,6 +1,7 @@
 package io.intarsia.library.repair;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
@@ -38,6 +39,7 @@ public final class AutomaticRepair {
         Image own = workspace.catalog().image(image);
         return own != null && damaged.stream().anyMatch(each -> each.imageId() == own.id());
       } catch (IOException e) {
+        DebugLog.ignored("cannot tell whether the new version repairs others", e);
         return false; // the new version is committed, so its check-in must not fail
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.space;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.StoreException;
@@ -76,6 +77,7 @@ record Measurement(long roots, long dataBytes, Map<Long, Row> images) {
         blobs.delete(key);
       }
     } catch (FileSystemException | StoreException e) {
+      DebugLog.ignored("cannot save the space measurement", e);
       // the next caller measures again
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
@@ -197,6 +198,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
           throw end;
         }
       } catch (CondemnedException | MissingChunkException e) {
+        DebugLog.retry("gc freed a delta base during the transfer", e);
         // gc freed a delta base of these parcels: the sender will ask again what is missing
         workspace.reopenStore();
       }

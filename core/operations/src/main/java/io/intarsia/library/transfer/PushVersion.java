@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -63,6 +64,7 @@ public final class PushVersion {
         Received received = to.finish(sent, common, destinationName, progress);
         return new PushResult(received, sentChunks, sentBytes, knownChunks);
       } catch (IOException e) {
+        DebugLog.event("an attempt to push a version failed: {}", e);
         List<String> before = common;
         // The receiver may have found that a common version is damaged.
         common = commonAfter(e, candidates);

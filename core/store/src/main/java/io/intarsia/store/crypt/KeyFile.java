@@ -1,5 +1,6 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -71,6 +72,7 @@ record KeyFile(
         KeyFile file = read(raw, key);
         newest = newest == null || file.generation > newest.generation ? file : newest;
       } catch (DamagedException e) {
+        DebugLog.ignored("a key file is damaged", e);
         // the other one may be intact
       }
     }

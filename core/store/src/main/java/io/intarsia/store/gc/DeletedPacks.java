@@ -1,5 +1,6 @@
 package io.intarsia.store.gc;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreParts;
 import io.intarsia.store.error.StoreFullException;
@@ -26,6 +27,7 @@ final class DeletedPacks {
       forgetNow(parts, deleted);
       deleted.clear();
     } catch (StoreFullException e) {
+      DebugLog.ignored("gc cannot remove deleted packs from the index", e);
       // the index still lists them
     }
     parts.index().refresh();

@@ -1,5 +1,6 @@
 package io.intarsia.store.gc;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
@@ -76,6 +77,7 @@ final class GcRun {
       parts.blobs().sync(IndexLayout.PREFIX);
       before.change(plan.changes(), parts.blobs());
     } catch (StoreFullException e) {
+      DebugLog.ignored("gc has no space to begin", e);
       return false;
     }
     plan.changes()
@@ -154,6 +156,7 @@ final class GcRun {
       try (var _ = parts.coordination().lock(Coordination.Lock.INDEX)) {
         Compaction.run(parts.blobs(), parts.index().refresh(), parts.segmentNames());
       } catch (StoreFullException e) {
+        DebugLog.ignored("gc cannot compact the index", e);
         return;
       }
       parts.index().refresh();

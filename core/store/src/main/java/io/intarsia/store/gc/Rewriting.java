@@ -1,6 +1,7 @@
 package io.intarsia.store.gc;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
@@ -103,6 +104,7 @@ final class Rewriting {
       runRounds(ordered, progress);
       return List.of();
     } catch (StoreFullException e) {
+      DebugLog.ignored("gc has no space to rewrite packs", e);
       target.rollBack();
       ordered.removeIf(use -> settled.contains(use.pack().id()));
       return ordered;
@@ -213,6 +215,7 @@ final class Rewriting {
       }
       return true;
     } catch (DamagedException | EOFException | NoSuchFileException e) {
+      DebugLog.ignored("gc cannot read a pack", e);
       parts.packs().suspect(id);
       return false;
     }

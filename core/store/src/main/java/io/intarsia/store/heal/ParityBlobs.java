@@ -1,5 +1,6 @@
 package io.intarsia.store.heal;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
@@ -81,6 +82,7 @@ public final class ParityBlobs implements BlobStore {
         raw.delete(ParityFile.key(pack)); // it was deleted meanwhile
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot write a pack's parity", e);
       return; // verify reports the pack as unprotected, and repair adds its parity
     } finally {
       writing.release();
@@ -128,6 +130,7 @@ public final class ParityBlobs implements BlobStore {
     try {
       PackParity.writeParity(raw, pack);
     } catch (IOException e) {
+      DebugLog.ignored("cannot write a pack's parity", e);
       return; // as above
     }
   }

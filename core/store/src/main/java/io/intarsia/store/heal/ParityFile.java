@@ -1,5 +1,6 @@
 package io.intarsia.store.heal;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -139,6 +140,7 @@ record ParityFile(Blob blob, long packLength, StripeLayout layout, byte[] table)
     try {
       Magic.check(key, header, MAGIC, VERSION, CHECKSUM);
     } catch (DamagedException e) {
+      DebugLog.ignored("a parity file is damaged", e);
       return null;
     }
     long length = LittleEndian.i64(header, PACK_LENGTH);

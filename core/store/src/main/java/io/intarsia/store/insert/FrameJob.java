@@ -1,6 +1,7 @@
 package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.Bases;
@@ -172,6 +173,7 @@ final class FrameJob {
     } catch (ClosedChannelException e) {
       throw e;
     } catch (IOException e) {
+      DebugLog.ignored("cannot read a delta base", e);
       return null; // verify reports damage of other chunks
     }
   }

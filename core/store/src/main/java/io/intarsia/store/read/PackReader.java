@@ -1,5 +1,6 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
@@ -87,6 +88,7 @@ public final class PackReader implements AutoCloseable {
     try {
       return reading.run();
     } catch (DamagedException e) {
+      DebugLog.event("a pack is damaged: {}", e);
       if (reopen(pack)) {
         try {
           return reading.run();

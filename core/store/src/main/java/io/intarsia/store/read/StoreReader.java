@@ -1,6 +1,7 @@
 package io.intarsia.store.read;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
@@ -141,6 +142,7 @@ public final class StoreReader implements ChunkReader {
     try {
       return extract(place);
     } catch (DamagedException e) {
+      DebugLog.retry("a frame is damaged", e);
       return extract(findIntactCopy(fingerprint, place.frame(), e));
     }
   }
@@ -158,6 +160,7 @@ public final class StoreReader implements ChunkReader {
     try {
       cache.read(place.frame(), source, place.offset() + from, into);
     } catch (DamagedException e) {
+      DebugLog.retry("a frame is damaged", e);
       place = findIntactCopy(fingerprint, place.frame(), e);
       cache.read(place.frame(), source, place.offset() + from, into);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class SuspectPacks {
         raw.replace(key(pack), BlobStore.ABSENT, new byte[] {'\n'});
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot mark a pack as suspect", e);
       return; // the reader reports the damage itself, which matters more than this error
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.store.record;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -108,6 +109,7 @@ public final class BlobRecordLog implements RecordLog {
     try {
       return readOriginal(number);
     } catch (DamagedException damage) {
+      DebugLog.event("a record is damaged: {}", damage);
       if (!hasCopies) {
         throw damage;
       }

@@ -1,5 +1,6 @@
 package io.intarsia.store.record;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -34,6 +35,7 @@ public record RecordCopies(BlobStore blobs) {
       }
       blobs.rememberLast(RecordFile.key(last)); // the copies have changed the directory
     } catch (IOException e) {
+      DebugLog.ignored("cannot copy a record", e);
       return;
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.store.repair;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
@@ -204,6 +205,7 @@ public final class RebuildIndex {
         if (attempt == READ_ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("cannot read a pack", e);
       }
     }
   }

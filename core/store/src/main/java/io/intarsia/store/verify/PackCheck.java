@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
@@ -197,6 +198,7 @@ final class PackCheck implements AutoCloseable {
     } catch (ClosedChannelException | KeyException e) {
       throw e;
     } catch (IOException e) {
+      DebugLog.retry("cannot read a pack in one piece", e);
       readFrameByFrame(pack, blob, step, buffer, findings);
       return;
     }

@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
@@ -105,6 +106,7 @@ final class VerifyState {
         Blobs.write(blobs, KEY, encode());
         onDisk = true;
       } catch (IOException e) {
+        DebugLog.ignored("cannot save the progress of verification", e);
         // if the state cannot be saved, the next verification starts over
       }
       lastSaved = System.nanoTime();

@@ -1,5 +1,6 @@
 package io.intarsia.library.damage;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.store.PackId;
@@ -73,6 +74,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
         Blobs.write(blobs, KEY, encode());
       }
     } catch (FileSystemException | StoreException e) {
+      DebugLog.ignored("cannot save the list of damaged versions", e);
       // the marks are not saved on a read-only or full file system
       return;
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.damage;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
@@ -62,6 +63,7 @@ public final class Quarantine {
         if (number == MAX_ATTEMPTS || !quarantine.isWorthRetrying(e)) {
           throw e;
         }
+        DebugLog.retry("stored data is damaged", e);
       }
     }
   }

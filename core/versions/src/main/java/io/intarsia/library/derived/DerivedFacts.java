@@ -1,5 +1,6 @@
 package io.intarsia.library.derived;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Store;
 import io.intarsia.store.blob.BlobStore;
@@ -164,6 +165,7 @@ public final class DerivedFacts {
       files.clear();
       discard(e.file());
     } catch (FileSystemException | StoreException e) {
+      DebugLog.ignored("cannot save derived data", e);
       files.clear();
     } finally {
       unsaved.clear();

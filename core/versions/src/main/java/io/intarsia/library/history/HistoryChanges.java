@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -234,6 +235,7 @@ public final class HistoryChanges {
       if (!workspace.store().releaseReserve()) {
         throw e;
       }
+      DebugLog.retry("the store is full, so its reserve is released", e);
       workspace.commit(null, maker);
     }
   }

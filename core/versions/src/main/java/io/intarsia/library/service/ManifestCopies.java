@@ -1,5 +1,6 @@
 package io.intarsia.library.service;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Root;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -52,6 +53,7 @@ public final class ManifestCopies {
         write(workspace, manifest);
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot copy a manifest", e);
       return;
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
@@ -239,6 +240,7 @@ public final class DiskSession {
           pruneReadCache(current);
         }
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
+        DebugLog.ignored("cannot renew a disk's session", e);
         // the current session continues until it can be renewed
       }
     }

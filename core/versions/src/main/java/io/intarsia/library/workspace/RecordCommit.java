@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.catalog.RecordAuthor;
@@ -31,6 +32,7 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     try {
       current.apply(number, entry.change(), entry.author(), payload);
     } catch (CatalogFullException e) {
+      DebugLog.ignored("the catalog is full, so it is rebuilt in memory", e);
       catalog.rebuildInMemory(records); // the change is committed, since its record is durable
     }
     return entry;

@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.CatalogException;
@@ -86,8 +87,10 @@ final class RecoveringCatalog {
         close(); // or the next call would take the state before the damage for the current one
         throw e;
       } catch (CatalogFullException | CatalogReadOnlyException | CatalogTooOldException e) {
+        DebugLog.ignored("cannot open the catalog, so it is rebuilt in memory", e);
         return rebuildInMemory(records());
       } catch (CatalogDamagedException | CatalogTooNewException e) {
+        DebugLog.ignored("cannot read the catalog, so it is rebuilt", e);
         return recoverFrom(e);
       }
     } else if (mayBeBehind) {
@@ -97,6 +100,7 @@ final class RecoveringCatalog {
         // a node without its database may know fewer records than the catalog has
         CatchUp.run(catalog, records());
       } catch (CatalogFullException | CatalogReadOnlyException e) {
+        DebugLog.ignored("cannot update the catalog, so it is rebuilt in memory", e);
         return rebuildInMemory(records());
       }
     }
@@ -131,6 +135,7 @@ final class RecoveringCatalog {
       if (inMemory) {
         throw e;
       }
+      DebugLog.retry("the catalog is damaged", e);
       return reading.read(recoverFrom(e));
     }
   }
@@ -155,6 +160,7 @@ final class RecoveringCatalog {
       CatchUp.whole(current, records);
       return current;
     } catch (CatalogFullException | CatalogReadOnlyException e) {
+      DebugLog.ignored("cannot update the catalog, so it is rebuilt in memory", e);
       return rebuildInMemory(records);
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
@@ -126,6 +127,7 @@ final class StoreSession {
     try {
       Gc.deleteCondemned(location, keys.get());
     } catch (IOException e) {
+      DebugLog.ignored("cannot delete the packs that gc has freed", e);
       return;
     }
   }

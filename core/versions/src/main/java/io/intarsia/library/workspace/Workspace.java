@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
@@ -319,6 +320,7 @@ public final class Workspace implements AutoCloseable {
         if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("gc freed data that the operation needs", e);
         reopenStore();
       }
     }

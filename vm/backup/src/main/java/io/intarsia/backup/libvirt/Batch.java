@@ -1,5 +1,6 @@
 package io.intarsia.backup.libvirt;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class Batch {
 
   /** Adds a command that prints its result or is harmless to repeat. If too late, it runs alone. */
   public Reply<String> add(String... words) {
+    DebugLog.event("queued for virsh: {}", DebugLog.name(words[0]));
     int number = commands.size();
     commands.add(Stream.of(words).map(Batch::quote).collect(Collectors.joining(" ")));
     return () -> {

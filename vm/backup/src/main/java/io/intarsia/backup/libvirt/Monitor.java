@@ -1,5 +1,6 @@
 package io.intarsia.backup.libvirt;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +28,7 @@ public record Monitor(Virsh virsh, String uuid) {
   }
 
   private String[] words(String command, String arguments) {
+    DebugLog.event("QMP command {}", DebugLog.name(command));
     String request = "{'execute':'" + command + "','arguments':{" + arguments + "}}";
     return new String[] {"qemu-monitor-command", uuid, request.replace('\'', '"')};
   }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.libvirt;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
@@ -110,7 +111,7 @@ public record Virsh(String uri) {
   public static Process start(List<String> command) throws LibraryException {
 
     try {
-      return HostProgram.untranslated(command).start();
+      return Programs.start(HostProgram.untranslated(command));
     } catch (IOException e) {
       HostPackage provider =
           switch (command.getFirst()) {

@@ -6,6 +6,7 @@ import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
@@ -49,6 +50,8 @@ public record BackupRunner(
     List<Integer> removed = List.of();
     String error = null;
     boolean foundDamage = false;
+    long startNanos = System.nanoTime();
+    DebugLog.event("backup of {} started", DebugLog.name(vm.name()));
     try {
       image = task.image() == null ? ImageName.of(library, vm) : image;
       preparation.run();
@@ -59,6 +62,7 @@ public record BackupRunner(
         error = result.error();
       }
     } catch (IOException | UncheckedIOException e) {
+      DebugLog.failed("a VM's backup", e);
       boolean isInterrupted = Thread.currentThread().isInterrupted();
       foundDamage |= isDamage.test(e instanceof UncheckedIOException io ? io.getCause() : e);
       if (result == null && !isInterrupted && !foundDamage && isGone(vm)) {
@@ -69,6 +73,8 @@ public record BackupRunner(
               + (isInterrupted ? "stopped by a signal" : message(e));
     }
     Kind kind = error != null ? Kind.FAILED : result == null ? Kind.SKIPPED : Kind.BACKED_UP;
+    DebugLog.event(
+        "backup of {}: {} after {}", DebugLog.name(vm.name()), kind, DebugLog.since(startNanos));
     return new BackupOutcome(
         vm, hostname, image, kind, result, removed, error, warnings.all(), foundDamage);
   }

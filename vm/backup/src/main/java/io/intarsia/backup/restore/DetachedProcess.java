@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.libvirt.OwnScope;
+import io.intarsia.bytes.Programs;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
@@ -40,7 +41,7 @@ final class DetachedProcess implements DiskService {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(task.program().variables());
-    Process process = builder.start();
+    Process process = Programs.start(builder);
     undo.add("process " + process.pid(), () -> stop(process, task.socket()));
     if (!NbdGreeting.await(task.socket(), process::isAlive)) {
       String reason = Files.readString(log).lines().reduce("no answer", (_, last) -> last);

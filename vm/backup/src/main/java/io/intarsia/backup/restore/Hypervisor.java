@@ -8,6 +8,7 @@ import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Platform;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.File;
@@ -56,7 +57,7 @@ final class Hypervisor {
     List<String> command = new ArrayList<>(virsh.program());
     command.add("uri");
     try {
-      HostProgram.await(OwnScope.of(command).start(), "", Virsh.TIMEOUT);
+      HostProgram.await(Programs.start(OwnScope.of(command)), "", Virsh.TIMEOUT);
     } catch (TimeoutException e) {
       throw Virsh.timedOut("uri");
     }

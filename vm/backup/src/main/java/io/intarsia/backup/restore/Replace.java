@@ -10,6 +10,7 @@ import io.intarsia.backup.take.DiskFiles;
 import io.intarsia.backup.take.SafetyBackup;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.LibraryException;
@@ -331,6 +332,7 @@ public record Replace(
       if (seconds == 1) {
         throw e;
       }
+      DebugLog.retry("the disk is still in use", e);
       awaitUnused(path, seconds - 1);
     }
   }

@@ -13,6 +13,7 @@ import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.restore.host.DomainDefiner;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Networks;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -267,6 +268,7 @@ public record Restore(
     try {
       virsh.run("undefine", uuid, "--keep-nvram", "--keep-tpm"); // the original may have left one
     } catch (LibvirtException e) {
+      DebugLog.retry("cannot undefine the VM", e);
       virsh.run("undefine", uuid, "--keep-nvram"); // libvirt before 8.9
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -134,7 +135,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
     command.addAll(List.of(words));
     String name = "'systemctl " + String.join(" ", words) + "'";
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process process = Programs.start(new ProcessBuilder(command).redirectErrorStream(true));
       HostProgram.Outcome outcome = HostProgram.await(process, "", TIMEOUT);
       if (outcome.status() != 0) {
         throw new LibraryException(name + " failed: " + outcome.output().strip());

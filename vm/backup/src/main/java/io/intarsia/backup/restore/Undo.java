@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ final class Undo implements AutoCloseable {
       try {
         each.removal.run();
       } catch (IOException | RuntimeException e) {
+        DebugLog.ignored("cannot undo a step of the restore", e);
         warnings.accept("cannot clean up " + each.what + ": " + e.getMessage());
       }
     }

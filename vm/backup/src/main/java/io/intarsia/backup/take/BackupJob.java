@@ -6,6 +6,7 @@ import io.intarsia.backup.libvirt.Selinux;
 import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.nbd.NbdAddress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class BackupJob implements AutoCloseable {
         beginAsPlanned();
         return;
       } catch (LibvirtException e) {
+        DebugLog.event("libvirt refused the backup job: {}", e);
         if (!activateDisks() && !tracking.fallBack(e)) {
           throw e;
         }
@@ -61,6 +63,7 @@ final class BackupJob implements AutoCloseable {
           && vm.virsh().lists(vm.uuid(), "--state-paused")
           && vm.monitor().activateDisks();
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot activate the VM's disks", e);
       return false; // the refusal of the job is the error to report
     }
   }
@@ -120,6 +123,7 @@ final class BackupJob implements AutoCloseable {
         }
         return open(exportedBitmap(disk), exportedBitmap(disk));
       } catch (LibvirtException e) {
+        DebugLog.ignored("cannot export a dirty bitmap, so the disk is read in full", e);
         tracking.readInFull(disk, "cannot export the dirty bitmap: " + e.getMessage());
       }
     }

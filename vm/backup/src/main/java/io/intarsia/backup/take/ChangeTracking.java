@@ -5,6 +5,7 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest.Tracking;
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,6 +98,7 @@ final class ChangeTracking {
       bitmaps.start(newBitmap, tracked, policy.names()::isBitmap, oldBitmaps);
       withNewBitmap = tracked;
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot track changes", e);
       warnings.accept("cannot track changes, so disks are read in full: " + e.getMessage());
       bitmaps = DirtyBitmaps.none(vm);
       oldBitmaps.clear();

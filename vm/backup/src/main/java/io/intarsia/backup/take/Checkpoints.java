@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -110,6 +111,7 @@ final class Checkpoints {
     try {
       virsh.run("checkpoint-delete", vm.uuid(), name);
     } catch (LibvirtException e) {
+      DebugLog.retry("cannot delete a checkpoint with its bitmaps", e);
       // One of its disks is gone, or has lost the bitmap.
       virsh.run("checkpoint-delete", "--metadata", vm.uuid(), name);
     }

@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -116,6 +117,7 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
     try {
       vm.monitor().transaction(removals(bitmaps));
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot remove dirty bitmaps", e);
       // They were deleted with the VM or the disk. If not, the next backup removes them.
     }
   }

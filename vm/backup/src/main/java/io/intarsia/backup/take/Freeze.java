@@ -4,6 +4,8 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -76,8 +78,10 @@ final class Freeze implements AutoCloseable {
     builder.environment().put("SCRIPT", Scripts.text("freeze.sh"));
 
     Freeze freeze =
-        new Freeze(builder.redirectError(ProcessBuilder.Redirect.DISCARD).start(), warnings);
+        new Freeze(
+            Programs.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD)), warnings);
     Uninterrupted.run(freeze::awaitFreeze);
+    DebugLog.event("freezing the guest: {}", freeze.outcome);
     return freeze;
   }
 

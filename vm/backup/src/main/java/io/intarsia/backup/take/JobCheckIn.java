@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.take.BackupResult.Consistency;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.Library;
@@ -117,6 +118,7 @@ record JobCheckIn(
                   .map(Unexamined::partition)
                   .toList());
     } catch (IOException e) {
+      DebugLog.ignored("cannot check the backup's file listing", e);
       // The server may be too old to tell. The backup is stored, and must not fail for this.
     }
     return List.copyOf(warnings.values());

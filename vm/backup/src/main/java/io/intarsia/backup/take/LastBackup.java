@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.NewestVersions;
@@ -55,6 +56,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
       } catch (NoSuchVersionException e) {
         // It has just been removed.
       } catch (IOException e) {
+        DebugLog.ignored("cannot read an earlier backup", e);
         // Damage in an old backup must not stop the next one. An unreachable store does.
         library.image(image);
         unreadable.accept(each);

@@ -4,6 +4,7 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -102,6 +103,7 @@ final class ScratchSpace {
       }
       creator.defineSecret();
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot encrypt the scratch files", e);
       whyPlain = e.getMessage();
       release();
     }

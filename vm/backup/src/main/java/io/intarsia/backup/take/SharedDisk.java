@@ -2,6 +2,7 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ public final class SharedDisk {
   }
 
   private static List<String> lines(String... words) throws IOException, TimeoutException {
-    return HostProgram.await(new ProcessBuilder(words).start(), "", TIMEOUT)
+    return HostProgram.await(Programs.start(new ProcessBuilder(words)), "", TIMEOUT)
         .output()
         .lines()
         .toList();

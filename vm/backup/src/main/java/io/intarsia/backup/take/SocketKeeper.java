@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.Programs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -72,10 +73,10 @@ final class SocketKeeper implements Closeable {
       throw new IOException("cannot duplicate the NBD socket");
     }
     try {
-      return new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "intarsia-socket")
-          .redirectInput(ProcessBuilder.Redirect.INHERIT)
-          .redirectError(ProcessBuilder.Redirect.DISCARD)
-          .start();
+      return Programs.start(
+          new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "intarsia-socket")
+              .redirectInput(ProcessBuilder.Redirect.INHERIT)
+              .redirectError(ProcessBuilder.Redirect.DISCARD));
     } finally {
       call(LibC.DUP2, input, 0, 0);
       call(LibC.CLOSE, input, 0, 0);

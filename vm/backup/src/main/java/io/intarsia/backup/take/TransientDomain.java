@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -72,6 +73,7 @@ final class TransientDomain implements AutoCloseable {
     try {
       return create(virsh, domain);
     } catch (LibvirtException asRoot) {
+      DebugLog.retry("cannot start the temporary domain", asRoot);
       // On NFS with root_squash it is the other way round.
       root.remove();
       definition.all("seclabel").stream()

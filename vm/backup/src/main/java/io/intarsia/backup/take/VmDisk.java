@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +72,7 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
     try {
       return Virsh.qcow2Info(file.toString()).at("format-specific/data");
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot inspect a qcow2 image", e);
       return Json.EMPTY; // QEMU may be updating the header; it reports real damage itself
     }
   }

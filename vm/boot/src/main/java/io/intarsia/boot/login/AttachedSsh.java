@@ -1,5 +1,6 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.bytes.Programs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -25,10 +26,10 @@ record AttachedSsh(Process ssh, @Nullable Process cat) {
     ssh.inheritIO();
     int type = (int) Files.getAttribute(Path.of("/proc/self/fd/1"), "unix:mode") & TYPE;
     if (type == PIPE || type == SOCKET || GuestCommand.isTerminal(1)) {
-      return new AttachedSsh(ssh.start(), null);
+      return new AttachedSsh(Programs.start(ssh), null);
     }
     List<Process> pipeline =
-        ProcessBuilder.startPipeline(
+        Programs.startPipeline(
             List.of(
                 ssh.redirectOutput(Redirect.PIPE),
                 new ProcessBuilder("sh", "-c", CAT).inheritIO().redirectInput(Redirect.PIPE)));

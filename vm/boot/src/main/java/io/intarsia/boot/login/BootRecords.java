@@ -2,6 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
+import io.intarsia.bytes.DebugLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,7 @@ final class BootRecords implements Closeable {
         options.file().write(files.directory());
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot save a copy of the VM's options", e);
       // The copy is needed only in another user's store, where 'start' then asks for approval.
     }
   }

@@ -1,6 +1,7 @@
 package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.ConsoleLog;
+import io.intarsia.bytes.DebugLog;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -79,6 +80,7 @@ public final class ConsoleFile extends OutputStream {
       out.write(bytes, offset, length);
       writtenBytes += length;
     } catch (IOException e) {
+      DebugLog.ignored("cannot write the console log", e);
       // The file system is full.
     }
   }

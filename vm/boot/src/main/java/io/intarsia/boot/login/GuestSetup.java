@@ -2,6 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -49,6 +50,7 @@ record GuestSetup(
         }
         return null;
       } catch (ConnectionLostException e) {
+        DebugLog.event("lost the connection to the guest: {}", e);
         // The guest reboots, or has restarted sshd or its network.
         session.awaitEndOfBoot(deadline);
         if (deadline.hasPassed()) {

@@ -2,6 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Console;
 import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.bytes.Programs;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -102,10 +103,10 @@ final class SerialTerminal {
     List<String> command = new ArrayList<>(List.of("stty"));
     command.addAll(List.of(arguments));
     Process stty =
-        new ProcessBuilder(command)
-            .redirectInput(Redirect.INHERIT)
-            .redirectError(Redirect.DISCARD)
-            .start();
+        Programs.start(
+            new ProcessBuilder(command)
+                .redirectInput(Redirect.INHERIT)
+                .redirectError(Redirect.DISCARD));
     String output = new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     stty.onExit().join();
     return output.strip();

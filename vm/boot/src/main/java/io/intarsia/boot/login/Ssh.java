@@ -2,6 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;
@@ -82,11 +83,11 @@ record Ssh(Path directory, int port) {
 
   private Process start(String command, int connectSeconds, Redirect errors) throws IOException {
     List<String> arguments = List.of("--", DESTINATION, LoginShell.command(command));
-    return program(STOP_WITH_PARENT, "ssh", connectSeconds, arguments)
-        .redirectInput(new File("/dev/null"))
-        .redirectOutput(Redirect.DISCARD)
-        .redirectError(errors)
-        .start();
+    return Programs.start(
+        program(STOP_WITH_PARENT, "ssh", connectSeconds, arguments)
+            .redirectInput(new File("/dev/null"))
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(errors));
   }
 
   Process startCopy(List<String> operands, boolean recursive, boolean quiet) throws IOException {
@@ -96,10 +97,10 @@ record Ssh(Path directory, int port) {
     }
     arguments.add("--");
     arguments.addAll(operands);
-    return program(STOP_WITH_PARENT, "scp", CONNECT_SECONDS, arguments)
-        .inheritIO()
-        .redirectOutput(quiet ? Redirect.DISCARD : Redirect.INHERIT) // the progress meter
-        .start();
+    return Programs.start(
+        program(STOP_WITH_PARENT, "scp", CONNECT_SECONDS, arguments)
+            .inheritIO()
+            .redirectOutput(quiet ? Redirect.DISCARD : Redirect.INHERIT)); // the progress meter
   }
 
   /**

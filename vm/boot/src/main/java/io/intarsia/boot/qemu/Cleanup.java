@@ -1,5 +1,6 @@
 package io.intarsia.boot.qemu;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +23,7 @@ final class Cleanup implements AutoCloseable {
       try {
         resources.pop().close();
       } catch (Exception e) {
+        DebugLog.event("cannot clean up after a VM: {}", e);
         first = first == null ? e : first;
       }
     }

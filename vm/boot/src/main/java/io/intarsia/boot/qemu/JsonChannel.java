@@ -1,5 +1,6 @@
 package io.intarsia.boot.qemu;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -53,6 +54,7 @@ public final class JsonChannel {
           return reply;
         }
       }
+      DebugLog.event("no reply to {} within {}", DebugLog.name(command), timeout);
       return null;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.StoredVariables;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.Json;
@@ -115,6 +116,7 @@ public record Ovmf(Path code, String format, Path template, boolean secure, bool
     try {
       return Json.parse(Files.readString(file.toPath()));
     } catch (IOException e) {
+      DebugLog.ignored("cannot read a firmware descriptor", e);
       return Json.EMPTY; // another build may still be usable
     }
   }

@@ -3,6 +3,7 @@ package io.intarsia.boot.qemu;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machines;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.reference.ImageReference;
@@ -109,7 +110,7 @@ public final class Qemu implements AutoCloseable {
     command.addAll(QemuCommand.of(launch));
     command.addAll(options);
     Process process =
-        scratch.program(command).redirectError(scratch.resolve(ERROR_LOG).toFile()).start();
+        Programs.start(scratch.program(command).redirectError(scratch.resolve(ERROR_LOG).toFile()));
     Qemu qemu = new Qemu(scratch, process, notes);
     try {
       qemu.execute("qmp_capabilities", "");

@@ -1,5 +1,6 @@
 package io.intarsia.boot.qemu;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -41,10 +42,11 @@ public final class ScratchDirectory implements AutoCloseable {
     Path directory = Files.createTempDirectory(parent(), "intarsia-vm-");
     try {
       Process reaper =
-          new ProcessBuilder("setsid", "sh", "-c", REAPER, "intarsia-reaper", directory.toString())
-              .redirectOutput(Redirect.DISCARD)
-              .redirectError(Redirect.DISCARD)
-              .start();
+          Programs.start(
+              new ProcessBuilder(
+                      "setsid", "sh", "-c", REAPER, "intarsia-reaper", directory.toString())
+                  .redirectOutput(Redirect.DISCARD)
+                  .redirectError(Redirect.DISCARD));
       ScratchDirectory scratch = new ScratchDirectory(directory, reaper);
       scratch.deleteIfKilled(directory);
       return scratch;

@@ -1,5 +1,6 @@
 package io.intarsia.boot.qemu;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -188,7 +189,8 @@ public final class Shares implements AutoCloseable {
     Path log = scratch.resolve(tag(index) + ".log");
     List<String> command = daemonCommand(program, index, socket);
     Process daemon =
-        scratch.program(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Programs.start(
+            scratch.program(command).redirectErrorStream(true).redirectOutput(log.toFile()));
     cleanup.add(() -> HostProgram.kill(daemon));
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     try {

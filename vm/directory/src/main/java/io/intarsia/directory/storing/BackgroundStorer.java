@@ -1,6 +1,7 @@
 package io.intarsia.directory.storing;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.OpenFiles.Waiting;
@@ -103,6 +104,7 @@ public final class BackgroundStorer implements Closeable {
       } catch (StoppedException e) {
         return;
       } catch (IOException | RuntimeException | Error e) {
+        DebugLog.failed("storing the live directory", e);
         if (!closed) {
           notes.accept(
               "some written data has not been stored yet: "

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.kernel;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Errno;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.library.error.LibraryException;
@@ -83,6 +84,7 @@ final class Connection {
     } catch (NoSuchVersionException e) {
       message.replyError(ErrnoException.ENOENT);
     } catch (IOException | RuntimeException | Error e) {
+      DebugLog.failed("a FUSE request", e);
       report(message.node(), e);
       message.replyError(errorOf(e));
     }

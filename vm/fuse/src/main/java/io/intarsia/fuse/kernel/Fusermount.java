@@ -2,7 +2,9 @@ package io.intarsia.fuse.kernel;
 
 import static java.util.stream.Collectors.joining;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -49,6 +51,7 @@ record Fusermount(Native system) {
       String message = text(errors[0]);
       MemorySegment status = system.allocate(Integer.BYTES);
       system.require(PROGRAM, LibC.WAITPID, process, status.address(), 0);
+      DebugLog.event("fusermount3 exited with wait status {}", status.get(ValueLayout.JAVA_INT, 0));
       if (status.get(ValueLayout.JAVA_INT, 0) != 0) {
         throw new IOException(message.isEmpty() ? PROGRAM + " failed" : message);
       }
@@ -62,9 +65,9 @@ record Fusermount(Native system) {
 
   static void unmount(Path directory, boolean lazy) throws IOException {
     Process process =
-        new ProcessBuilder(PROGRAM, lazy ? "-uz" : "-u", "--", directory.toString())
-            .redirectErrorStream(true)
-            .start();
+        Programs.start(
+            new ProcessBuilder(PROGRAM, lazy ? "-uz" : "-u", "--", directory.toString())
+                .redirectErrorStream(true));
     String message =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     try {

@@ -1,6 +1,8 @@
 package io.intarsia.fuse.kernel;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.Programs;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -40,7 +42,7 @@ public final class ServerProcess {
       boolean serves = system.call(LibC.PRCTL, GET_IO_FLUSHER) > 0;
       system.call(LibC.PRCTL, SET_IO_FLUSHER, 0);
       try {
-        return builder.start();
+        return Programs.start(builder);
       } finally {
         system.call(LibC.PRCTL, SET_IO_FLUSHER, serves ? 1 : 0);
       }
@@ -49,6 +51,7 @@ public final class ServerProcess {
 
   /** Replaces this process by the same command; returns only if that fails. */
   private static void reexec() throws IOException {
+    DebugLog.event("restarting as an I/O flusher");
     byte[] arguments = Files.readAllBytes(COMMAND_LINE);
     try (Native system = new Native()) {
       MemorySegment text = system.allocate(arguments.length);

@@ -1,5 +1,6 @@
 package io.intarsia.live.overlay;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.SparseFile;
 import io.intarsia.store.frame.TwinCrc;
@@ -203,6 +204,7 @@ final class Layer implements Closeable {
         at = present.next(false, kept, end);
       }
     } catch (IOException e) {
+      DebugLog.ignored("cannot free unused blocks of an overlay", e);
       return; // the data is never read, and the next recovery tries again
     }
   }

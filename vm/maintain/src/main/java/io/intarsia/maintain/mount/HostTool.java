@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
@@ -42,7 +43,7 @@ public record HostTool(String name, HostPackage provider, int maxStatus) {
     command.addAll(List.of(arguments));
     HostProgram.Outcome outcome;
     try {
-      outcome = HostProgram.await(new ProcessBuilder(command).start(), input, TIMEOUT);
+      outcome = HostProgram.await(Programs.start(new ProcessBuilder(command)), input, TIMEOUT);
     } catch (TimeoutException e) {
       throw new LibraryException(name + " timed out", e);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
@@ -250,6 +251,7 @@ final class MountedSystem {
         if (attempt == ATTEMPTS) {
           throw e;
         }
+        DebugLog.retry("cannot unmount a guest file system", e);
         LockSupport.parkNanos(RETRY_DELAY.toNanos());
       }
     }

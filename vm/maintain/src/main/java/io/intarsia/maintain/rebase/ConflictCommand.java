@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
@@ -67,7 +68,7 @@ record ConflictCommand(String command, ThreeTrees trees) {
     builder
         .environment()
         .put("INTARSIA_PATH", new String(SystemFiles.bytes(path), StandardCharsets.UTF_8));
-    Process process = builder.start();
+    Process process = Programs.start(builder);
     try {
       return process.waitFor();
     } catch (InterruptedException e) {

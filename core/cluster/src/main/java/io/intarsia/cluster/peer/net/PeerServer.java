@@ -1,5 +1,6 @@
 package io.intarsia.cluster.peer.net;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.store.error.ClusterException;
@@ -106,6 +107,7 @@ public final class PeerServer implements AutoCloseable {
       sealed = in.readNBytes(PeerRequest.MAX_BYTES + 1);
       decoded = PeerRequest.decode(cipher.open(sealed, new byte[0]));
     } catch (IOException e) {
+      DebugLog.event("a peer's request was refused: {}", e);
       end(response, callback, HttpStatus.FORBIDDEN_403);
       return;
     }
@@ -131,6 +133,7 @@ public final class PeerServer implements AutoCloseable {
         case PeerRequest.ForRange asked -> range(asked, sealed, response, callback);
       }
     } catch (IOException | RuntimeException e) {
+      DebugLog.failed("a peer's request", e);
       end(response, callback, HttpStatus.INTERNAL_SERVER_ERROR_500);
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.guide;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.checkin.plan.FileNames;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
@@ -112,6 +113,7 @@ public final class FileGuide {
         case EMPTY, UNKNOWN -> null;
       };
     } catch (StoreException e) {
+      DebugLog.ignored("cannot read a similar file", e);
       // a guide is a hint: damage in another version must not keep this one from being stored
       disabled = true;
       return null;

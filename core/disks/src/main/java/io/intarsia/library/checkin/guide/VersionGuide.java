@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.guide;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
@@ -45,6 +46,7 @@ public final class VersionGuide implements Guide {
     try {
       return find(from, to);
     } catch (StoreException e) {
+      DebugLog.ignored("cannot read a similar version", e);
       // A guide is a hint: damage in another version must not keep this one from being stored.
       unreadable = true;
       return null;

@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -154,6 +155,7 @@ final class RegionReader {
                   : null)
           .withGap(region instanceof DiskRegion.OfFile ? null : secondSignature(source, fs));
     } catch (MalformedException | UnsupportedException | OutOfRangeException | RuntimeException e) {
+      DebugLog.event("cannot open a guest file system: {}", e);
       return new RegionPlan(region, Signatures.name(source), null, messageOf(e));
     }
   }
@@ -215,6 +217,7 @@ final class RegionReader {
         | OutOfRangeException
         | TooLargeException
         | RuntimeException e) {
+      DebugLog.event("cannot list a guest file system: {}", e);
       state.claims().truncate(claimsBefore);
       state.contents().truncate(contentsBefore);
       return new RegionPlan(region, opened.signature(), null, messageOf(e));

@@ -3,6 +3,7 @@ package io.intarsia.backup.restore.host;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
@@ -105,6 +106,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
     try {
       return Xml.parse(virsh.run(words.toArray(String[]::new)));
     } catch (LibvirtException e) {
+      DebugLog.ignored("cannot query the domain capabilities", e);
       return null;
     }
   }
