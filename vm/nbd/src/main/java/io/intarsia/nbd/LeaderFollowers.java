@@ -10,6 +10,21 @@ import org.jspecify.annotations.Nullable;
  * The leader/followers pattern for the threads of one connection. The leader reads a request,
  * answers it and reads the next, because waking another thread takes longer than answering from a
  * cache. Meanwhile the first follower polls, and becomes the leader if the answer is slow.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>While {@code state} is even, exactly one thread leads. Only that thread reads from the
+ *       socket, and it calls {@link #offer} once it has received all of a request.
+ *   <li>While {@code state} is odd, no thread reads. The former leader and the first follower
+ *       compete in {@link #tryLead}. The state only grows, so each offer has one winner, which sees
+ *       all that the former leader did before the offer.
+ *   <li>The first follower is the thread that holds {@code polling}. The other followers wait for
+ *       that lock, and no follower holds another lock or a buffer.
+ *   <li>No wakeup is lost: the follower sets {@code isFollowerAsleep} before it reads the state,
+ *       and the leader changes the state before it reads that flag.
+ *   <li>Followers may leave at any time. Without one, requests are answered in order.
+ * </ul>
  */
 final class LeaderFollowers {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -38,6 +53,7 @@ final class LeaderFollowers {
    */
   long offer(boolean isSlow) {
     long offered = state.incrementAndGet();
+    assert offered % 2 == 1 : "the leadership was already on offer";
     if (isSlow) {
       urgent = offered;
     }
@@ -49,6 +65,7 @@ final class LeaderFollowers {
 
   /** Returns whether the caller is the leader now, which ends the offer. */
   boolean tryLead(long offered) {
+    assert offered % 2 == 1 : "the leadership was not offered";
     return state.compareAndSet(offered, offered + 1);
   }
 
@@ -70,6 +87,7 @@ final class LeaderFollowers {
   }
 
   private boolean poll() {
+    assert polling.isHeldByCurrentThread();
     long seen = -1;
     int idleTicks = 0;
     while (!hasEnded) {

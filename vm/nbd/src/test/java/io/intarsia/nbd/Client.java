@@ -60,6 +60,10 @@ final class Client implements Closeable {
     return error;
   }
 
+  void shutdownOutput() throws IOException {
+    channel.shutdownOutput();
+  }
+
   /** Whether the server has hung up. */
   boolean isAtEnd() throws IOException {
     return in.read() < 0;

@@ -183,6 +183,17 @@ final class PackLane {
     }
   }
 
+  boolean holdsAppendLock() {
+    return appendLock.isHeldByCurrentThread();
+  }
+
+  /** Whether no frame is queued. */
+  boolean isIdle() {
+    synchronized (inFlight) {
+      return inFlight.isEmpty();
+    }
+  }
+
   private boolean headIsReady() {
     synchronized (inFlight) {
       FrameJob head = inFlight.peekFirst();

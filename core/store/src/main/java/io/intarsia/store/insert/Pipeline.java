@@ -31,6 +31,23 @@ import org.jspecify.annotations.Nullable;
  * Writes chunks and objects into packs. One thread calls; compression runs on an executor, sealing
  * on threads of its own. The number of frames in flight is bounded, and a caller that has to wait
  * compresses if no worker does, so that it advances even if the executor never runs anything.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A frame holds its {@code permits} from before it is queued until it has been appended or
+ *       discarded, even if it changes lanes. Only the writer acquires them, and holds no lock then.
+ *       Once it has had all of them, no frame is in flight, and it may use the packs without a
+ *       lock.
+ *   <li>The lock order is: the append lock of {@code dependents}, that of {@code chunks}, and then
+ *       {@code sealings} or a lane's queue. The append lock of {@code objects} is never held with
+ *       another. No thread waits for an append lock; its holder checks for ready frames again after
+ *       unlocking.
+ *   <li>Sealing needs neither frame permits nor an append lock, so a wait for {@code sealings}
+ *       ends.
+ *   <li>The first {@code failure} is final. Later frames are discarded, but still return their
+ *       permits.
+ * </ul>
  */
 public final class Pipeline {
   /** Frames of objects are smaller, since single objects are read. */
@@ -292,6 +309,8 @@ public final class Pipeline {
 
   private void awaitFrames() throws IOException {
     acquire(permits.total);
+    assert permits.availablePermits() == 0 : "a frame returned its permits twice";
+    assert chunks.isIdle() && dependents.isIdle() && objects.isIdle();
     permits.release(permits.total);
   }
 
@@ -355,6 +374,7 @@ public final class Pipeline {
 
   /** Called in order, by one thread at a time for each lane. */
   void append(PackLane lane, FrameJob job) {
+    assert lane.holdsAppendLock();
     FrameJob.Result result = job.result();
     if (lane == dependents && result != null) {
       if (job.isSmall()) {
@@ -404,6 +424,7 @@ public final class Pipeline {
   private void awaitSealers() throws IOException {
     try {
       sealings.acquire(MAX_SEALINGS);
+      assert sealings.availablePermits() == 0 : "a pack returned its permit twice";
       sealings.release(MAX_SEALINGS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -25,6 +25,22 @@ import org.jspecify.annotations.Nullable;
  *       LayerStack#nextLayer} the first layer;
  *   <li>{@link #rebase} drops the layers that the base has now.
  * </ol>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The lock order is: this object's monitor, {@code changes}, and then either {@code flushing}
+ *       or one claim of {@code blockLocks}. {@link #flush} needs {@code changes} out of order, so
+ *       it only tries to lock it. The shared lock cannot be upgraded.
+ *   <li>A write holds {@code changes} shared and a claim on its blocks, and goes to the top layer.
+ *       Adding a layer and clearing the write log hold {@code changes} exclusively. A layer is
+ *       flushed before another covers it.
+ *   <li>The monitor guards {@code sealed} and every assignment to {@code stack}. A rebase keeps the
+ *       top layer, so it does not stop requests. It publishes the new stack before it closes the
+ *       old one, and a request that finds its stack closed starts again.
+ *   <li>Reads take none of these locks, except for a claim if the disk is encrypted.
+ *   <li>{@code syncFailure} and {@code closed} are set under {@code flushing}, and are never reset.
+ * </ul>
  */
 public final class LayeredDisk implements WritableDisk {
   /** The most bytes zeroed in one step: eight pages of the bitmap. */
@@ -229,6 +245,7 @@ public final class LayeredDisk implements WritableDisk {
     if (length == 0) {
       return;
     }
+    assert !Thread.holdsLock(flushing) : "lock order";
     changes.readLock().lock();
     try (BlockLocks.Claim claim = claim(offset, length)) {
       with(change);
@@ -243,7 +260,7 @@ public final class LayeredDisk implements WritableDisk {
 
   /** The write log can be cleared only while there are no writes. */
   private void flushExclusively() throws IOException {
-    changes.writeLock().lock();
+    lockExclusively();
     try {
       if (stack.top().needsFlush()) {
         flush();
@@ -251,6 +268,12 @@ public final class LayeredDisk implements WritableDisk {
     } finally {
       changes.writeLock().unlock();
     }
+  }
+
+  private void lockExclusively() {
+    assert !Thread.holdsLock(flushing) : "lock order";
+    assert changes.getReadHoldCount() == 0 : "the shared lock cannot be upgraded";
+    changes.writeLock().lock();
   }
 
   private BlockLocks.Claim claim(long offset, long length) {
@@ -354,9 +377,10 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   private void pushLayer(int number) throws IOException {
+    assert Thread.holdsLock(this);
     directory.create(number, size);
     Layer next = directory.open(number);
-    changes.writeLock().lock();
+    lockExclusively();
     try {
       flush();
       stack = stack.with(next);
@@ -378,6 +402,7 @@ public final class LayeredDisk implements WritableDisk {
   public synchronized void rebase(ByteSource base, LayerStack committed) throws IOException {
     LayerStack old = stack;
     List<Layer> dropped = committed.layers();
+    assert dropped.size() < old.layers().size() : "the top layer must remain";
     stack = old.rebased(dropped.size(), base);
     old.close();
     closeSnapshots();
@@ -401,7 +426,7 @@ public final class LayeredDisk implements WritableDisk {
     if (closed) {
       return;
     }
-    changes.writeLock().lock();
+    lockExclusively();
     try {
       if (syncFailure == null) {
         flush();
