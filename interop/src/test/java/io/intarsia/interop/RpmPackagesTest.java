@@ -1,17 +1,23 @@
 package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.packages.files.InvalidFileException;
 import io.intarsia.packages.rpm.RpmDatabase;
 import io.intarsia.packages.rpm.RpmPackage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -233,6 +239,7 @@ class RpmPackagesTest {
             Files.readAllBytes(fixtures.resolve("sqlite").resolve(SQLITE)),
             Files.readAllBytes(berkeleyDatabase()),
             ndbDatabase())) {
+      int parsed = 0;
       for (int i = 0; i < Sample.count(40, 200); i++) {
         byte[] bytes =
             Arrays.copyOf(whole, i % 4 == 0 ? random.nextInt(whole.length) : whole.length);
@@ -240,14 +247,39 @@ class RpmPackagesTest {
           int offset = random.nextInt(flip % 2 == 0 ? bytes.length : Math.min(bytes.length, 4096));
           bytes[offset] = (byte) random.nextInt(256);
         }
-        int[] count = new int[1];
-        try {
-          RpmDatabase.read(new MemorySource("", bytes), null, _ -> count[0]++);
-        } catch (IOException | RuntimeException e) {
-          // Either becomes a note beside the list of packages.
-        }
-        assertThat(count[0]).isLessThan(whole.length / 26);
+        int count = countPackages(bytes);
+        assertThat(count).isLessThan(whole.length / 26);
+        parsed += count > 0 ? 1 : 0;
       }
+      assertThat(parsed).as("corrupt databases that yielded packages").isPositive();
     }
+  }
+
+  /**
+   * Counts the packages up to the first error. The limit is on CPU time, which load does not
+   * affect.
+   */
+  private static int countPackages(byte[] database) throws IOException {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long start = threads.getCurrentThreadCpuTime();
+    int[] count = new int[1];
+    try {
+      RpmDatabase.read(new MemorySource("", database), null, _ -> count[0]++);
+    } catch (InvalidFileException | OutOfRangeException e) {
+      // Either becomes a note beside the list of packages.
+    }
+    assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - start))
+        .isLessThan(Duration.ofSeconds(10));
+    return count[0];
+  }
+
+  @Test
+  void rejectsDatabaseThatRepeatsItsHeaders() throws IOException {
+    byte[] database = ndbDatabase();
+    int slotBytes = 16 * (PACKAGES + 1);
+    System.arraycopy(database, 32, database, 32 + slotBytes, slotBytes);
+    assertThatThrownBy(() -> RpmDatabase.packages(new MemorySource("", database), null))
+        .isInstanceOf(InvalidFileException.class)
+        .hasMessageContaining("exceed the file size");
   }
 }

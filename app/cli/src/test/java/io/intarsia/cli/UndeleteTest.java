@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,7 @@ class UndeleteTest {
     runSuccessfully("remove", "web@1");
     try (Library library = Libraries.open(store);
         Library other = Libraries.open(store)) {
+      AtomicInteger collections = new AtomicInteger();
       Progress gcAfterwards =
           new Progress() {
             @Override
@@ -190,6 +192,7 @@ class UndeleteTest {
                 // unlike gc, this does not wait for the other session
                 assertThat(requireNonNull(other.gcIfDue(Progress.none())).waitingBytes())
                     .isGreaterThan(1 << 18);
+                collections.incrementAndGet();
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
               }
@@ -197,6 +200,7 @@ class UndeleteTest {
           };
       runSuccessfully("config", "gc.auto", "1%");
       RecoveryService.of(library).undelete(new ImageReference("web", 1), gcAfterwards);
+      assertThat(collections).hasValue(1);
     }
     assertIntact("web", 1);
   }

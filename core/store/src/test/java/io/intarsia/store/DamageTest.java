@@ -279,12 +279,13 @@ class DamageTest {
 
   @Test
   void gcKeepsPacksOfMissingIndexSegment() throws IOException {
+    assertThat(files("index")).isNotEmpty();
     for (Path segment : files("index")) {
       Path elsewhere = Files.move(segment, temporary.resolve("segment"));
       try (Store store = Store.open(directory, Access.WRITE)) {
-        Gc.run(store, library);
-      } catch (DamagedException e) {
-        assertThat(e).hasMessageContaining("intarsia rebuild index");
+        assertThatThrownBy(() -> Gc.run(store, library))
+            .isInstanceOf(DamagedException.class)
+            .hasMessageContaining("intarsia rebuild index");
       }
       if (Files.exists(segment)) {
         fail("the segment came back");

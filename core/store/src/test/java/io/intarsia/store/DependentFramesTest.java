@@ -351,8 +351,6 @@ class DependentFramesTest {
         assertThat(same).isEqualTo(root);
         known.seal();
         third.commit(known, records -> versions.put(same, second));
-      } catch (CondemnedException e) {
-        checkIn(second, first);
       }
     }
     gc();
@@ -424,11 +422,9 @@ class DependentFramesTest {
     assertThat(segments).hasSize(2);
     for (Path segment : segments) {
       Path elsewhere = Files.move(segment, directory.resolveSibling("segment"));
-      try {
-        gc();
-      } catch (DamagedException e) {
-        assertThat(e).hasMessageContaining("intarsia rebuild index");
-      }
+      assertThatThrownBy(this::gc)
+          .isInstanceOf(DamagedException.class)
+          .hasMessageContaining("intarsia rebuild index");
       Files.move(elsewhere, segment);
       assertAllReadable();
     }
@@ -439,6 +435,7 @@ class DependentFramesTest {
   void gcKeepsDependentPacksThatAreMissingFromIndex() throws IOException {
     createWithTwoVersions();
     DirectoryBlobs blobs = new DirectoryBlobs(directory, "test");
+    Set<PackId> unindexed = new HashSet<>();
     for (IndexSegment segment : new Index(blobs).refresh().segments()) {
       Set<PackId> dependentPacks =
           segment.packs().stream()
@@ -449,13 +446,12 @@ class DependentFramesTest {
         String rest = new SegmentNames(1).next();
         assertThat(SegmentMerger.merge(blobs, rest, List.of(segment), dependentPacks)).isPositive();
         blobs.delete(segment.key());
+        unindexed.addAll(dependentPacks);
       }
     }
-    try {
-      gc();
-    } catch (DamagedException e) {
-      assertThat(e).hasMessageContaining("intarsia rebuild index");
-    }
+    assertThat(unindexed).isNotEmpty();
+    gc();
+    assertThat(PackLayout.list(blobs)).containsAll(unindexed);
     RebuildIndex.run(StoreLocation.of(directory));
     gc();
     assertAllReadable();

@@ -71,6 +71,12 @@ class IndexMergingTest {
         assertThat(e).hasMessageMatching("killed|dead");
       }
       failed = backend.hasFailed();
+      if (!failed) {
+        assertThat(segments(directory))
+            .as("segments after a whole merge")
+            .isLessThan(MERGE_THRESHOLD);
+        assertThat(crashAfter).as("merges that were killed").isPositive();
+      }
       try (Store store = Store.open(directory, Access.WRITE)) {
         store.inserter().close();
         library.check(store);

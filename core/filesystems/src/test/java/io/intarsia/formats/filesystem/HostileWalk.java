@@ -3,64 +3,121 @@ package io.intarsia.formats.filesystem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FuzzInputs;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Random;
 import java.util.Set;
 
-/** Calls every reader operation on every reachable inode of a possibly corrupt file system. */
+/**
+ * Calls every reader operation on every reachable inode of a possibly corrupt file system. Every
+ * entry point also requires some progress, so that a reader cannot pass by rejecting all images.
+ */
 public final class HostileWalk {
   /** Measured in CPU time, so that other load on the machine does not matter. */
   private static final Duration CPU_LIMIT = Duration.ofSeconds(10);
 
   private static final long MAX_CONTENT_BYTES = 1 << 26;
+  private static final int MAX_EXTRA_ROUNDS = 100;
 
   private final FileSystem fileSystem;
   private final Set<Long> seen = new HashSet<>();
   private final Deque<Long> todo = new ArrayDeque<>();
   private final byte[] buffer = new byte[1 << 16];
   private long contentBytes;
+  private int files;
 
   private HostileWalk(FileSystem fileSystem) {
     this.fileSystem = fileSystem;
   }
 
-  /**
-   * Asserts that a walk ends soon and raises only declared errors, which name the source.
-   *
-   * @return the number of inodes found, including the root; 0 if the file system was rejected
-   */
-  public static int damaged(FileSystemReader reader, byte[] image) {
-    return damaged(reader, image, "");
+  /** Damages a copy of an image. */
+  @FunctionalInterface
+  public interface Corruption {
+    void apply(byte[] copy, Random random, int round);
   }
 
-  /** As above, with a description for assertion failures. */
-  public static int damaged(FileSystemReader reader, byte[] image, String description) {
+  /** The inodes found, including the root, and the regular files that could be read. */
+  private record Reached(int inodes, int files) {}
+
+  /**
+   * Walks randomly damaged copies, of which at least one must have a readable file. If the seed
+   * yields no such copy, more rounds follow with a fixed seed, so that no seed fails by bad luck.
+   */
+  public static void corrupted(
+      FileSystemReader reader, byte[] image, int rounds, Corruption corruption) {
+    Random seeded = SeededRandom.create();
+    Random fixed = new Random(0);
+    boolean hasReadFile = false;
+    for (int round = 0; round < rounds + (hasReadFile ? 0 : MAX_EXTRA_ROUNDS); round++) {
+      byte[] copy = image.clone();
+      corruption.apply(copy, round < rounds ? seeded : fixed, round);
+      Reached reached = damaged(reader, copy, "round " + round);
+      hasReadFile = hasReadFile || (reached.files > 0 && !Arrays.equals(copy, image));
+    }
+    assertThat(hasReadFile).as("a file was read from a damaged image").isTrue();
+  }
+
+  /**
+   * Walks truncated copies. One more, which lacks only its last byte, must have a readable file.
+   */
+  public static void truncated(FileSystemReader reader, byte[] image, int... lengths) {
+    for (int length : lengths) {
+      damaged(reader, Arrays.copyOf(image, Math.min(length, image.length)), "length " + length);
+    }
+    Reached reached = damaged(reader, Arrays.copyOf(image, image.length - 1), "last byte missing");
+    assertThat(reached.files).as("files read from a truncated image").isPositive();
+  }
+
+  /** Walks a fuzzer's image; {@code inputs} requires that one gets past the root directory. */
+  public static void fuzzed(FileSystemReader reader, byte[] image, FuzzInputs inputs) {
+    inputs.parsed(damaged(reader, image, "fuzzed image").inodes > 1);
+  }
+
+  /**
+   * Walks an image with specific damage, and returns the number of inodes. It must have a readable
+   * root.
+   */
+  public static int crafted(FileSystemReader reader, byte[] image) {
+    int inodes = damaged(reader, image, "crafted image").inodes;
+    assertThat(inodes).as("inodes found in a damaged image").isPositive();
+    return inodes;
+  }
+
+  /** Asserts that a walk ends soon and raises only declared errors, which name the source. */
+  private static Reached damaged(FileSystemReader reader, byte[] image, String description) {
     long start = cpuNanos();
-    int inodes = 0;
+    Reached reached = new Reached(0, 0);
     try {
-      inodes = walk(reader.open(new MemorySource("image", image)));
+      reached = visitAll(reader.open(new MemorySource("image", image)));
     } catch (MalformedException | UnsupportedException e) {
       assertThat(e).hasMessageContaining("image");
     } catch (IOException | RuntimeException e) {
       throw new AssertionError("not an error that a reader may have; " + description, e);
     }
     assertThat(Duration.ofNanos(cpuNanos() - start)).as(description).isLessThan(CPU_LIMIT);
-    return inodes;
+    return reached;
   }
 
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  /** Ignores declared errors, and returns the number of inodes found. */
+  /** Returns the number of inodes found. Ignores declared errors, unless the root is unreadable. */
   public static int walk(FileSystem fileSystem) throws IOException {
+    return visitAll(fileSystem).inodes;
+  }
+
+  private static Reached visitAll(FileSystem fileSystem) throws IOException {
     HostileWalk walk = new HostileWalk(fileSystem);
     long root = fileSystem.root().number();
     walk.todo.add(root);
@@ -70,7 +127,7 @@ public final class HostileWalk {
     }
     attempt(() -> fileSystem.defaultRoot());
     attempt(() -> fileSystem.freeSpace((offset, length) -> {}));
-    return walk.seen.size();
+    return new Reached(walk.seen.size(), walk.files);
   }
 
   private interface Action {
@@ -134,5 +191,6 @@ public final class HostileWalk {
         at = content.nextData(at + length);
       }
     }
+    files++;
   }
 }

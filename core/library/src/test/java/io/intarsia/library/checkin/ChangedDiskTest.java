@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
@@ -11,6 +12,7 @@ import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.pack.PackLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,7 +72,7 @@ class ChangedDiskTest {
 
   @Test
   void readsFromTheSourceIfTheBaseChunksAreDamaged() throws IOException {
-    destroyChunks();
+    destroyPacks(PackLayout.CHUNKS);
     try (Library library = Libraries.open(store)) {
       checkIn(library, Progress.none());
       assertThat(library.versions("base").getFirst().lost()).isPositive();
@@ -78,13 +80,27 @@ class ChangedDiskTest {
     }
   }
 
-  /** Corrupts every frame of chunks, and deletes the parity that could heal it. */
-  private void destroyChunks() throws IOException {
+  @Test
+  void requiresAFullCheckInIfTheBaseObjectsAreDamaged() throws IOException {
+    destroyPacks(PackLayout.OBJECTS);
+    try (Library library = Libraries.open(store)) {
+      assertThatThrownBy(() -> checkIn(library, Progress.none()))
+          .isInstanceOf(DamagedException.class);
+      assertThat(library.list()).hasSize(1);
+      assertThat(library.versions("base").getFirst().lost()).isPositive();
+
+      library.checkIn(CheckInRequest.of(disks.resolve("after"), "image"), Progress.none());
+      assertRoundTrips(library);
+    }
+  }
+
+  /** Corrupts every frame in the packs of one kind, and deletes the parity that could heal it. */
+  private void destroyPacks(byte kind) throws IOException {
     Shell.run(store, "rm -r heal/*");
     try (Stream<Path> files = Files.walk(store.resolve("packs"))) {
       for (Path pack : files.filter(Files::isRegularFile).toList()) {
         byte[] bytes = Files.readAllBytes(pack);
-        if (bytes[PACK_KIND_OFFSET] == PackLayout.CHUNKS) {
+        if (bytes[PACK_KIND_OFFSET] == kind) {
           long framesEnd = LittleEndian.i64(bytes, bytes.length - PackLayout.FOOTER_LENGTH);
           for (int i = PackLayout.HEADER_LENGTH; i < framesEnd; i++) {
             bytes[i] ^= 0x55;

@@ -318,13 +318,9 @@ class UnchangedVolumesTest {
     try (Library library = Libraries.open(store());
         Library other = Libraries.open(store())) {
       var gc = new CheckInBesideGcTest.ConcurrentGc(other, "vm");
-      try {
-        GivenMachine machine = new GivenMachine(given, List.of(), base);
-        assertMatchesFullCheckIn(library.checkIn(machine, request(true), gc), disks);
-      } catch (IOException e) {
-        assertThat(library.list()).isEmpty();
-      }
-      assertThat(gc.runs()).isPositive();
+      GivenMachine machine = new GivenMachine(given, List.of(), base);
+      assertMatchesFullCheckIn(library.checkIn(machine, request(true), gc), disks);
+      assertThat(gc.runs()).as("attempts to check in").isEqualTo(2);
       assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
     }
   }

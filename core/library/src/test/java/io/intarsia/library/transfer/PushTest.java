@@ -12,7 +12,6 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
@@ -25,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -235,24 +233,20 @@ class PushTest {
   /** Any call may fail at any byte; data that has arrived is not sent again. */
   @Test
   void anInterruptedPushResumes() throws IOException {
-    Random random = Seeded.fixed();
     long whole = Stores.push(from, "base", to).sentBytes();
-    Path second = directory.resolve("second");
-    try (Library interrupted = Libraries.create(second, 1 << 16)) {
-      long arrived = 0;
-      for (int i = 0; i < 4; i++) {
-        long bytes = random.nextLong(whole);
+    long arrived = whole * 9 / 10;
+    // Only the interrupted group and the list of fingerprints are sent again.
+    long limit = whole - arrived + Group.MAX_BYTES + 100_000;
+    assertThat(limit).as("a limit that a new start would exceed").isLessThan(arrived);
+    try (Library interrupted = Libraries.create(directory.resolve("second"), 1 << 16)) {
+      for (long bytes : new long[] {1000, arrived, whole / 20}) {
         Transfer broken = failingAfter(interrupted.transfer(), bytes);
-        arrived = Math.max(arrived, bytes);
-        try {
-          new PushVersion(from.transfer(), broken, Progress.none()).run(BASE, null);
-        } catch (IOException e) {
-          assertThat(e).hasMessageContaining("cut off");
-        }
+        assertThatThrownBy(
+                () -> new PushVersion(from.transfer(), broken, Progress.none()).run(BASE, null))
+            .isInstanceOf(IOException.class)
+            .hasMessageContaining("cut off");
       }
-      // Only the interrupted group and the list of fingerprints are sent again.
-      assertThat(Stores.push(from, "base", interrupted).sentBytes())
-          .isLessThan(whole - arrived + Group.MAX_BYTES + 100_000);
+      assertThat(Stores.push(from, "base", interrupted).sentBytes()).isLessThan(limit);
       Stores.assertStored(interrupted, "base", disks.resolve("v1"));
     }
   }

@@ -219,11 +219,7 @@ class BtrfsDamageTest {
 
   @Test
   void handlesTruncatedImages() throws IOException {
-    byte[] image = BtrfsImage.small();
-    Random random = SeededRandom.create();
-    for (int i = 0; i < 40; i++) {
-      byte[] truncated = Arrays.copyOf(image, 70_000 + random.nextInt(3 << 20));
-      HostileWalk.damaged(BtrfsFileSystem.READER, truncated);
-    }
+    int[] lengths = SeededRandom.create().ints(40, 70_000, 70_000 + (3 << 20)).toArray();
+    HostileWalk.truncated(BtrfsFileSystem.READER, BtrfsImage.small(), lengths);
   }
 }

@@ -41,7 +41,7 @@ class BtrfsFuzzTest {
         BtrfsImage.fixChecksum(damaged, offset, BtrfsImage.NODE);
       }
     }
-    INPUTS.parsed(HostileWalk.damaged(BtrfsFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(BtrfsFileSystem.READER, damaged, INPUTS);
   }
 
   /** The offset of a tree block, or of another block after the first MiB. */

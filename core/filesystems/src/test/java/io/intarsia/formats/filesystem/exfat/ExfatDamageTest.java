@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +53,7 @@ class ExfatDamageTest {
     assertThatThrownBy(() -> Survey.inodes(fileSystem))
         .isInstanceOf(MalformedException.class)
         .hasMessageContaining(message);
-    HostileWalk.damaged(ExfatFileSystem.READER, image);
+    HostileWalk.crafted(ExfatFileSystem.READER, image);
   }
 
   private void assertFreeSpaceFails(String message) throws IOException {
@@ -170,25 +168,33 @@ class ExfatDamageTest {
 
   @Test
   void handlesTruncatedImages() throws IOException {
-    for (int length : new int[] {0, 511, 512, 6000, 12_288, 1 << 20, (1 << 21) + 5000, 3 << 20}) {
-      HostileWalk.damaged(ExfatFileSystem.READER, Arrays.copyOf(image, length));
-    }
+    HostileWalk.truncated(
+        ExfatFileSystem.READER,
+        image,
+        0,
+        511,
+        512,
+        6000,
+        12_288,
+        1 << 20,
+        (1 << 21) + 5000,
+        3 << 20);
     image = Arrays.copyOf(image, image.length - (1 << 20));
     assertFreeSpaceFails("truncated");
   }
 
   @Test
   void handlesRandomCorruption() {
-    long seed = SeededRandom.seed();
-    Random random = new Random(seed);
     int heap = (int) LittleEndian.u32(image, 88) << 9;
-    for (int round = 0; round < 200; round++) {
-      byte[] damaged = image.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(8); flips++) {
-        int from = random.nextBoolean() ? fat : heap + random.nextInt(2) * (sub - heap);
-        damaged[from + random.nextInt(20_000)] = (byte) random.nextInt(256);
-      }
-      HostileWalk.damaged(ExfatFileSystem.READER, damaged, "seed " + seed + ", round " + round);
-    }
+    HostileWalk.corrupted(
+        ExfatFileSystem.READER,
+        image,
+        200,
+        (damaged, random, _) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(8); flips++) {
+            int from = random.nextBoolean() ? fat : heap + random.nextInt(2) * (sub - heap);
+            damaged[from + random.nextInt(20_000)] = (byte) random.nextInt(256);
+          }
+        });
   }
 }

@@ -56,6 +56,6 @@ class ExfatFuzzTest {
       int at = areas[data.consumeInt(0, areas.length - 1)] + data.consumeInt(0, AREA_BYTES);
       System.arraycopy(change, 0, damaged, at, change.length);
     }
-    INPUTS.parsed(HostileWalk.damaged(ExfatFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(ExfatFileSystem.READER, damaged, INPUTS);
   }
 }

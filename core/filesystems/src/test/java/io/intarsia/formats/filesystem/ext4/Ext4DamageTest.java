@@ -3,7 +3,6 @@ package io.intarsia.formats.filesystem.ext4;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -15,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,10 +178,8 @@ class Ext4DamageTest {
   @Test
   void handlesTruncatedImages() throws IOException {
     byte[] bytes = image("-t ext4").bytes();
-    for (int length : new int[] {0, 1024, 1500, 2047, 2048, 3000, 100_000, 700_001, 3_000_000}) {
-      byte[] truncated = Arrays.copyOf(bytes, length);
-      assertBounded(truncated, "length " + length);
-    }
+    HostileWalk.truncated(
+        Ext4FileSystem.READER, bytes, 0, 1024, 1500, 2047, 2048, 3000, 100_000, 700_001, 3_000_000);
     FileSystem mostlyIntact = ExtImage.open(Arrays.copyOf(bytes, bytes.length - 2048));
     assertThat(mostlyIntact.notes().getFirst()).contains("larger than its source");
     assertThat(Tree.read(mostlyIntact)).containsKey("/file-7");
@@ -200,22 +196,17 @@ class Ext4DamageTest {
         "-t ext4 -O ^metadata_csum,inline_data"
       })
   void handlesRandomCorruption(String options) throws IOException {
-    long seed = SeededRandom.seed();
-    Random random = new Random(seed);
     byte[] bytes = image(options).bytes();
     int metadata = 700 * BLOCK;
     int rounds = Boolean.getBoolean("intarsia.long") ? 120 : 30;
-    for (int round = 0; round < rounds; round++) {
-      byte[] damaged = bytes.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(12); flips++) {
-        damaged[1024 + random.nextInt(metadata)] = (byte) random.nextInt(256);
-      }
-      assertBounded(damaged, options + ", seed " + seed + ", round " + round);
-    }
-  }
-
-  /** Asserts that a walk terminates promptly and throws only declared exceptions. */
-  private static void assertBounded(byte[] image, String description) {
-    HostileWalk.damaged(Ext4FileSystem.READER, image, description);
+    HostileWalk.corrupted(
+        Ext4FileSystem.READER,
+        bytes,
+        rounds,
+        (damaged, random, _) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(12); flips++) {
+            damaged[1024 + random.nextInt(metadata)] = (byte) random.nextInt(256);
+          }
+        });
   }
 }

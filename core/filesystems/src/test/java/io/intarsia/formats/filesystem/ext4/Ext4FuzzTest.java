@@ -41,6 +41,6 @@ class Ext4FuzzTest {
   @FuzzTest(maxDuration = "3h")
   void neverLoopsAndFailsOnlyAsDeclared(FuzzedDataProvider data) {
     byte[] damaged = data.pickValue(VOLUMES).changed(data);
-    INPUTS.parsed(HostileWalk.damaged(Ext4FileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(Ext4FileSystem.READER, damaged, INPUTS);
   }
 }

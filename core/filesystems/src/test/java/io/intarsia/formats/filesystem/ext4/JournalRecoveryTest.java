@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.ext4.JournalWriter.Checksums;
 import java.io.IOException;
 import java.util.Arrays;
@@ -158,6 +159,8 @@ class JournalRecoveryTest {
   void handlesRandomBitFlips() {
     long seed = 4711;
     Random random = new Random(seed);
+    int replayed = 0;
+    int rejected = 0;
     for (int round = 0; round < 3000; round++) {
       JournalWriter writer =
           new JournalWriter(List.of(Checksums.values()).get(round % 4), round % 8 < 4, 60, 7);
@@ -170,12 +173,15 @@ class JournalRecoveryTest {
         journal[offset] ^= (byte) (1 << random.nextInt(8));
       }
       try {
-        recover(journal);
-      } catch (MalformedException | io.intarsia.formats.UnsupportedException expected) {
+        replayed += recover(journal).transactions() > 0 ? 1 : 0;
+      } catch (MalformedException | UnsupportedException expected) {
+        rejected++;
         assertThat(expected).hasMessageContaining("journal");
       } catch (IOException e) {
         throw new AssertionError("seed " + seed + " round " + round, e);
       }
     }
+    assertThat(replayed).isPositive();
+    assertThat(rejected).isPositive();
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,7 +123,7 @@ class FatDamageTest {
     link(image, 2, 0, start, start);
     FileSystem fileSystem = FatImage.open(image);
     assertThatThrownBy(() -> Survey.inodes(fileSystem)).isInstanceOf(MalformedException.class);
-    HostileWalk.damaged(FatFileSystem.READER, image);
+    HostileWalk.crafted(FatFileSystem.READER, image);
   }
 
   @Test
@@ -215,9 +213,7 @@ class FatDamageTest {
   @Test
   void handlesTruncatedImages() throws IOException {
     byte[] image = image();
-    for (int length : new int[] {0, 511, 512, 5000, 40_000, 60_000, 100_000}) {
-      HostileWalk.damaged(FatFileSystem.READER, Arrays.copyOf(image, length));
-    }
+    HostileWalk.truncated(FatFileSystem.READER, image, 0, 511, 512, 5000, 40_000, 60_000, 100_000);
     FileSystem mostlyIntact = FatImage.open(Arrays.copyOf(image, image.length - 10_000_000));
     assertThat(mostlyIntact.notes().getFirst()).contains("larger than its source");
     assertThat(Survey.inodes(mostlyIntact)).hasSize(43);
@@ -226,21 +222,21 @@ class FatDamageTest {
   @ParameterizedTest
   @ValueSource(strings = {"-F 12", "-F 16 -s 1", "-F 32 -s 1"})
   void handlesRandomCorruption(String options) throws IOException {
-    long seed = SeededRandom.seed();
-    Random random = new Random(seed);
     FatImage small =
         FatImage.make(directory, options.contains("32") ? 36000 : 2900, options)
             .put("/some file", 9000);
     small.mtools("mmd", "::d", "::d/e").put("/d/e/long name of a file", 700).put("/d/x", 1);
     int metadata = (int) boot(small.bytes()).dataOffset() + 30_000;
     byte[] bytes = Arrays.copyOf(small.bytes(), metadata + 100_000);
-    for (int round = 0; round < 150; round++) {
-      byte[] damaged = bytes.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(12); flips++) {
-        damaged[random.nextInt(metadata)] = (byte) random.nextInt(256);
-      }
-      System.arraycopy(bytes, 11, damaged, 11, round % 2 == 0 ? 80 : 0);
-      HostileWalk.damaged(FatFileSystem.READER, damaged, "seed " + seed + ", round " + round);
-    }
+    HostileWalk.corrupted(
+        FatFileSystem.READER,
+        bytes,
+        150,
+        (damaged, random, round) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(12); flips++) {
+            damaged[random.nextInt(metadata)] = (byte) random.nextInt(256);
+          }
+          System.arraycopy(bytes, 11, damaged, 11, round % 2 == 0 ? 80 : 0);
+        });
   }
 }

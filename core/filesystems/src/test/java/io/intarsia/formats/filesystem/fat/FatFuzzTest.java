@@ -42,6 +42,6 @@ class FatFuzzTest {
   @FuzzTest(maxDuration = "3h")
   void neverLoopsAndFailsOnlyAsDeclared(FuzzedDataProvider data) {
     byte[] damaged = data.pickValue(VOLUMES).changed(data);
-    INPUTS.parsed(HostileWalk.damaged(FatFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(FatFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +96,7 @@ class IsoDamageTest {
         (name, child) ->
             number[0] = new String(name, StandardCharsets.UTF_8).equals("sub") ? child : number[0]);
     assertThat(number[0]).isEqualTo(fileSystem.root().number());
-    HostileWalk.damaged(IsoFileSystem.READER, image);
+    HostileWalk.crafted(IsoFileSystem.READER, image);
   }
 
   /** Otherwise every block of a directory could start another that extends to the same end. */
@@ -132,25 +130,22 @@ class IsoDamageTest {
 
   @Test
   void handlesTruncatedImages() {
-    for (int length : new int[] {0, 32_768, 34_816, 40_000, 60_000, 100_000}) {
-      int kept = Math.min(length, image.length);
-      HostileWalk.damaged(IsoFileSystem.READER, Arrays.copyOf(image, kept));
-    }
+    HostileWalk.truncated(IsoFileSystem.READER, image, 0, 32_768, 34_816, 40_000, 60_000, 100_000);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"-R", "-J", "-l"})
   void handlesRandomCorruption(String options) throws IOException {
-    long seed = SeededRandom.seed();
-    Random random = new Random(seed);
     byte[] bytes = image(directory.resolve(options), options);
-    for (int round = 0; round < 200; round++) {
-      byte[] damaged = bytes.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
-        damaged[32768 + random.nextInt(50 * 2048)] = (byte) random.nextInt(256);
-      }
-      System.arraycopy(bytes, 32768, damaged, 32768, 6);
-      HostileWalk.damaged(IsoFileSystem.READER, damaged, "seed " + seed + ", round " + round);
-    }
+    HostileWalk.corrupted(
+        IsoFileSystem.READER,
+        bytes,
+        200,
+        (damaged, random, _) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
+            damaged[32768 + random.nextInt(50 * 2048)] = (byte) random.nextInt(256);
+          }
+          System.arraycopy(bytes, 32768, damaged, 32768, 6);
+        });
   }
 }

@@ -32,6 +32,6 @@ class IsoFuzzTest {
   @FuzzTest(maxDuration = "3h")
   void neverLoopsAndFailsOnlyAsDeclared(FuzzedDataProvider data) {
     byte[] damaged = data.pickValue(VOLUMES).changed(data);
-    INPUTS.parsed(HostileWalk.damaged(IsoFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(IsoFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -232,33 +230,31 @@ class NtfsDamageTest {
     assertThat(Survey.inodes(fileSystem)).containsKey("/text");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 511, 512, 5000, 16_384, 100_000, 3_000_000})
-  void handlesTruncatedImages(int length) throws IOException {
-    byte[] truncated = Arrays.copyOf(NtfsImage.tree(4096), length);
-    HostileWalk.damaged(NtfsFileSystem.READER, truncated);
-    if (length == 3_000_000) {
-      FileSystem mostlyIntact = NtfsImage.open(truncated);
-      assertThat(mostlyIntact.notes())
-          .anySatisfy(note -> assertThat(note).contains("larger than its"));
-      assertThatThrownBy(() -> Survey.freeBytes(mostlyIntact))
-          .isInstanceOf(MalformedException.class);
-    }
+  @Test
+  void handlesTruncatedImages() throws IOException {
+    byte[] image = NtfsImage.tree(4096);
+    HostileWalk.truncated(
+        NtfsFileSystem.READER, image, 0, 511, 512, 5000, 16_384, 100_000, 3_000_000);
+    FileSystem mostlyIntact = NtfsImage.open(Arrays.copyOf(image, 3_000_000));
+    assertThat(mostlyIntact.notes())
+        .anySatisfy(note -> assertThat(note).contains("larger than its"));
+    assertThatThrownBy(() -> Survey.freeBytes(mostlyIntact)).isInstanceOf(MalformedException.class);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {512, 4096})
   void handlesRandomCorruption(int clusterSize) throws IOException {
-    Random random = SeededRandom.create();
     byte[] bytes = NtfsImage.tree(clusterSize);
     int table = NtfsImage.recordOffset(bytes, 0);
     int rounds = Boolean.getBoolean("intarsia.long") ? 25 : 10;
-    for (int round = 0; round < rounds; round++) {
-      byte[] damaged = bytes.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
-        damaged[table + random.nextInt(300 * 1024)] = (byte) random.nextInt(256);
-      }
-      HostileWalk.damaged(NtfsFileSystem.READER, damaged);
-    }
+    HostileWalk.corrupted(
+        NtfsFileSystem.READER,
+        bytes,
+        rounds,
+        (damaged, random, _) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
+            damaged[table + random.nextInt(300 * 1024)] = (byte) random.nextInt(256);
+          }
+        });
   }
 }

@@ -35,6 +35,6 @@ class NtfsFuzzTest {
           };
       System.arraycopy(change, 0, damaged, offset, change.length);
     }
-    INPUTS.parsed(HostileWalk.damaged(NtfsFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(NtfsFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -15,7 +14,6 @@ import io.intarsia.formats.filesystem.Survey;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,22 +171,22 @@ class ReiserDamageTest {
     image = ReiserImage.bytes(name);
     List<Integer> blocks = ReiserImage.metadata(image);
     int blockSize = ReiserImage.open(image).blockSize();
-    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 100 : 40;
-    for (int round = 0; round < rounds; round++) {
-      int at =
-          blocks.get(random.nextInt(blocks.size()))
-              + random.nextInt(round % 2 == 0 ? 80 : blockSize);
-      byte before = image[at];
-      image[at] = (byte) random.nextInt();
-      HostileWalk.damaged(ReiserFileSystem.READER, image, "byte " + at + " is " + image[at]);
-      image[at] = before;
-    }
+    HostileWalk.corrupted(
+        ReiserFileSystem.READER,
+        image,
+        rounds,
+        (damaged, random, round) -> {
+          int at =
+              blocks.get(random.nextInt(blocks.size()))
+                  + random.nextInt(round % 2 == 0 ? 80 : blockSize);
+          damaged[at] = (byte) random.nextInt();
+        });
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, SUPERBLOCK + 60, SUPERBLOCK + 200, 300_000, 700_000})
-  void handlesTruncatedImages(int length) {
-    HostileWalk.damaged(ReiserFileSystem.READER, Arrays.copyOf(image, length));
+  @Test
+  void handlesTruncatedImages() {
+    HostileWalk.truncated(
+        ReiserFileSystem.READER, image, 0, SUPERBLOCK + 60, SUPERBLOCK + 200, 300_000, 700_000);
   }
 }

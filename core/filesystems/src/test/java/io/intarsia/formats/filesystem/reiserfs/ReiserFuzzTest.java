@@ -37,6 +37,6 @@ class ReiserFuzzTest {
       int at = data.pickValue(sample.blocks()) + data.consumeInt(0, sample.blockSize() - 8);
       System.arraycopy(change, 0, damaged, at, change.length);
     }
-    INPUTS.parsed(HostileWalk.damaged(ReiserFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(ReiserFileSystem.READER, damaged, INPUTS);
   }
 }

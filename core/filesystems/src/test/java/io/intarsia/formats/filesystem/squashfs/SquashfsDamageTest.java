@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -108,24 +107,25 @@ class SquashfsDamageTest {
     LittleEndian.put16(image, directoryTable + 12, (int) root & 0xFFFF);
     FileSystem fs = SquashfsImage.open(image);
     assertThat(Tree.find(fs, "/file-0/file-0").number()).isEqualTo(fs.root().number());
-    assertThat(HostileWalk.damaged(SquashfsFileSystem.READER, image)).isEqualTo(inodes - 1);
+    assertThat(HostileWalk.crafted(SquashfsFileSystem.READER, image)).isEqualTo(inodes - 1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"gzip", "lzma", "lzo", "xz", "lz4", "zstd"})
   void handlesRandomBitFlipsWithEveryCompressor(String compression) throws IOException {
     byte[] image = image("-comp " + compression);
-    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 15;
-    for (int round = 0; round < rounds; round++) {
-      byte[] damaged = image.clone();
-      int changes = 1 + random.nextInt(8);
-      for (int i = 0; i < changes; i++) {
-        damaged[SquashfsLayout.SUPERBLOCK_BYTES + random.nextInt(image.length - 96)] ^=
-            (byte) (1 << random.nextInt(8));
-      }
-      HostileWalk.damaged(SquashfsFileSystem.READER, damaged);
-    }
+    HostileWalk.corrupted(
+        SquashfsFileSystem.READER,
+        image,
+        rounds,
+        (damaged, random, _) -> {
+          int changes = 1 + random.nextInt(8);
+          for (int i = 0; i < changes; i++) {
+            damaged[SquashfsLayout.SUPERBLOCK_BYTES + random.nextInt(image.length - 96)] ^=
+                (byte) (1 << random.nextInt(8));
+          }
+        });
   }
 
   @Test

@@ -51,6 +51,6 @@ class SquashfsFuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, data.consumeInt(0, damaged.length - 16), change.length);
     }
-    INPUTS.parsed(HostileWalk.damaged(SquashfsFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(SquashfsFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -29,6 +29,6 @@ class UdfFuzzTest {
   void neverLoopsAndFailsOnlyAsDeclared(FuzzedDataProvider data) {
     byte[] damaged = data.pickValue(VOLUMES).changed(data);
     UdfImage.fixChecksums(damaged);
-    INPUTS.parsed(HostileWalk.damaged(UdfFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(UdfFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.filesystem.DiskTool;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystems;
@@ -16,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,16 +102,17 @@ class UdfReaderTest {
   @Test
   void handlesRandomCorruption() throws IOException {
     byte[] image = UdfImage.make(directory, "DAMAGED");
-    long seed = SeededRandom.seed();
-    Random random = new Random(seed);
     int rounds = Boolean.getBoolean("intarsia.long") ? 300 : 80;
-    for (int round = 0; round < rounds; round++) {
-      byte[] damaged = image.clone();
-      for (int flips = 0; flips < 1 << random.nextInt(9); flips++) {
-        damaged[UdfLayout.RECOGNITION + random.nextInt(350 * 2048)] = (byte) random.nextInt(256);
-      }
-      UdfImage.fixChecksums(damaged);
-      HostileWalk.damaged(UdfFileSystem.READER, damaged, "seed " + seed + ", round " + round);
-    }
+    HostileWalk.corrupted(
+        UdfFileSystem.READER,
+        image,
+        rounds,
+        (damaged, random, _) -> {
+          for (int flips = 0; flips < 1 << random.nextInt(9); flips++) {
+            damaged[UdfLayout.RECOGNITION + random.nextInt(350 * 2048)] =
+                (byte) random.nextInt(256);
+          }
+          UdfImage.fixChecksums(damaged);
+        });
   }
 }

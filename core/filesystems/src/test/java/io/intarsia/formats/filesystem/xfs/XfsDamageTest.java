@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.BigEndian;
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -13,7 +12,6 @@ import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,22 +129,22 @@ class XfsDamageTest {
 
   @Test
   void handlesTruncatedImages() throws IOException {
-    for (int length : new int[] {264, 512, 4096, 100_000, 9_000_000, 12_000_000}) {
-      HostileWalk.damaged(XfsFileSystem.READER, Arrays.copyOf(image, length));
-    }
+    HostileWalk.truncated(
+        XfsFileSystem.READER, image, 264, 512, 4096, 100_000, 9_000_000, 12_000_000);
   }
 
   @Test
   void handlesRandomCorruption() throws IOException {
-    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 16;
-    for (int round = 0; round < rounds; round++) {
-      byte[] changed = image.clone();
-      for (int i = 0; i < 200; i++) {
-        int at = SECTOR + random.nextInt((round % 2 == 0 ? 1 << 20 : changed.length) - SECTOR);
-        changed[at] = (byte) random.nextInt();
-      }
-      HostileWalk.damaged(XfsFileSystem.READER, changed);
-    }
+    HostileWalk.corrupted(
+        XfsFileSystem.READER,
+        image,
+        rounds,
+        (changed, random, round) -> {
+          for (int i = 0; i < 200; i++) {
+            int at = SECTOR + random.nextInt((round % 2 == 0 ? 1 << 20 : changed.length) - SECTOR);
+            changed[at] = (byte) random.nextInt();
+          }
+        });
   }
 }

@@ -43,6 +43,6 @@ class XfsFuzzTest {
   @FuzzTest(maxDuration = "3h")
   void neverLoopsAndFailsOnlyAsDeclared(FuzzedDataProvider data) {
     byte[] damaged = data.pickValue(VOLUMES).changed(data);
-    INPUTS.parsed(HostileWalk.damaged(XfsFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(XfsFileSystem.READER, damaged, INPUTS);
   }
 }

@@ -32,6 +32,6 @@ class XfsLogFuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, data.consumeInt(start, end - 16), change.length);
     }
-    INPUTS.parsed(HostileWalk.damaged(XfsFileSystem.READER, damaged) > 1);
+    HostileWalk.fuzzed(XfsFileSystem.READER, damaged, INPUTS);
   }
 }

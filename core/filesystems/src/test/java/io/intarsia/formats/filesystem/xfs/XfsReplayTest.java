@@ -3,7 +3,6 @@ package io.intarsia.formats.filesystem.xfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.SeededRandom;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
@@ -11,7 +10,6 @@ import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,15 +86,16 @@ class XfsReplayTest {
     byte[] image = XfsImage.resource(name + ".img.gz");
     int start = XfsImage.logRecords(image).getFirst();
     int end = XfsImage.clearLogChecksums(image);
-    Random random = SeededRandom.create();
     int rounds = Boolean.getBoolean("intarsia.long") ? 150 : 30;
-    for (int round = 0; round < rounds; round++) {
-      byte[] changed = image.clone();
-      for (int i = 0; i <= round % 10; i++) {
-        int at = start + random.nextInt(end - start);
-        changed[at] = (byte) (round % 2 == 0 ? random.nextInt() : changed[at] + 1);
-      }
-      HostileWalk.damaged(XfsFileSystem.READER, changed, "round " + round);
-    }
+    HostileWalk.corrupted(
+        XfsFileSystem.READER,
+        image,
+        rounds,
+        (changed, random, round) -> {
+          for (int i = 0; i <= round % 10; i++) {
+            int at = start + random.nextInt(end - start);
+            changed[at] = (byte) (round % 2 == 0 ? random.nextInt() : changed[at] + 1);
+          }
+        });
   }
 }
