@@ -45,6 +45,16 @@ class NbdRunTest {
   }
 
   @Test
+  void warnsOnceOfABrokenReadCacheAndPrintsItsTotals(@TempDir Path other) throws IOException {
+    Cli broken = Cli.create(other.resolve("store"));
+    broken.good("checkin", disk, "disk");
+    Files.createFile(other.resolve("store/read-cache"));
+    assertThat(broken.run("nbd", "-v", "disk", "--run", "nbdcopy \"$uri\" null:").err())
+        .containsOnlyOnce("the read cache is off")
+        .containsPattern("read cache: hits 0, misses [1-9]\\d*, evictions 0, errors [1-9]");
+  }
+
+  @Test
   void passesTheTcpPort() {
     String script = "test -z \"$unixsocket\" && nbdcopy nbd://127.0.0.1:$port/$exportname null:";
     cli.good("nbd", "disk@1", "--listen", "127.0.0.1:0", "--run", script);

@@ -50,7 +50,9 @@ record Execution(Intarsia program) implements IExecutionStrategy {
     } catch (IOException | JacksonIOException e) {
       throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
-    return new RunLast().execute(parsed);
+    try (CacheReport _ = new CacheReport(program)) {
+      return new RunLast().execute(parsed);
+    }
   }
 
   /** The command and its options as the program defines them, without anything that was typed. */

@@ -60,7 +60,10 @@ class DoctorCommandTest {
   void reportsAnIncompleteStoreAndAnInvalidUrl() throws IOException {
     Run.good(home, "init");
     Files.delete(home.resolve(".intarsia/packs"));
-    assertThat(doctor().text()).containsPattern("failed +store .*it has no packs/");
+    Files.createFile(home.resolve(".intarsia/read-cache"));
+    assertThat(doctor().text())
+        .containsPattern("failed +store .*it has no packs/")
+        .containsPattern("warning +cache .*not a directory");
     assertThat(doctor("--store", "http://127.0.0.1:1/?key=hunter2").text())
         .contains("'http://127.0.0.1:1/?***'");
   }

@@ -328,6 +328,7 @@ class LibraryServerTest {
         "GET /health; 200; ok",
         "HEAD /health; 200; text/plain",
         "GET /metrics; 200; intarsia_versions",
+        "GET /metrics; 200; intarsia_read_cache_errors_total",
         "GET /%zz; 400; error",
         "POST /library/repair; 404; no such endpoint",
         "POST /library/list; 400; must begin with",

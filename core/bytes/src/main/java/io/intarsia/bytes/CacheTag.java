@@ -32,7 +32,7 @@ public final class CacheTag {
         write(tag);
       }
     } catch (IOException e) {
-      return; // a cache on a full or read-only disk works without a tag
+      DebugLog.ignored("cannot tag a cache", e); // it works without a tag
     }
   }
 

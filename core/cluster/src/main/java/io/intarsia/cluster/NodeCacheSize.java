@@ -1,7 +1,9 @@
 package io.intarsia.cluster;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,8 @@ public final class NodeCacheSize {
         Files.writeString(file, bytes + "\n");
       }
     } catch (IOException e) {
-      return; // a node starts on a full disk, too
+      // A node starts on a full disk, too.
+      DebugLog.ignored("cannot record the cache size", e);
     }
   }
 
@@ -33,7 +36,10 @@ public final class NodeCacheSize {
     try {
       String recorded = Files.readString(settings.directory().resolve(FILE)).strip();
       return settings.withCacheBytes(Long.parseLong(recorded));
+    } catch (NoSuchFileException e) {
+      return settings;
     } catch (IOException | IllegalArgumentException e) {
+      DebugLog.ignored("cannot read the node's cache size", e);
       return settings;
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster;
 
+import io.intarsia.bytes.DebugLog;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -94,7 +95,7 @@ final class PartCache implements AutoCloseable {
       }
       current.parts.add(part);
     } catch (IOException e) {
-      return;
+      DebugLog.ignored("cannot cache a part of an object", e);
     }
   }
 
@@ -119,6 +120,7 @@ final class PartCache implements AutoCloseable {
                 ConcurrentHashMap.newKeySet());
         cacheFile = current;
       } catch (IOException e) {
+        DebugLog.ignored("cannot create a cache file", e);
         return null;
       }
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.FileTrees;
+import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.CacheLimit;
+import io.intarsia.store.cache.CacheWarnings;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.DamagedException;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -57,6 +60,9 @@ class ReadCacheTest {
       new Random(Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1)));
   private final Map<Fingerprint, byte[]> chunks = new LinkedHashMap<>();
 
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final CacheWarnings receiver = CacheWarnings.sendTo(warnings::add);
+
   @SuppressWarnings("NullAway.Init") // each test begins with create
   private Store store;
 
@@ -80,6 +86,7 @@ class ReadCacheTest {
 
   @AfterEach
   void close() throws IOException {
+    receiver.close();
     store.close();
   }
 
@@ -135,6 +142,12 @@ class ReadCacheTest {
           .sorted()
           .toList();
     }
+  }
+
+  /** Readers have warned once, and a later examination finds the problem too. */
+  private void assertReported(String cause) {
+    assertThat(warnings).singleElement().asString().contains(cause);
+    assertThat(Objects.requireNonNull(cache().health().examine()).cause()).contains(cause);
   }
 
   private void destroyPacks() throws IOException {
@@ -237,6 +250,9 @@ class ReadCacheTest {
     }
     prefetchAll();
     intact.forEach((file, bytes) -> assertThat(file).hasBinaryContent(bytes));
+    assertReported("damaged");
+    Files.setLastModifiedTime(files.getFirst().resolveSibling("damaged"), FileTime.fromMillis(0));
+    assertThat(cache().health().examine()).isNull();
   }
 
   @ParameterizedTest(name = "encrypted: {0}")
@@ -281,6 +297,7 @@ class ReadCacheTest {
       }
     }
     assertThat(cache().countBytes()).isPositive().isLessThanOrEqualTo(size);
+    assertThat(warnings).as("races and a cache at its limit are normal").isEmpty();
   }
 
   @Test
@@ -292,7 +309,10 @@ class ReadCacheTest {
     Files.setLastModifiedTime(files.getFirst(), FileTime.from(Instant.now().plusSeconds(9)));
     Files.setLastModifiedTime(files.get(1), FileTime.from(Instant.now().plusSeconds(86_400)));
     long half = cache().countBytes() / 2;
+    long evictions = CacheCounter.EVICTIONS.total();
     cache().changeSetting(half);
+    assertThat(CacheCounter.EVICTIONS.total() - evictions)
+        .isEqualTo(files.size() - files(CacheDirectory.NAME).size());
     assertThat(cache().countBytes()).isLessThanOrEqualTo(half);
     assertThat(files(CacheDirectory.NAME))
         .contains(files.getFirst())
@@ -300,6 +320,7 @@ class ReadCacheTest {
 
     cache().changeSetting(CacheLimit.OFF);
     readAll(Access.WRITE, true);
+    assertThat(warnings).isEmpty();
     assertThat(files(CacheDirectory.NAME)).isEmpty();
   }
 
@@ -316,6 +337,7 @@ class ReadCacheTest {
     Path obstacle = Files.writeString(store.directory().resolve(CacheDirectory.NAME), "a file");
     readAll(Access.WRITE, true);
     assertThat(obstacle).hasContent("a file");
+    assertReported("not a directory");
   }
 
   @Test
@@ -326,6 +348,48 @@ class ReadCacheTest {
     readAll(Access.WRITE, true);
     assertThat(target).isEmptyDirectory();
     assertThat(cache().limitBytes()).isZero();
+    assertReported("a symbolic link");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lock", "usage"})
+  void reportsAFileThatCannotBeWritten(String name) throws IOException {
+    create(false);
+    prefetchAll();
+    for (Path frame : files(CacheDirectory.NAME)) {
+      Files.delete(frame);
+    }
+    Path file = store.directory().resolve(CacheDirectory.NAME).resolve(name);
+    Files.delete(file);
+    Files.createDirectory(file);
+    assertThat(reader(store, false).prefetch(chunks.keySet().iterator().next())).isFalse();
+    assertReported(file.toString());
+  }
+
+  @Test
+  void reportsAnInvalidSetting() throws IOException {
+    create(false);
+    Files.writeString(store.directory().resolve("read-cache-size"), "large");
+    readAll(Access.WRITE, true);
+    assertReported("read-cache-size is invalid");
+  }
+
+  @Test
+  void countsHitsMissesAndErrors() throws IOException {
+    create(false);
+    prefetchAll();
+    long hits = CacheCounter.HITS.total();
+    long misses = CacheCounter.MISSES.total();
+    long errors = CacheCounter.ERRORS.total();
+    readAll(Access.WRITE, true);
+    assertThat(CacheCounter.HITS.total() - hits).isEqualTo(chunks.size());
+    assertThat(CacheCounter.MISSES.total()).isEqualTo(misses);
+
+    Files.write(files(CacheDirectory.NAME).getFirst(), new byte[0]);
+    Files.delete(files(CacheDirectory.NAME).getLast());
+    readAll(Access.WRITE, true);
+    assertThat(CacheCounter.MISSES.total() - misses).isEqualTo(2);
+    assertThat(CacheCounter.ERRORS.total() - errors).isEqualTo(1);
   }
 
   @Test

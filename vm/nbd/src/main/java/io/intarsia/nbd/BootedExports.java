@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ThreadPriority;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.Boots;
@@ -83,7 +84,10 @@ public final class BootedExports implements Exports, AutoCloseable {
             try {
               work.run();
             } catch (IOException | InterruptedException e) {
-              return;
+              DebugLog.ignored(
+                  "the {} thread of an export failed",
+                  e,
+                  DebugLog.name(Thread.currentThread().getName()));
             } finally {
               synchronized (running) {
                 running.remove(Thread.currentThread());

@@ -2,10 +2,13 @@ package io.intarsia.server.monitor;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.LibraryStats;
+import io.intarsia.store.cache.CacheCounter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,13 @@ final class StoreMetrics {
         .help("Free space on the store's file system")
         .callback(gauge -> gauge.call(store.free()))
         .register(registry);
+    for (CacheCounter counter : CacheCounter.values()) {
+      CounterWithCallback.builder()
+          .name("intarsia_read_cache_" + counter.name().toLowerCase(Locale.ROOT) + "_total")
+          .help(counter.description())
+          .callback(metric -> metric.call((double) counter.total()))
+          .register(registry);
+    }
   }
 
   private void gauge(

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.cache;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.HousekeepingFiles;
 import java.io.File;
 import java.io.IOException;
@@ -131,7 +132,7 @@ final class CacheSpace {
       try {
         shrink(part, 0, (long) (LOW_WATERMARK * bytes.get(part)));
       } catch (IOException e) {
-        return; // a disk on which even deletion fails is broken, not full
+        DebugLog.ignored("cannot evict from the cluster's cache", e);
       }
     }
   }

@@ -1,7 +1,10 @@
 package io.intarsia.cluster.cache;
 
 import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.DirectoryBlobs;
+import io.intarsia.store.cache.CacheProblem;
+import io.intarsia.store.cache.CacheWarnings;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
@@ -9,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
@@ -121,12 +125,16 @@ public final class RangeCache {
     byte[] all;
     try {
       all = Files.readAllBytes(file);
+    } catch (NoSuchFileException e) {
+      return null;
     } catch (IOException e) {
-      return null; // usually a cache miss; a read error is treated as one, too
+      DebugLog.ignored("cannot read a cached range", e);
+      return null;
     }
     if (all.length != length + CHECKSUM_BYTES
         || ByteBuffer.wrap(all).order(ByteOrder.LITTLE_ENDIAN).getLong(length)
             != TwinCrc.of(all, 0, length)) {
+      CacheWarnings.report(CacheProblem.damaged(file));
       return null; // the refetched range replaces the file
     }
     touch(file);
@@ -141,7 +149,7 @@ public final class RangeCache {
         Files.setLastModifiedTime(file, now);
       }
     } catch (IOException e) {
-      return;
+      DebugLog.ignored("cannot record the use of a cached range", e);
     }
   }
 
@@ -165,6 +173,7 @@ public final class RangeCache {
     } catch (ClosedByInterruptException e) {
       return; // the reader was interrupted
     } catch (IOException e) {
+      DebugLog.ignored("cannot cache a range", e);
       writeFailure.set(e);
       if (DirectoryBlobs.translate(name, e) instanceof StoreFullException) {
         space.evictForFullDisk(name); // others may need the space, and the next range will then fit

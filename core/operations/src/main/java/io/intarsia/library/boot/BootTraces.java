@@ -93,6 +93,7 @@ public final class BootTraces {
     try {
       return BootTrace.of(Base64.getDecoder().decode(text.replace("\"", "")));
     } catch (IOException | IllegalArgumentException e) {
+      DebugLog.ignored("cannot decode a boot trace", e);
       return BootTrace.EMPTY;
     }
   }

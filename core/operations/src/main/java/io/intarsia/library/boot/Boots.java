@@ -1,5 +1,6 @@
 package io.intarsia.library.boot;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.view.DiskSession;
@@ -102,6 +103,7 @@ public final class Boots {
               }
             });
       } catch (IOException e) {
+        DebugLog.ignored("cannot prefetch for a boot", e);
         left.clear(); // the guest gets the error when it reads that data itself
       }
     }

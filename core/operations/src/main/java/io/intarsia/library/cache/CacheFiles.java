@@ -1,6 +1,7 @@
 package io.intarsia.library.cache;
 
 import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.Parcel;
@@ -89,6 +90,7 @@ public final class CacheFiles {
       Group group = in.readInt() == MAGIC ? Group.read(in) : null;
       return group == null ? List.of() : group.items();
     } catch (IOException e) {
+      DebugLog.ignored("cannot list the chunks of a cache file", e);
       return List.of();
     }
   }
@@ -104,6 +106,7 @@ public final class CacheFiles {
       return Parcel.read(
           new DataInputStream(new ByteArrayInputStream(all, Integer.BYTES, end - Integer.BYTES)));
     } catch (IOException e) {
+      DebugLog.ignored("cannot read a cache file", e);
       return null;
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.deploy;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.cache.CacheFiles;
 import io.intarsia.library.cache.Parcels;
 import io.intarsia.library.progress.Progress;
@@ -66,10 +67,11 @@ final class CachedContents {
 
   /** Deletes a damaged file, so that the next fill fetches it again. */
   private void forget(String key) {
+    DebugLog.event("the cache file {} is damaged", DebugLog.name(key));
     try {
       files.delete(key);
     } catch (IOException e) {
-      return; // a cache that is read-only stays as it is
+      DebugLog.ignored("cannot delete a damaged cache file", e);
     }
   }
 

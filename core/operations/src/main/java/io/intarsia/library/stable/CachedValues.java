@@ -1,5 +1,6 @@
 package io.intarsia.library.stable;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
@@ -28,6 +29,7 @@ public final class CachedValues {
       String kept = files.read(FOLDER + key);
       return kept == null ? unsaved.known(key) : kept.replace("\"", "");
     } catch (DamagedException e) {
+      DebugLog.ignored("cannot read a cached value", e);
       return unsaved.known(key);
     }
   }
@@ -45,6 +47,7 @@ public final class CachedValues {
     try {
       files.changeOrBeginAnew(FOLDER + key, _ -> '"' + value + '"');
     } catch (IOException | IllegalStateException e) {
+      DebugLog.ignored("cannot save a cached value", e);
       unsaved.put(key, value); // the store is read-only or full, or the value is too long
     }
     return value;

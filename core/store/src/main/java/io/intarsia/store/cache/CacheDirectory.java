@@ -1,6 +1,7 @@
 package io.intarsia.store.cache;
 
 import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.store.FrameId;
 import java.io.IOException;
@@ -53,12 +54,18 @@ public final class CacheDirectory {
   private final Path directory;
   private final Path usageFile;
   private final CacheLimit limit;
+  private final CacheHealth health;
 
   /** Takes the store's host-local directory. */
   public CacheDirectory(Path store) {
     this.directory = store.resolve(NAME);
     this.usageFile = directory.resolve("usage");
     this.limit = new CacheLimit(store);
+    this.health = new CacheHealth(this, limit, store);
+  }
+
+  public CacheHealth health() {
+    return health;
   }
 
   /** A size in bytes, {@link CacheLimit#AUTOMATIC} or {@link CacheLimit#OFF}. */
@@ -87,6 +94,7 @@ public final class CacheDirectory {
     try {
       return exists() ? list().stream().mapToLong(Entry::bytes).sum() : 0;
     } catch (IOException e) {
+      CacheErrors.ignore(e);
       return 0;
     }
   }
@@ -94,7 +102,11 @@ public final class CacheDirectory {
   /** Deletes the frames of these packs, whose IDs are given as text. */
   public void discard(Predicate<String> packs) {
     if (exists()) {
-      delete(entry -> packs.test(entry.name().substring(0, PACK_DIGITS)), 0, Long.MAX_VALUE);
+      try {
+        delete(entry -> packs.test(entry.name().substring(0, PACK_DIGITS)), 0, Long.MAX_VALUE);
+      } catch (IOException e) {
+        health.report(e);
+      }
     }
   }
 
@@ -102,7 +114,12 @@ public final class CacheDirectory {
   void shrinkToLimit() {
     long used = usedBytes();
     if (used > 0 && used > limit.bytes(used)) {
-      makeRoom(0, Long.MAX_VALUE);
+      try {
+        delete(_ -> false, 0, Long.MAX_VALUE);
+        tag();
+      } catch (IOException e) {
+        CacheErrors.ignore(e); // every command checks the limit, even in a read-only store
+      }
     }
   }
 
@@ -121,10 +138,12 @@ public final class CacheDirectory {
 
   /** Adds a new file to the total. Files last used before the given time may make room for it. */
   Reservation reserve(long fileBytes, long evictBeforeMillis) throws IOException {
-    if (!isOnHost() || (!exists() && !create(fileBytes))) {
+    if (!exists() && !create(fileBytes)) {
+      health.reportObstacle();
       return Reservation.DENIED;
     }
     try (CacheLock lock = CacheLock.take(directory, RESERVE_WAIT_NANOS)) {
+      health.recordLockAttempt(lock != null);
       if (lock == null) {
         return Reservation.DENIED;
       }
@@ -138,7 +157,11 @@ public final class CacheDirectory {
         usage.plus(onDisk(fileBytes)).write(usageFile);
         return Reservation.GRANTED;
       }
-      return onDisk(fileBytes) <= limitBytes && usage.oldestUseMillis() < evictBeforeMillis
+      if (onDisk(fileBytes) > limitBytes) {
+        health.reportObstacle();
+        return Reservation.DENIED;
+      }
+      return usage.oldestUseMillis() < evictBeforeMillis
           ? Reservation.NEEDS_ROOM
           : Reservation.DENIED;
     }
@@ -149,7 +172,8 @@ public final class CacheDirectory {
    * could lead root's processes anywhere.
    */
   private boolean create(long fileBytes) throws IOException {
-    if (Files.isSymbolicLink(directory) || onDisk(fileBytes) > limit.bytes(0)) {
+    BasicFileAttributes status = status(directory);
+    if ((status != null && !status.isDirectory()) || onDisk(fileBytes) > limit.bytes(0)) {
       return false;
     }
     Files.createDirectories(directory, permissions("rwx------"));
@@ -160,7 +184,11 @@ public final class CacheDirectory {
 
   /** Counts the files again, and evicts those last used before a time until one more fits. */
   void makeRoom(long fileBytes, long evictBeforeMillis) {
-    delete(_ -> false, onDisk(fileBytes), evictBeforeMillis);
+    try {
+      delete(_ -> false, onDisk(fileBytes), evictBeforeMillis);
+    } catch (IOException e) {
+      health.report(e);
+    }
     tag();
   }
 
@@ -171,9 +199,19 @@ public final class CacheDirectory {
     }
   }
 
-  private void delete(Predicate<Entry> unwanted, long roomBytes, long evictBeforeMillis) {
-    // Without the lock, as on a full disk, the files must still go. Only the total may be wrong.
-    try (CacheLock _ = CacheLock.take(directory, DELETE_WAIT_NANOS)) {
+  /** Without the lock, as on a full disk, the files must still go. Only the total may be wrong. */
+  private @Nullable CacheLock lockIfPossible() {
+    try {
+      return CacheLock.take(directory, DELETE_WAIT_NANOS);
+    } catch (IOException e) {
+      CacheErrors.ignore(e);
+      return null;
+    }
+  }
+
+  private void delete(Predicate<Entry> unwanted, long roomBytes, long evictBeforeMillis)
+      throws IOException {
+    try (CacheLock _ = lockIfPossible()) {
       long now = System.currentTimeMillis();
       List<Entry> entries = list();
       long used = entries.stream().mapToLong(Entry::bytes).sum();
@@ -184,7 +222,9 @@ public final class CacheDirectory {
       boolean hasDeleted = false;
       for (Entry entry : entries) {
         if (unwanted.test(entry) || (used > target && entry.usedMillis() < evictBeforeMillis)) {
-          Files.deleteIfExists(directory.resolve(entry.name()));
+          if (Files.deleteIfExists(directory.resolve(entry.name())) && !unwanted.test(entry)) {
+            CacheCounter.EVICTIONS.increment();
+          }
           used -= entry.bytes();
           hasDeleted = true;
         } else {
@@ -192,10 +232,11 @@ public final class CacheDirectory {
         }
       }
       Usage before = usage();
+      if (before == null) {
+        DebugLog.event("the totals of the read cache were missing or damaged");
+      }
       long deletions = before == null || hasDeleted ? System.nanoTime() : before.deletions();
       new Usage(used, oldestUse, now, deletions).write(usageFile);
-    } catch (IOException e) {
-      return; // the directory is gone or read-only
     }
   }
 
@@ -257,6 +298,12 @@ public final class CacheDirectory {
 
   private static long onDisk(long fileBytes) {
     return Math.ceilDiv(fileBytes, DISK_BLOCK_BYTES) * DISK_BLOCK_BYTES;
+  }
+
+  void requireWritableTotals() throws IOException {
+    if (status(usageFile) != null) {
+      openOrCreate(usageFile).close();
+    }
   }
 
   @Nullable Usage usage() {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -38,10 +39,29 @@ public final class CacheLimit {
 
   /** A size in bytes, {@link #AUTOMATIC} or {@link #OFF}. An unreadable setting is automatic. */
   long setting() {
+    try {
+      return read();
+    } catch (IOException e) {
+      CacheErrors.ignore(e);
+    } catch (NumberFormatException e) {
+      CacheErrors.report(invalid());
+    }
+    return AUTOMATIC;
+  }
+
+  CacheProblem invalid() {
+    return new CacheProblem(
+        CacheProblem.Kind.MISCONFIGURED,
+        store.resolve(FILE) + " is invalid, so the read cache has its default size",
+        "delete that file, and set read-cache.size again");
+  }
+
+  /** Throws {@link NumberFormatException} if the setting is invalid. */
+  long read() throws IOException {
     try (InputStream file = Files.newInputStream(store.resolve(FILE))) {
       String text = new String(file.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII);
       return Math.max(OFF, Long.parseLong(text.strip()));
-    } catch (IOException | NumberFormatException e) {
+    } catch (NoSuchFileException e) {
       return AUTOMATIC;
     }
   }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Excludes other threads and processes from changing the {@link Usage} of a cache. */
 final class CacheLock implements AutoCloseable {
+  static final String FILE = "lock";
+
   private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
   /** A file lock belongs to the process, and closing any descriptor of its file releases it. */
@@ -21,21 +23,17 @@ final class CacheLock implements AutoCloseable {
     this.file = file;
   }
 
-  /** Returns null on failure, or after the timeout: a stopped process must not block others. */
-  static @Nullable CacheLock take(Path directory, long timeoutNanos) {
+  /** Returns null after the timeout: a stopped process must not block others. */
+  static @Nullable CacheLock take(Path directory, long timeoutNanos) throws IOException {
     long deadline = System.nanoTime() + timeoutNanos;
-    try {
-      do {
-        CacheLock lock = PROCESS.tryAcquire() ? tryLock(directory.resolve("lock")) : null;
-        if (lock != null) {
-          return lock;
-        }
-        LockSupport.parkNanos(POLL_NANOS);
-      } while (deadline - System.nanoTime() > 0);
-      return null;
-    } catch (IOException e) {
-      return null;
-    }
+    do {
+      CacheLock lock = PROCESS.tryAcquire() ? tryLock(directory.resolve(FILE)) : null;
+      if (lock != null) {
+        return lock;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    } while (deadline - System.nanoTime() > 0);
+    return null;
   }
 
   /** Releases {@link #PROCESS} unless it succeeds. */

@@ -3,9 +3,12 @@ package io.intarsia.store.cache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /** The open file of one cached frame: its blocks, each followed by a tag. Thread-safe. */
@@ -112,14 +115,22 @@ final class FrameFile {
   boolean recordUse() {
     boolean wasUsed = isUsed;
     isUsed = false;
-    return wasUsed && path.toFile().setLastModified(System.currentTimeMillis());
+    try {
+      if (wasUsed) {
+        Files.setLastModifiedTime(path, FileTime.from(Instant.now()));
+      }
+      return wasUsed;
+    } catch (IOException e) {
+      CacheErrors.ignore(e);
+      return false;
+    }
   }
 
   void close() {
     try {
       file.close();
     } catch (IOException e) {
-      return; // nothing was written
+      CacheErrors.ignore(e); // nothing was written
     }
   }
 }

@@ -6,7 +6,6 @@ import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the read cache of one open store. Any failure is a miss. Thread-safe.
+ * Reads and writes the read cache of one open store. Any failure is a miss, and goes to {@link
+ * CacheErrors}. Thread-safe.
  *
  * <p>A writer claims a frame by creating its file under a temporary name, so that other threads and
  * processes need not decompress it too.
@@ -82,6 +82,7 @@ public final class FrameFiles {
       }
       return read(frame, open(frame), from, into);
     } catch (IOException e) {
+      directory.health().report(e);
       return false;
     }
   }
@@ -108,15 +109,19 @@ public final class FrameFiles {
     boolean isDamaged;
     try {
       if (file.read(from, into)) {
+        CacheCounter.HITS.increment();
         return true;
       }
       isDamaged = true;
+      CacheErrors.report(CacheProblem.damaged(file.path()));
     } catch (IOException e) {
-      isDamaged = !(e instanceof ClosedChannelException);
+      isDamaged = !CacheErrors.isRace(e);
+      directory.health().report(e);
     }
     open.close(frame, file);
     if (isDamaged && isWritable) {
       delete(file.path());
+      directory.health().recordDamage(file.path());
     }
     return false;
   }
@@ -139,6 +144,7 @@ public final class FrameFiles {
       KernelReadAhead.start(open(frame).path());
       return true;
     } catch (IOException e) {
+      directory.health().report(e);
       return false;
     }
   }
@@ -150,7 +156,13 @@ public final class FrameFiles {
 
   /** Returns null if there is no room for the frame, or another writer has claimed it. */
   public @Nullable Claim claim(FrameId frame, Reason reason) {
-    if (!isWritable || !directory.isOnHost()) {
+    if (!directory.isOnHost()) {
+      return null;
+    }
+    if (!isWritable) {
+      if (reason == Reason.REQUESTED) {
+        directory.health().reportObstacle();
+      }
       return null;
     }
     try {
@@ -167,6 +179,7 @@ public final class FrameFiles {
           ? new Claim(file, codec, frame.plainLength())
           : null;
     } catch (IOException e) {
+      directory.health().report(e);
       return null;
     }
   }
@@ -204,7 +217,7 @@ public final class FrameFiles {
   }
 
   /** The right to write a frame. Closing it without {@link #write} gives it up. */
-  public static final class Claim implements AutoCloseable {
+  public final class Claim implements AutoCloseable {
     private final Path file;
     private final BlockCodec codec;
     private final int plainLength;
@@ -225,6 +238,7 @@ public final class FrameFiles {
         Files.move(unfinished(file), file, StandardCopyOption.ATOMIC_MOVE);
         isWritten = true;
       } catch (IOException e) {
+        directory.health().report(e);
         return false;
       }
       return true;
@@ -237,7 +251,7 @@ public final class FrameFiles {
           delete(unfinished(file));
         }
       } catch (IOException e) {
-        return; // its bytes are not needed
+        CacheErrors.ignore(e); // its bytes are not needed
       }
     }
   }
@@ -247,11 +261,11 @@ public final class FrameFiles {
   }
 
   /** The total stays too high until the files are next counted. */
-  private static void delete(Path file) {
+  private void delete(Path file) {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      return; // it remains a miss
+      directory.health().report(e);
     }
   }
 

@@ -11,6 +11,15 @@ final class Housekeeping {
   private Housekeeping() {}
 
   static void schedule(Runnable work, long delayMillis) {
-    var _ = THREAD.schedule(work, delayMillis, TimeUnit.MILLISECONDS);
+    var _ = THREAD.schedule(() -> run(work), delayMillis, TimeUnit.MILLISECONDS);
+  }
+
+  /** The executor would keep a failure in a future that nobody reads. */
+  private static void run(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException | Error e) {
+      CacheErrors.ignore(e);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.store.cache;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.FrameId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ final class OpenFrames {
       Matcher line = Pattern.compile("Max open files +(\\d{1,18})").matcher(limits);
       return line.find() ? Math.clamp(Long.parseLong(line.group(1)) / 8, 16, 16_384) : 128;
     } catch (IOException e) {
+      DebugLog.ignored("cannot read the limit on open files", e);
       return 128;
     }
   }

@@ -2,6 +2,7 @@ package io.intarsia.store.read;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.store.FrameId;
+import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.FrameFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -200,6 +201,7 @@ public final class FrameCache {
     if (files == null) {
       return null;
     }
+    CacheCounter.MISSES.increment();
     FrameFiles.Reason reason = admission.miss(frame, isAhead, files.directory().limitBytes());
     return reason == null ? null : files.claim(frame, reason);
   }

@@ -1,5 +1,6 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
@@ -73,7 +74,7 @@ final class FramePrefetch {
               request(ofPack);
               start(basesOf(ofPack));
             } catch (IOException | UncheckedIOException e) {
-              return; // the reader meets the same error
+              DebugLog.ignored("cannot prefetch a frame", e); // the reader meets the same error
             }
           });
     }

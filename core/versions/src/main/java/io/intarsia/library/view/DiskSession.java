@@ -253,7 +253,7 @@ public final class DiskSession {
         current.pruneReadCache();
       }
     } catch (IOException e) {
-      return; // the next session tries again
+      DebugLog.ignored("cannot prune the read cache", e); // the next session tries again
     }
   }
 

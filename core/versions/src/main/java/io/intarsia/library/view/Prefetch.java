@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class Prefetch {
 
   void run() throws IOException {
     if (!fits()) {
+      DebugLog.event("no prefetch: the disk is remote, or does not fit in the read cache");
       return;
     }
     Runnable end = use.addVm(true);
@@ -50,6 +52,9 @@ public final class Prefetch {
           at < map.diskSize() && isWanted();
           at = map.nextStoredSegment(at + BlockMap.SEGMENT_BYTES)) {
         map.visitChunks(at, at + 1, (_, chunk, _, _) -> fetch(chunk));
+      }
+      if (refusals >= MAX_REFUSALS_IN_A_ROW) {
+        DebugLog.event("the prefetch has stopped: the read cache accepts no more frames");
       }
     } finally {
       end.run();

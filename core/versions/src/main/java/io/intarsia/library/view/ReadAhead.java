@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.WorkerPool;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
@@ -123,7 +124,7 @@ final class ReadAhead implements AutoCloseable {
     try {
       loader.load(from, to);
     } catch (IOException e) {
-      return; // a read of this range will report the error
+      DebugLog.ignored("cannot read ahead", e); // a read of this range will report the error
     } finally {
       loading.unlockRead(stamp);
     }
