@@ -141,9 +141,17 @@ class BackupPagesTest {
     try (PageVisitor root = new PageVisitor(library, ROOT)) {
       record("02", NightlyRun.State.FAILED, Outcome.FAILED);
       assertThat(root.text("/")).contains("sudo intarsia nightly 'my web'");
-      recordRunning(NightlyRun.JOB_SETTING, "/etc/my job.toml");
+      recordRunning(NightlyRun.JOB_SETTING, "/etc/intarsia/my job.toml");
       assertThat(root.text("/backups/web"))
-          .contains("sudo intarsia nightly --config '/etc/my job.toml' 'my web'");
+          .contains("sudo intarsia nightly --config '/etc/intarsia/my job.toml' 'my web'");
+      for (String file :
+          List.of("/tmp/x.toml", "/etc/intarsia/../../tmp/x.toml", "/etc/intarsia/backup.key")) {
+        library.backups().forget(library.backups().latestRuns().getFirst().qualifiedJob());
+        recordRunning(NightlyRun.JOB_SETTING, file);
+        assertThat(root.text("/"))
+            .contains("--config /path/to/settings.toml")
+            .doesNotContain("--config " + file);
+      }
     }
   }
 

@@ -9,9 +9,12 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.cli.command.SimulatedHost;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
 import io.intarsia.library.backup.NightlyRun.State;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.JobLock;
 import io.intarsia.nightly.JobOutput;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -144,6 +148,58 @@ class NightlyJobTest {
     assertThat(versions("db")).containsExactly(2);
     assertThat(versions("web")).containsExactly(1, 2);
     assertThat(Run.json(home, "backups", "--runs")).hasToString(runs);
+  }
+
+  @Test
+  void showsTheProgressOfNamedVmsInTheWebUi() throws Exception {
+    runJob("");
+    try (Library library = Libraries.open(store());
+        PageVisitor root = new PageVisitor(library, new Principal("root.test"));
+        PageVisitor anna = new PageVisitor(library, new Principal("anna.test", Set.of(), false))) {
+      List<String> showing = new CopyOnWriteArrayList<>();
+      host.interceptor =
+          _ ->
+              assertThatCode(
+                      () -> {
+                        for (String page :
+                            List.of("/", "/backups", "/backups/db", "/backups/web")) {
+                          if (root.page(page).contains("A backup is running on kvm1")) {
+                            showing.add(page);
+                          }
+                        }
+                        assertThat(anna.page("/backups")).doesNotContain("is running");
+                      })
+                  .doesNotThrowAnyException();
+      assertThat(runOnly("", "db").status()).isZero();
+      assertThat(showing).containsExactly("/", "/backups", "/backups/db");
+      assertThat(root.page("/backups")).doesNotContain("is running");
+    }
+  }
+
+  @Test
+  void cancellingANamedVmKeepsItsStateUnlessTheCleanupFails() throws IOException {
+    runJob("");
+    Thread job = Thread.currentThread();
+    host.interceptor =
+        _ -> {
+          job.interrupt();
+          await(new CountDownLatch(1));
+        };
+    assertThat(runOnly("", "db").status()).isOne();
+    Run.good(home, "backups");
+
+    runOnly("post-command = 'false'", "db");
+    assertThat(Run.at(home, "backups").err()).contains("problems: 1 of 2");
+  }
+
+  @Test
+  void aPushDestinationSaysWhereItsBackupsAre() throws IOException {
+    String far = home + "/far";
+    Run.good(home, "--store", far, "init");
+    runJob("push = '" + far + "'");
+    assertThat(Run.at(home, "--store", far, "backups").err())
+        .contains("holds VM backups")
+        .doesNotContain("no VM");
   }
 
   @Test

@@ -107,6 +107,26 @@ class NightlyPreflightTest {
   }
 
   @Test
+  void recommendsACopyOnlyIfThereIsNone() throws IOException {
+    host.sharedDiskWarning = "shares a disk";
+    Run.good(home, "--store", home + "/far", "init");
+    assertThat(test(true, "")).contains("shares a disk", "push or mirror");
+    assertThat(test(true, "push = '$D/far'"))
+        .contains("shares a disk")
+        .doesNotContain("push or mirror");
+  }
+
+  @Test
+  void keepsMessagesOutOfTheJsonDocument() throws IOException {
+    Map<String, String> environment =
+        settings("connect = 'test:///default'\nverify = false\n[vm.test]\nskip = true")
+            .environment();
+    Run run = Run.in(environment, false, "nightly", "--json", "--config", home + "/nightly.toml");
+    assertThat(run.text()).startsWith("{").hasLineCount(1);
+    assertThat(run.err()).contains("test: skipped");
+  }
+
+  @Test
   void sshTriesNoPasswords() throws IOException {
     Path ssh =
         Files.writeString(

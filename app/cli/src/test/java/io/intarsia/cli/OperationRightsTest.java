@@ -485,6 +485,10 @@ class OperationRightsTest {
         STRANGER,
         "BackupRecords.recordRun(NightlyRun)",
         user -> user.library.backups().recordRun(run));
+    addRule(
+        STRANGER,
+        "BackupRecords.recordProgress(NightlyRun)",
+        user -> user.library.backups().recordProgress(run));
     addRule(STRANGER, "BackupRecords.latestRuns()", user -> user.library.backups().latestRuns());
     addRule(STRANGER, "BackupRecords.mirrors()", user -> user.library.backups().mirrors());
     addRule(
@@ -540,6 +544,7 @@ class OperationRightsTest {
   }
 
   private void addTransferRules() {
+    addRule(STRANGER, "Transfer.probe()", user -> user.library.transfer().probe());
     addListingRule("Transfer.images()", user -> user.library.transfer().images());
     addListingRule(
         "Transfer.known(List)",

@@ -9,10 +9,12 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,7 +89,7 @@ final class BackupsCommand extends LibraryCommand {
     if (runs.get() || !run.isAbsent()) {
       return printRuns(library.backups());
     }
-    return forget.isAbsent() ? list(library.backups()) : forget(library, forget.get());
+    return forget.isAbsent() ? list(library) : forget(library, forget.get());
   }
 
   private int printNext(List<BackupStatus> vms) throws IOException {
@@ -124,7 +126,8 @@ final class BackupsCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int list(BackupRecords backups) throws IOException {
+  private int list(Library library) throws IOException {
+    BackupRecords backups = library.backups();
     Duration limit = maxAge.orElse(BackupStatus.USUAL_MAX_AGE);
     List<BackupStatus> vms = new ArrayList<>(backups.list());
     List<NightlyRun> latest = latestRuns(backups);
@@ -133,7 +136,10 @@ final class BackupsCommand extends LibraryCommand {
     printResult(report::json, report::text);
     long unhealthy = vms.stream().filter(vm -> vm.state(limit) != BackupStatus.State.GOOD).count();
     if (vms.isEmpty()) {
-      program.note("no VM has been backed up to this store; run 'intarsia backup --all'");
+      program.note(
+          hasBackups(library)
+              ? "this store holds VM backups, which 'intarsia list' shows, but not their status; for pushed backups, run this command on the host that sent them"
+              : "no VM has been backed up to this store; run 'intarsia backup --all'");
     } else if (unhealthy > 0) {
       program.note("VMs with backup problems: " + unhealthy + " of " + vms.size());
     }
@@ -159,6 +165,17 @@ final class BackupsCommand extends LibraryCommand {
       program.hint("cannot read the runs of the nightly job: " + e.getMessage());
       return List.of();
     }
+  }
+
+  /** Examines only the first images, because each may cost a request. */
+  private static boolean hasBackups(Library library) throws IOException {
+    for (ImageSummary image : library.list().stream().limit(100).toList()) {
+      if (library.versions(image.name()).stream()
+          .anyMatch(version -> String.valueOf(version.message()).startsWith(BackupRun.MESSAGE))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<MirrorStatus> mirrors(BackupRecords backups) {

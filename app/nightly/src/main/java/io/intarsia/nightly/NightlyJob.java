@@ -60,6 +60,7 @@ public final class NightlyJob {
   private final Notifier notifier;
   private final @Nullable List<String> selection;
   private volatile boolean isStoreOpen;
+  private volatile boolean isCancelled;
 
   public NightlyJob(NightlySettings settings, NightlyHost host, JobOutput output) {
     this(settings, host, output, null);
@@ -94,6 +95,9 @@ public final class NightlyJob {
         recorder.add("job").fail(stop);
       }
       recorder.end(stop == null ? State.SUCCEEDED : State.STOPPED);
+      if (isPartial() && isStoreOpen) {
+        recorder.recordProgress(store);
+      }
       recordEnd(store, warnings);
       if (settings.general().afterJob() == null) {
         return finish(warnings, store);
@@ -146,6 +150,7 @@ public final class NightlyJob {
       try {
         steps.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
+        isCancelled = true;
         stop = "stopped by a signal";
       } catch (TimeoutException e) {
         stop = "timed out: the job's time limit is " + Durations.brief(limit);
@@ -205,11 +210,11 @@ public final class NightlyJob {
                 });
     check.run(this::reportSettings);
     if (isPartial()) {
-      new VmSteps(vms, settings, host, store, recorder).run();
+      new VmSteps(vms, settings, host, store, recorder, () -> isCancelled).run();
     } else if (isStoreOpen) {
       List<Vm> included = vms.stream().filter(vm -> !settings.of(vm).skip()).toList();
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
-      VmSteps backups = new VmSteps(included, settings, host, store, recorder);
+      VmSteps backups = new VmSteps(included, settings, host, store, recorder, () -> false);
       Duration limit = settings.general().timeout();
       EarlyCopies early = new EarlyCopies(storeSteps.copies(isPrepared), limit, recorder);
       planned.add(() -> early.during(backups::run));

@@ -1,15 +1,14 @@
 package io.intarsia.nightly;
 
-import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.nightly.Checklist.Status;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.remote.client.StoreProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ public final class Preflight {
     reportSettings();
     String sharedDisk = hasStore ? host.sharedDisk(vms) : null;
     if (sharedDisk != null) {
-      checks.add("disk", Status.WARNING, sharedDisk, SharedDisk.REMEDY);
+      checks.add("disk", Status.WARNING, sharedDisk, SettingsCheck.sharedDiskRemedy(settings));
     }
     if (hasStore) {
       destinations.run(isStoreNew);
@@ -94,11 +93,11 @@ public final class Preflight {
       }
       expected.check();
       store.call(library -> {
-        PushVersion.requireWritable(library.transfer());
+        StoreProbe.run(library.transfer(), step::note);
         return true;
       });
     }
-    if (!settings.store().isRemote()) {
+    if (isStoreNew) {
       store.bounded(() -> {
         checkSpace(step, settings.store().path());
         return true;

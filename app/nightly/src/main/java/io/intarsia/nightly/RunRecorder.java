@@ -37,7 +37,7 @@ final class RunRecorder {
   private volatile boolean hasFailed;
 
   /**
-   * @param isPartial such a run is never recorded, because it would replace the whole job's result
+   * @param isPartial such a run records only its progress, so that the whole job's result stands
    */
   RunRecorder(NightlySettings settings, NightlyHost host, JobOutput output, boolean isPartial) {
     this.isPartial = isPartial;
@@ -113,6 +113,17 @@ final class RunRecorder {
     hasFailed = false;
   }
 
+  void recordProgress(StoreConnection store) {
+    try {
+      store.call(library -> {
+        library.backups().recordProgress(snapshot());
+        return true;
+      });
+    } catch (IOException e) {
+      // Only the web UI misses it, and older servers do not accept it.
+    }
+  }
+
   /** Whether the store has a record of this run. */
   boolean wasRecorded() {
     return wasRecorded;
@@ -127,6 +138,10 @@ final class RunRecorder {
 
   /** The backups continue even if the store is full, or its server is of an older release. */
   void beat(StoreConnection store) {
+    if (isPartial) {
+      recordProgress(store);
+      return;
+    }
     try {
       record(store);
     } catch (InterruptedIOException e) {

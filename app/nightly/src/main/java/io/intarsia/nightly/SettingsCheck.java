@@ -3,6 +3,7 @@ package io.intarsia.nightly;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.nightly.settings.JobSettings;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -55,8 +56,15 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
   void warnOfSharedDisk(List<Vm> vms, Consumer<String> warnings) {
     String warning = store.hasTimedOut() ? null : host.sharedDisk(vms);
     if (warning != null) {
-      warnings.accept(warning + "; " + SharedDisk.REMEDY);
+      warnings.accept(warning + "; " + sharedDiskRemedy(settings));
     }
+  }
+
+  static String sharedDiskRemedy(NightlySettings settings) {
+    JobSettings job = settings.general();
+    return job.push().destinations().isEmpty() && job.mirror().destinations().isEmpty()
+        ? SharedDisk.REMEDY
+        : "move the store to another disk, unless one of its copies is already on one";
   }
 
   private List<Vm> withVmsOfOtherHosts(List<Vm> own) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Backs up the VMs, with one worker for each of {@code jobs}. The job runs the hooks and records
@@ -34,17 +35,27 @@ final class VmSteps {
   private final NightlyHost host;
   private final StoreConnection store;
   private final RunRecorder recorder;
+  private final BooleanSupplier isCancelled;
   private final Map<Vm, Step> steps = new LinkedHashMap<>();
   private final List<Vm> active = new ArrayList<>();
   private final AtomicBoolean hasFoundDamage = new AtomicBoolean();
 
-  /** Plans a step for each VM. */
+  /** A cancelled attempt has stored nothing, and leaves the VM's status unchanged. */
+  private record Attempt(BackupOutcome outcome, boolean isCancelled) {}
+
+  /**
+   * Plans a step for each VM.
+   *
+   * @param isCancelled whether the user has cancelled backups that were not scheduled
+   */
   VmSteps(
       List<Vm> vms,
       NightlySettings settings,
       NightlyHost host,
       StoreConnection store,
-      RunRecorder recorder) {
+      RunRecorder recorder,
+      BooleanSupplier isCancelled) {
+    this.isCancelled = isCancelled;
     this.settings = settings;
     this.host = host;
     this.store = store;
@@ -126,8 +137,11 @@ final class VmSteps {
   private void backUp(BackupWorker worker, Vm vm, Step step) {
     recorder.update(store);
     long start = System.nanoTime();
-    BackupOutcome outcome = withHooks(worker, vm, step);
-    outcome = recorded(outcome, (System.nanoTime() - start) / 1_000_000, step);
+    Attempt attempt = withHooks(worker, vm, step);
+    BackupOutcome outcome = attempt.outcome();
+    if (!attempt.isCancelled()) {
+      outcome = recorded(outcome, (System.nanoTime() - start) / 1_000_000, step);
+    }
     switch (outcome.kind()) {
       case BACKED_UP -> {}
       case SKIPPED, GONE -> step.skip(outcome.whySkipped());
@@ -138,12 +152,12 @@ final class VmSteps {
     }
   }
 
-  private BackupOutcome withHooks(BackupWorker worker, Vm vm, Step step) {
+  private Attempt withHooks(BackupWorker worker, Vm vm, Step step) {
     BackupHooks hooks = hooks(settings, vm, step);
     if (!(hooks.pre() + hooks.post()).isEmpty() && isGone(vm)) {
       BackupOutcome gone = BackupOutcome.gone(vm, host.name(), "");
       step.out(MessageLine.safe(vm.name() + ": " + gone.whySkipped()));
-      return gone;
+      return new Attempt(gone, false);
     }
     BackupOutcome outcome;
     try {
@@ -154,11 +168,13 @@ final class VmSteps {
     } catch (IOException e) {
       outcome = BackupOutcome.failed(vm, host.name(), message(e));
     }
+    boolean wasCancelled =
+        isCancelled.getAsBoolean() && outcome.result() == null && !outcome.foundDamage();
     try {
       hooks.after(vm, outcome.kind());
-      return outcome;
+      return new Attempt(outcome, wasCancelled);
     } catch (IOException e) {
-      return outcome.withError(message(e));
+      return new Attempt(outcome.withError(message(e)), false);
     }
   }
 

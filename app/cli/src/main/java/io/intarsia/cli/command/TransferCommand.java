@@ -37,6 +37,7 @@ import io.intarsia.library.transfer.Transfer;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.client.Retries;
 import io.intarsia.remote.client.ServerAddress;
+import io.intarsia.remote.client.StoreProbe;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.ssh.SshAddress;
 import io.intarsia.remote.user.MirroredAccounts;
@@ -205,6 +206,7 @@ final class TransferCommand extends LibraryCommand {
                 done);
         if (probe.get()) {
           copy.probe();
+          StoreProbe.run(other.transfer(), program::note);
           if (SshAddress.parse(store) != null && !retention.get().equals(Retention.NOTHING)) {
             requireFullAccess(other);
           }

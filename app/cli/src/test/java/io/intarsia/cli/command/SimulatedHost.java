@@ -79,6 +79,7 @@ public final class SimulatedHost implements VmHost {
   /** The output of the latest job. */
   public final List<String> log = new CopyOnWriteArrayList<>();
 
+  public volatile @Nullable String sharedDiskWarning;
   public volatile Interceptor interceptor = _ -> {};
 
   private final String name;
@@ -128,6 +129,11 @@ public final class SimulatedHost implements VmHost {
       @Override
       public List<String> diskTargets(Vm vm) {
         return List.of("vda");
+      }
+
+      @Override
+      public @Nullable String sharedDisk(List<Vm> vms) {
+        return sharedDiskWarning;
       }
 
       @Override

@@ -84,7 +84,10 @@ record ResponseHead(int status, Map<String, String> headers) {
               + Protocol.VERSION
               + ": upgrade whichever is older");
     }
-    if (protocol != null || headers.getOrDefault("content-type", "").contains("json")) {
+    String type = headers.getOrDefault("content-type", "");
+    boolean isUnknownOperation =
+        status == HttpURLConnection.HTTP_NOT_FOUND && type.contains("html");
+    if ((protocol != null && !isUnknownOperation) || type.contains("json")) {
       return;
     }
     String location = headers.get("location");

@@ -138,6 +138,7 @@ public final class Dispatch {
       case TRANSFER_IMAGES -> result = transfer().images();
       case TRANSFER_KNOWN -> result = transfer().known(arg());
       case TRANSFER_MISSING -> result = transfer().missing(arg(), arg());
+      case TRANSFER_PROBE -> result = transfer().probe();
       case TRANSFER_PUT -> transfer().put(arg(), arg());
       case TRANSFER_FINISH -> result = transfer().finish(arg(), arg(), arg(), arg());
       case TRANSFER_ADOPT -> result = transfer().adopt(arg(), booleanArg());
@@ -153,6 +154,7 @@ public final class Dispatch {
       case BACKUP_FORGET -> backups().forget(arg());
       case BACKUP_STORE_ENCRYPTED -> result = backups().isEncrypted();
       case NIGHTLY_RECORD -> backups().recordRun(arg());
+      case NIGHTLY_PROGRESS -> backups().recordProgress(arg());
       case NIGHTLY_LATEST -> result = backups().latestRuns();
       case NIGHTLY_RUNS -> result = backups().runsOn(arg());
       case BACKUP_MIRRORS -> result = backups().mirrors();

@@ -120,7 +120,10 @@ public final class AlertRules {
     if (job == null) {
       return "intarsia backup " + name;
     }
-    String config = job.isDefaultJob() ? "" : "--config " + ShellQuoting.of(job.job()) + " ";
+    // Any sender can record a job, and root would run the hooks in the file that it names.
+    String file =
+        job.job().matches("/etc/intarsia/[\\w .-]+\\.toml") ? job.job() : "/path/to/settings.toml";
+    String config = job.isDefaultJob() ? "" : "--config " + ShellQuoting.of(file) + " ";
     return "intarsia nightly " + config + name;
   }
 

@@ -27,7 +27,7 @@ final class BackupsPage {
     var values = new HashMap<String, Object>(Map.of("vms", shown, "nights", nights));
     values.put("nightly", nightly);
     values.put("mirrors", visit.library().backups().mirrors());
-    values.put("running", RunProgress.watch(visit, nightly));
+    values.put("running", RunProgress.watch(visit, nightly, RunProgress.partialRuns(visit)));
     visit.show("Backups", "backups.jte", values);
   }
 }

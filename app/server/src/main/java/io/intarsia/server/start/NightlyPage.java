@@ -28,7 +28,7 @@ final class NightlyPage {
       List<NightlyRun> runs = records.runsOn(host);
       for (NightlyRun run : runs) {
         if (run.id().equals(id)) {
-          RunProgress.watch(visit, List.of(run));
+          RunProgress.watch(visit, List.of(run), List.of());
           String title = "Nightly job on " + Shown.name(host);
           visit.show(title, "nightly-run.jte", Map.of("run", run, "runs", runs));
           return;

@@ -47,7 +47,8 @@ final class StartPage {
         new HashMap<>(Map.of("checkup", checkup, "groups", groups, "failures", failures));
     values.put("mayNotify", NotificationsPage.isFor(visit.user()));
     try {
-      values.put("running", RunProgress.watch(visit, visit.library().backups().latestRuns()));
+      var nightly = visit.library().backups().latestRuns();
+      values.put("running", RunProgress.watch(visit, nightly, RunProgress.partialRuns(visit)));
       values.put("dashboard", Dashboard.await(visit, checkup));
     } catch (IOException e) {
       values.put("problem", Failure.of(e).message()); // the alerts matter most in a damaged store

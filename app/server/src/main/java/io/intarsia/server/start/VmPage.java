@@ -54,7 +54,11 @@ final class VmPage {
     var nightly = visit.library().backups().latestRuns();
     values.put("nightly", nightly);
     var onItsHost = nightly.stream().filter(run -> run.isOnHostOf(vm)).toList();
-    values.put("running", RunProgress.watch(visit, onItsHost));
+    var partial =
+        RunProgress.partialRuns(visit).stream()
+            .filter(run -> run.stepOf(vm.uuid()) != null)
+            .toList();
+    values.put("running", RunProgress.watch(visit, onItsHost, partial));
     values.put("mayProtect", !versions.isEmpty() && mayProtect(visit, vm.image()));
     values.put("boot", ((StoredBackups) visit.library().backups()).bootOutput(vm));
     visit.show(Shown.name(vm.vm()), "backup-vm.jte", values);

@@ -51,6 +51,12 @@ public interface BackupRecords {
   default void recordRun(NightlyRun run) throws IOException {}
 
   /**
+   * Records the progress of {@code nightly VM} for the web UI, or clears it if the run has ended.
+   * This does not count as a run of the job. Requires permission to add versions.
+   */
+  default void recordProgress(NightlyRun run) throws IOException {}
+
+  /**
    * The latest run of each job, sorted by host and then newest first, with empty logs.
    * Administrators see all runs, and other users their own.
    */

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 record NightlyFiles(Workspace workspace) {
   private static final String LATEST = "nightly-latest/";
   private static final String EARLIER = "nightly-earlier/";
+  private static final String PARTIAL = "nightly-partial/";
   private static final EntryList<NightlyRun> LIST =
       new EntryList<>("nightly runs", StoredRun::write, StoredRun::read);
   private static final int MAX_EARLIER_RUNS = 34;
@@ -35,26 +36,46 @@ record NightlyFiles(Workspace workspace) {
   private static final int MAX_LATEST_BYTES = 8 << 20;
   private static final int MAX_HOSTS_PER_USER = 1000;
 
-  void record(NightlyRun run) throws IOException {
+  /** Checks that the run may be recorded, and returns the runs that its file holds. */
+  private List<NightlyRun> prepare(String folder, NightlyRun run) throws IOException {
     workspace.requireWritable();
     workspace.permissions().requireSending();
     if (StoredRun.bytes(run) > MAX_FILE_BYTES) {
       throw new LibraryException("the record of the run is larger than 2 MiB");
     }
-    String key = ownPrefix() + hash(run.host());
-    List<NightlyRun> latest = read(LATEST + key);
-    NightlyRun before = latest.isEmpty() ? null : latest.getFirst();
-    if (before == null && names(LATEST + ownPrefix()).size() >= MAX_HOSTS_PER_USER) {
+    List<NightlyRun> runs = read(folder + key(run));
+    if (runs.isEmpty() && names(folder, ownPrefix()).size() >= MAX_HOSTS_PER_USER) {
       throw new LibraryException(
           "you have recorded runs on " + MAX_HOSTS_PER_USER + " hosts, which is the limit");
     }
+    return runs;
+  }
+
+  private String key(NightlyRun run) {
+    return ownPrefix() + hash(run.host());
+  }
+
+  private NightlyRun dated(NightlyRun run, List<NightlyRun> recorded) throws IOException {
+    Instant now = workspace.now().truncatedTo(ChronoUnit.SECONDS);
+    Instant started =
+        recorded.stream().filter(run::isSameRun).map(NightlyRun::started).findFirst().orElse(now);
+    return run.at(started, now);
+  }
+
+  void recordPartial(NightlyRun run) throws IOException {
+    NightlyRun dated = dated(run.withoutLogs(), prepare(PARTIAL, run));
+    List<NightlyRun> kept = run.state() == NightlyRun.State.RUNNING ? List.of(dated) : List.of();
+    ServiceFiles.changeOrBeginAnew(workspace, PARTIAL + key(run), _ -> LIST.encode(kept));
+  }
+
+  void record(NightlyRun run) throws IOException {
+    String key = key(run);
+    List<NightlyRun> latest = prepare(LATEST, run);
+    NightlyRun before = latest.isEmpty() ? null : latest.getFirst();
     if (before != null && !run.isSameRun(before)) {
       archive(EARLIER + key, before.killed());
     }
-    Instant now = workspace.now().truncatedTo(ChronoUnit.SECONDS);
-    Instant started =
-        latest.stream().filter(run::isSameRun).map(NightlyRun::started).findFirst().orElse(now);
-    List<NightlyRun> kept = new ArrayList<>(List.of(run.at(started, now)));
+    List<NightlyRun> kept = new ArrayList<>(List.of(dated(run, latest)));
     long bytes = StoredRun.bytes(run);
     for (NightlyRun other : latest) {
       if (!run.supersedes(other)) {
@@ -75,7 +96,7 @@ record NightlyFiles(Workspace workspace) {
    */
   boolean forget(String job) throws IOException {
     boolean isFound = false;
-    for (String name : visible()) {
+    for (String name : visible(LATEST)) {
       List<NightlyRun> runs = new ArrayList<>(read(name));
       if (runs.removeIf(run -> run.qualifiedJob().equals(job))) {
         workspace.permissions().requireSending();
@@ -90,7 +111,7 @@ record NightlyFiles(Workspace workspace) {
   }
 
   void changeLatest(UnaryOperator<NightlyRun> change) throws IOException {
-    for (String name : visible()) {
+    for (String name : visible(LATEST)) {
       List<NightlyRun> before = read(name);
       List<NightlyRun> after = before.stream().map(change).toList();
       if (!after.equals(before)) {
@@ -113,9 +134,17 @@ record NightlyFiles(Workspace workspace) {
 
   /** The latest run of each job that the user may see, without logs. */
   List<NightlyRun> latest() throws IOException {
+    return runsIn(LATEST);
+  }
+
+  List<NightlyRun> partial() throws IOException {
+    return runsIn(PARTIAL);
+  }
+
+  private List<NightlyRun> runsIn(String folder) throws IOException {
     List<NightlyRun> runs = new ArrayList<>();
     Instant now = workspace.now();
-    for (String name : visible()) {
+    for (String name : visible(folder)) {
       read(name).forEach(run -> runs.add(run.withoutLogs().checkedAt(now)));
     }
     runs.sort(
@@ -127,7 +156,7 @@ record NightlyFiles(Workspace workspace) {
   /** A host's runs, newest first. */
   List<NightlyRun> history(String host) throws IOException {
     List<NightlyRun> runs = new ArrayList<>();
-    for (String name : visible()) {
+    for (String name : visible(LATEST)) {
       List<NightlyRun> latest = name.endsWith(hash(host)) ? read(name) : List.of();
       if (!latest.isEmpty()) {
         List<NightlyRun> all = new ArrayList<>();
@@ -142,17 +171,17 @@ record NightlyFiles(Workspace workspace) {
   }
 
   /** A run names VMs and shows their logs, so a token for some images sees none. */
-  private List<String> visible() throws IOException {
+  private List<String> visible(String folder) throws IOException {
     ImagePermissions permissions = workspace.permissions();
     if (!permissions.principal().atMost().images().isEmpty()) {
       return List.of();
     }
-    return names(LATEST + (permissions.seesAll() ? "" : ownPrefix()));
+    return names(folder, permissions.seesAll() ? "" : ownPrefix());
   }
 
-  private List<String> names(String prefix) throws IOException {
-    return ServiceFiles.list(workspace, LATEST).stream()
-        .filter(name -> name.startsWith(prefix))
+  private List<String> names(String folder, String prefix) throws IOException {
+    return ServiceFiles.list(workspace, folder).stream()
+        .filter(name -> name.startsWith(folder + prefix))
         .toList();
   }
 

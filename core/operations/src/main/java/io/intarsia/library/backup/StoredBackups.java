@@ -135,6 +135,16 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   }
 
   @Override
+  public void recordProgress(NightlyRun run) throws IOException {
+    workspaces.run(workspace -> new NightlyFiles(workspace).recordPartial(run));
+  }
+
+  /** The runs of {@link #recordProgress} that have not ended, or were killed. */
+  public List<NightlyRun> partialRuns() throws IOException {
+    return workspaces.call(workspace -> new NightlyFiles(workspace).partial());
+  }
+
+  @Override
   public List<NightlyRun> latestRuns() throws IOException {
     return workspaces.call(workspace -> new NightlyFiles(workspace).latest());
   }

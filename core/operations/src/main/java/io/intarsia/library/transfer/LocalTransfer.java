@@ -178,6 +178,17 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
+  public boolean probe() throws IOException {
+    workspaces.permissions().requireSending();
+    return workspaces.call(workspace -> {
+      workspace.requireWritable();
+      workspace.store().requireWritable(); // also needs the key
+      boolean isCluster = workspace.location().host() != null;
+      return isCluster || new DirectoryProbe(workspace.directory()).run();
+    });
+  }
+
+  @Override
   public void put(List<String> common, InputStream parcels) throws IOException {
     workspaces.permissions().requireSending();
     workspaces.run(workspace -> {

@@ -200,9 +200,4 @@ public final class PushVersion {
     }
     return missing;
   }
-
-  /** Fails unless the receiver accepts data from this user. It sends only the end marker. */
-  public static void requireWritable(Transfer receiver) throws IOException {
-    receiver.put(List.of(), new ByteArrayInputStream(new byte[] {0}));
-  }
 }

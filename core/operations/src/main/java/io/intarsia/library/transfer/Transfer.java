@@ -72,6 +72,16 @@ public interface Transfer {
   // The receiver
 
   /**
+   * Checks that the user may send data, and that the store is writable and not full. It stores
+   * nothing.
+   *
+   * @return false if less than 1 GiB is known to be free
+   */
+  default boolean probe() throws IOException {
+    throw new LibraryException("this store cannot be tested");
+  }
+
+  /**
    * Returns those of the given versions that are here, readable and not known to be damaged, in
    * order.
    */

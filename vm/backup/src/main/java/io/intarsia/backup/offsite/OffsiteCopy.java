@@ -121,10 +121,13 @@ public final class OffsiteCopy {
     return hasFoundDamage ? Result.DAMAGE_FOUND : complete ? Result.DONE : Result.FAILED;
   }
 
-  /** Fails unless the destination accepts data for these VMs. It sends and records nothing. */
+  /**
+   * Fails unless the destination is another store whose images match these VMs. It sends and
+   * records nothing.
+   */
   public void probe() throws IOException {
     requireAnotherStore();
-    PushVersion.requireWritable(to.transfer());
+
     for (BackupStatus vm : from.backups().list()) {
       GoodBackup good = vm.lastGood();
       if (good != null) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedDisk {
   public static final String REMEDY =
-      "move the store to another disk, or keep a copy elsewhere with push or mirror";
+      "move the store to another disk, or make sure that push or mirror keeps a copy elsewhere";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -1,0 +1,33 @@
+package io.intarsia.remote.client;
+
+import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.transfer.Transfer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Checks that a store of any release accepts data from this user, without storing any. */
+public final class StoreProbe {
+  private StoreProbe() {}
+
+  public static void run(Transfer receiver, Consumer<String> warnings) throws IOException {
+    try {
+      if (!receiver.probe()) {
+        warnings.accept("it has less than 1 GiB free");
+      }
+    } catch (UnknownOperationException e) {
+      requirePermission(receiver);
+      warnings.accept("it may be full: the release of Intarsia on that host is too old to check");
+    }
+  }
+
+  /** Names an unknown base version, because even an empty transfer could leave a file behind. */
+  private static void requirePermission(Transfer receiver) throws IOException {
+    try {
+      receiver.put(List.of("0".repeat(64)), new ByteArrayInputStream(new byte[] {0}));
+    } catch (NoSuchVersionException expected) {
+      // The server has checked write access before it looks for the version.
+    }
+  }
+}
