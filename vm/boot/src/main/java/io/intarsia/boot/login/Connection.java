@@ -28,7 +28,12 @@ record Connection(GuestSetup setup, ControlServer control) {
       } else if (control.isStopRequested()) {
         setup.notes().accept("the session was ended by 'intarsia stop'");
         return status;
-      } else if (!session.awaitEndOfBoot(Deadline.after(request.timeout()))) {
+      }
+      Deadline deadline = Deadline.after(request.timeout());
+      if (!session.awaitEndOfBoot(deadline)) {
+        if (deadline.hasPassed()) {
+          setup.notes().accept("the session ended because the guest did not respond " + deadline);
+        }
         return status;
       } else if (!interactive || !session.pollRunning()) {
         setup.notes().accept("the session ended because the guest powered off or rebooted");

@@ -192,7 +192,7 @@ public final class Run {
         if (plan.obstacle() != null || request.console()) {
           return useConsole(qemu, clones, records, plan.obstacle());
         }
-        Session session = new Session(qemu, Ssh.of(qemu, scratch), hints);
+        Session session = new Session(qemu, Ssh.of(qemu, scratch, request.timeout()), hints);
         records.publish(session.ssh(), scratch);
         noteShareLimits();
         GuestSetup setup =

@@ -21,6 +21,9 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,14 +33,17 @@ public final class RunningVm {
   /** How long {@link #attach} may take to end a command after an interrupt. */
   public static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Duration STATE_TIMEOUT = Duration.ofSeconds(30);
   private static final int PROBE_SECONDS = 30;
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
   private final String name;
   private final Path directory;
   private final Consumer<String> notes;
+  private final Duration stateTimeout;
 
-  private RunningVm(String name, Path directory, Consumer<String> notes) {
+  RunningVm(String name, Path directory, Consumer<String> notes, Duration stateTimeout) {
+    this.stateTimeout = stateTimeout;
     this.name = name;
     this.directory = directory;
     this.notes = notes;
@@ -48,7 +54,7 @@ public final class RunningVm {
       throws IOException {
     Path directory = VmMarker.find(library, name);
     if (directory != null) {
-      return new RunningVm(name, directory, notes);
+      return new RunningVm(name, directory, notes, STATE_TIMEOUT);
     }
     try (LiveImages images = new LiveImages(library)) {
       LiveImage image = images.find(name);
@@ -71,23 +77,23 @@ public final class RunningVm {
       return;
     }
     Path directory = VmMarker.find(library, name);
-    if (directory == null || !new RunningVm(name, directory, notes).sync()) {
+    if (directory == null || !new RunningVm(name, directory, notes, STATE_TIMEOUT).sync()) {
       notes.accept(
           "could not run 'sync' in '" + name + "', so the guest's latest writes may be missing");
     }
   }
 
   private boolean sync() throws IOException {
-    int port;
+    Reply state;
     try {
-      port = request(ControlServer.STATE).port();
+      state = request(ControlServer.STATE);
     } catch (LibraryException e) {
-      return false; // the VM has just ended
+      return false; // the VM has just ended, or does not respond
     }
-    if (port == 0) {
+    if (state.port() == 0) {
       return false;
     }
-    Process sync = new Ssh(directory, port).startSilently("sync", Ssh.CONNECT_SECONDS);
+    Process sync = ssh(state).startSilently("sync", Ssh.CONNECT_SECONDS);
     try {
       return sync.waitFor(SYNC_TIMEOUT) && sync.exitValue() == 0;
     } catch (InterruptedException e) {
@@ -154,6 +160,7 @@ public final class RunningVm {
 
   /** Returns once the VM has ended; {@code force} cuts its power instead of shutting it down. */
   public void stop(boolean force) throws IOException {
+    request(ControlServer.STATE); // a suspended process would stop the VM whenever it is resumed
     String problem = request(force ? ControlServer.POWER_OFF : ControlServer.SHUT_DOWN).problem();
     if (!problem.isEmpty()) {
       throw new LibraryException(problem);
@@ -170,7 +177,7 @@ public final class RunningVm {
     Deadline deadline = Deadline.after(reply.timeout());
     int shellFailures = 0;
     while (reply.port() != 0 && !deadline.hasPassed()) {
-      Ssh ssh = new Ssh(directory, reply.port());
+      Ssh ssh = ssh(reply);
       int status = probe(ssh, deadline);
       reply = request(ControlServer.LOGIN);
       shellFailures = status == Ssh.CONNECTION_LOST ? 0 : shellFailures + 1;
@@ -210,7 +217,48 @@ public final class RunningVm {
     }
   }
 
+  private Ssh ssh(Reply reply) {
+    return new Ssh(directory, reply.port(), reply.timeout());
+  }
+
+  /** The VM's process has its own deadlines, so this waits for as long as that process responds. */
   private Reply request(int request) throws IOException {
+    FutureTask<Reply> reply = new FutureTask<>(() -> exchange(request));
+    Thread.ofPlatform().daemon().name("vm-request").start(reply);
+    try {
+      boolean responds = request != ControlServer.STATE;
+      while (true) {
+        try {
+          return reply.get(stateTimeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+          if (!responds) {
+            throw new LibraryException(
+                "the process that runs '%s' is not responding; find it with 'intarsia live', and resume or kill it"
+                    .formatted(name), e);
+          }
+          responds = responds(); // if it has just ended, its reply is still to be read
+        }
+      }
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException known ? known : new IOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } finally {
+      reply.cancel(true);
+    }
+  }
+
+  private boolean responds() throws IOException {
+    try {
+      request(ControlServer.STATE);
+      return true;
+    } catch (LibraryException e) {
+      return false;
+    }
+  }
+
+  private Reply exchange(int request) throws IOException {
     try (SocketChannel channel =
             SocketChannel.open(
                 UnixDomainSocketAddress.of(directory.resolve(ControlServer.SOCKET)));

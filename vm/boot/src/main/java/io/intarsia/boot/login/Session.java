@@ -134,6 +134,7 @@ final class Session {
             && !process.waitFor(second)) {
           process.destroy();
           process.waitFor(Duration.ofSeconds(10)); // it restores the terminal
+          process.destroyForcibly();
           return Ssh.CONNECTION_LOST;
         }
       }

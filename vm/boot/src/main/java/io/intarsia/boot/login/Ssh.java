@@ -11,6 +11,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Runs ssh with the keys of {@link GuestAccess}. The user's configuration and agent are not used.
  *
  * @param directory the VM's {@link ScratchDirectory}
+ * @param timeout how long a connection outlasts a guest that has stopped responding
  */
-record Ssh(Path directory, int port) {
+record Ssh(Path directory, int port, Duration timeout) {
   static final String DESTINATION = "root@127.0.0.1";
   static final int CONNECTION_LOST = 255;
   static final int CONNECT_SECONDS = 120;
@@ -39,20 +41,21 @@ record Ssh(Path directory, int port) {
       List.of(
           "setpriv", "--pdeathsig", "KILL", "sh", "-c", "trap '' HUP INT TERM; exec \"$@\"", "sh");
   private static final Path FIPS_MODE = Path.of("/proc/sys/crypto/fips_enabled");
+  private static final int KEEPALIVE_SECONDS = 15;
   private static final int MAX_ERROR_BYTES = 64 << 10;
   private static final String ERROR_LOG = "ssh.log";
   private static final Pattern FORWARD =
       Pattern.compile("HOST_FORWARD]\\s+\\d+\\s+127\\.0\\.0\\.1\\s+(\\d+)\\s+\\S+\\s+22\\s");
 
   /** QEMU has chosen the port. Any port that the user forwards to sshd is as good. */
-  static Ssh of(Qemu qemu, ScratchDirectory scratch) throws IOException {
+  static Ssh of(Qemu qemu, ScratchDirectory scratch, Duration timeout) throws IOException {
     Matcher forward =
         FORWARD.matcher(
             qemu.execute("human-monitor-command", "\"command-line\":\"info usernet\"").text());
     if (!forward.find()) {
       throw new LibraryException("QEMU did not report the forwarded SSH port");
     }
-    return new Ssh(scratch.path(), Integer.parseInt(forward.group(1)));
+    return new Ssh(scratch.path(), Integer.parseInt(forward.group(1)), timeout);
   }
 
   /** Starts a command or a shell on this process's standard streams. */
@@ -141,6 +144,7 @@ record Ssh(Path directory, int port) {
 
   /** The options that reach the guest; {@code path} formats a file of the directory. */
   List<String> options(UnaryOperator<String> path) throws IOException {
+    int keepalives = Math.clamp(Math.ceilDiv(timeout.toSeconds(), KEEPALIVE_SECONDS), 1, Integer.MAX_VALUE);
     List<String> options =
         new ArrayList<>(
             List.of(
@@ -153,8 +157,8 @@ record Ssh(Path directory, int port) {
                 "UpdateHostKeys=no",
                 "LogLevel=ERROR",
                 // A guest that has crashed and rebooted resets a connection only when data arrives.
-                "ServerAliveInterval=15",
-                "ServerAliveCountMax=240"));
+                "ServerAliveInterval=" + KEEPALIVE_SECONDS,
+                "ServerAliveCountMax=" + keepalives));
     for (String key : GuestAccess.clientKeys(directory)) {
       options.add("IdentityFile=" + path.apply(key));
     }

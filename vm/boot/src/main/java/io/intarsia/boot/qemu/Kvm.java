@@ -4,13 +4,16 @@ import io.intarsia.boot.machine.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether KVM can run an unmodified guest of the host's architecture. */
 public final class Kvm {
   private static final Path DEVICE = Path.of("/dev/kvm");
 
-  static final Obstacle REFUSED =
+  private static final Obstacle DENIED = new Obstacle("this user cannot open " + DEVICE, "add the user to the group kvm");
+
+  private static final Obstacle REFUSED =
       new Obstacle(
           "QEMU cannot create a VM with KVM",
           "stop other hypervisors, such as VirtualBox or VMware, and check the kernel log");
@@ -36,7 +39,7 @@ public final class Kvm {
     } else if (x86 && (!(isLoaded("kvm_intel") || isLoaded("kvm_amd")) || isLoaded("kvm_pvm"))) {
       return new Obstacle("KVM has no hardware support for x86 guests", enable);
     } else if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-      return new Obstacle("this user cannot open " + DEVICE, "add the user to the group kvm");
+      return DENIED;
     }
     return null;
   }
@@ -51,6 +54,16 @@ public final class Kvm {
       return obstacle;
     }
     return Qemu.startEmptyMachine() ? null : REFUSED;
+  }
+
+  /** Says why a VM has fallen back to emulation, unless this host has no KVM at all. */
+  static void warnOfEmulation(Consumer<String> notes) {
+    Obstacle obstacle = obstacle();
+    if (obstacle == null) {
+      notes.accept(REFUSED.cause() + ", so it uses slow emulation; " + REFUSED.remedy());
+    } else if (obstacle.equals(DENIED)) {
+      notes.accept(DENIED.cause() + ", so QEMU uses slow emulation; " + DENIED.remedy());
+    }
   }
 
   private static boolean isLoaded(String module) {

@@ -33,8 +33,8 @@ public final class Qemu implements AutoCloseable {
   public static final String PAUSED =
       "the VM is paused because the store's file system is full; it resumes when there is free space";
 
-  private static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
-  private static final int QUIT_SECONDS = 10;
+  static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(250);
 
   /** How long a resumed VM must keep running to show that its writes succeed again. */
@@ -48,13 +48,20 @@ public final class Qemu implements AutoCloseable {
   private final ScratchDirectory scratch;
   private final Process process;
   private final JsonChannel monitor;
+  private final Duration monitorTimeout;
+private final Duration exitTimeout;
   private final Consumer<String> notes;
   private @Nullable Console console;
   private long resumedNanos;
   private volatile boolean paused;
   private Runnable pauseListener = () -> {};
 
-  private Qemu(ScratchDirectory scratch, Process process, Consumer<String> notes) {
+  /** Set once a command has timed out, because its late reply would pass for that of the next. */
+  private boolean unresponsive;
+
+  Qemu(ScratchDirectory scratch, Process process, Consumer<String> notes, Duration monitorTimeout, Duration exitTimeout) {
+this.exitTimeout = exitTimeout;
+    this.monitorTimeout = monitorTimeout;
     this.notes = notes;
     this.scratch = scratch;
     this.process = process;
@@ -111,13 +118,13 @@ public final class Qemu implements AutoCloseable {
     command.addAll(options);
     Process process =
         Programs.start(scratch.program(command).redirectError(scratch.resolve(ERROR_LOG).toFile()));
-    Qemu qemu = new Qemu(scratch, process, notes);
+    Qemu qemu = new Qemu(scratch, process, notes, MONITOR_TIMEOUT, EXIT_TIMEOUT);
     try {
       qemu.execute("qmp_capabilities", "");
       SocketChannel serial = qemu.connect(QemuCommand.SERIAL);
       qemu.console = new Console(Channels.newInputStream(serial), Channels.newOutputStream(serial));
-      if (launch.options().usesKvm(machine) && !qemu.usesKvm()) {
-        notes.accept(Kvm.REFUSED.cause() + ", so it uses slow emulation; " + Kvm.REFUSED.remedy());
+      if (launch.options().wantsKvm(machine) && !qemu.usesKvm()) {
+        Kvm.warnOfEmulation(notes);
       }
       qemu.execute("cont", "");
       return qemu;
@@ -150,7 +157,7 @@ public final class Qemu implements AutoCloseable {
   public Json execute(String command, String arguments) throws IOException {
     Json reply;
     try {
-      reply = monitor.call(command, arguments, MONITOR_TIMEOUT);
+      reply = unresponsive ? null : monitor.call(command, arguments, monitorTimeout);
     } catch (InterruptedIOException e) {
       throw e;
     } catch (IOException e) {
@@ -165,6 +172,7 @@ public final class Qemu implements AutoCloseable {
           "QEMU has exited" + (lines.isEmpty() ? "" : ": " + lines.getLast()), e);
     }
     if (reply == null) {
+      unresponsive = true;
       throw new LibraryException("QEMU is not responding");
     } else if (reply.members().containsKey("error")) {
       throw new LibraryException("QEMU refused " + command + ": " + reply.text("error/desc"));
@@ -229,15 +237,23 @@ public final class Qemu implements AutoCloseable {
     } catch (IOException e) {
       // It has already exited.
     }
-    process.onExit().completeOnTimeout(process, QUIT_SECONDS, TimeUnit.SECONDS).join();
+    awaitExit();
     process.toHandle().destroyForcibly();
+  }
+
+  private void awaitExit() {
+    process.onExit().completeOnTimeout(process, exitTimeout.toNanos(), TimeUnit.NANOSECONDS).join();
   }
 
   /** Stops the VM like a power cut. Writes that the guest has completed are flushed. */
   @Override
   public void close() throws IOException {
     terminate();
-    process.destroyForcibly().onExit().join();
+    process.destroyForcibly();
+    awaitExit();
+    if (process.isAlive()) {
+      notes.accept("QEMU (process %d) was killed but has not exited; check the kernel log".formatted(process.pid()));
+    }
     cleanup.close();
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +124,16 @@ public final class Shares implements AutoCloseable {
   }
 
   private static boolean has9p(String qemu) throws IOException {
-    return HostProgram.run(List.of(qemu, "-device", "help")).contains("\"virtio-9p-pci\"");
+    Process process = Programs.start(HostProgram.untranslated(List.of(qemu, "-device", "help")));
+    try {
+      HostProgram.Outcome help = HostProgram.await(process, "", Qemu.MONITOR_TIMEOUT);
+      if (help.status() != 0) {
+        throw new LibraryException("QEMU cannot list its devices: " + help.errorSummary());
+      }
+      return help.output().contains("\"virtio-9p-pci\"");
+    } catch (TimeoutException e) {
+      throw new LibraryException("QEMU is not responding", e);
+    }
   }
 
   /**

@@ -18,6 +18,10 @@ public record VmOptions(
 
   /** Whether the VM will try KVM on this host. */
   public boolean usesKvm(Machine machine) {
-    return allowKvm && machine.architecture() == Architecture.ofHost() && Kvm.obstacle() == null;
+    return wantsKvm(machine) && Kvm.obstacle() == null;
+  }
+
+  boolean wantsKvm(Machine machine) {
+    return allowKvm && machine.architecture() == Architecture.ofHost();
   }
 }

@@ -6,6 +6,7 @@ import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +17,7 @@ class SshConfigTest {
 
   private List<String> options(String before, String host) throws IOException {
     UserFiles files = new UserFiles(directory, directory);
-    SshConfig.write(new Ssh(directory, 2222), files);
+    SshConfig.write(new Ssh(directory, 2222, Duration.ofSeconds(50)), files);
     Path config = directory.resolve("config");
     Files.writeString(config, before + String.join("\n", SshConfig.entry("dev", files)) + "\n");
     List<String> command = List.of("ssh", "-F", config.toString(), "-G", host);
@@ -26,6 +27,11 @@ class SshConfigTest {
   @Test
   void canBeAppendedToAFileWithoutAFinalNewline() throws IOException {
     assertThat(options("Host other\n  User anna.test", "other")).contains("user anna.test");
+  }
+
+  @Test
+  void givesUpOnAHungGuestAfterTheTimeout() throws IOException {
+    assertThat(options("", "dev")).contains("serveraliveinterval 15", "serveralivecountmax 4");
   }
 
   @Test
