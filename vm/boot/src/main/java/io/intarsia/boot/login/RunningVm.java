@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** A VM that another process of this user has started with {@link Run}. */
@@ -234,7 +234,8 @@ public final class RunningVm {
           if (!responds) {
             throw new LibraryException(
                 "the process that runs '%s' is not responding; find it with 'intarsia live', and resume or kill it"
-                    .formatted(name), e);
+                    .formatted(name),
+                e);
           }
           responds = responds(); // if it has just ended, its reply is still to be read
         }

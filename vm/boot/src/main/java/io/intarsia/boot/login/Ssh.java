@@ -144,7 +144,8 @@ record Ssh(Path directory, int port, Duration timeout) {
 
   /** The options that reach the guest; {@code path} formats a file of the directory. */
   List<String> options(UnaryOperator<String> path) throws IOException {
-    int keepalives = Math.clamp(Math.ceilDiv(timeout.toSeconds(), KEEPALIVE_SECONDS), 1, Integer.MAX_VALUE);
+    int keepalives =
+        Math.clamp(Math.ceilDiv(timeout.toSeconds(), KEEPALIVE_SECONDS), 1, Integer.MAX_VALUE);
     List<String> options =
         new ArrayList<>(
             List.of(

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 public final class Kvm {
   private static final Path DEVICE = Path.of("/dev/kvm");
 
-  private static final Obstacle DENIED = new Obstacle("this user cannot open " + DEVICE, "add the user to the group kvm");
+  private static final Obstacle DENIED =
+      new Obstacle("this user cannot open " + DEVICE, "add the user to the group kvm");
 
   private static final Obstacle REFUSED =
       new Obstacle(

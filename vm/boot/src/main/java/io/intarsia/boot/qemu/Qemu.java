@@ -49,7 +49,7 @@ public final class Qemu implements AutoCloseable {
   private final Process process;
   private final JsonChannel monitor;
   private final Duration monitorTimeout;
-private final Duration exitTimeout;
+  private final Duration exitTimeout;
   private final Consumer<String> notes;
   private @Nullable Console console;
   private long resumedNanos;
@@ -59,8 +59,13 @@ private final Duration exitTimeout;
   /** Set once a command has timed out, because its late reply would pass for that of the next. */
   private boolean unresponsive;
 
-  Qemu(ScratchDirectory scratch, Process process, Consumer<String> notes, Duration monitorTimeout, Duration exitTimeout) {
-this.exitTimeout = exitTimeout;
+  Qemu(
+      ScratchDirectory scratch,
+      Process process,
+      Consumer<String> notes,
+      Duration monitorTimeout,
+      Duration exitTimeout) {
+    this.exitTimeout = exitTimeout;
     this.monitorTimeout = monitorTimeout;
     this.notes = notes;
     this.scratch = scratch;
@@ -252,7 +257,9 @@ this.exitTimeout = exitTimeout;
     process.destroyForcibly();
     awaitExit();
     if (process.isAlive()) {
-      notes.accept("QEMU (process %d) was killed but has not exited; check the kernel log".formatted(process.pid()));
+      notes.accept(
+          "QEMU (process %d) was killed but has not exited; check the kernel log"
+              .formatted(process.pid()));
     }
     cleanup.close();
   }

@@ -27,7 +27,8 @@ class RunningVmTest {
         .bind(UnixDomainSocketAddress.of(directory.resolve(ControlServer.SOCKET)));
   }
 
-  private static SocketChannel accept(ServerSocketChannel listener, int request) throws IOException {
+  private static SocketChannel accept(ServerSocketChannel listener, int request)
+      throws IOException {
     SocketChannel client = listener.accept();
     assertThat(Channels.newInputStream(client).read()).isEqualTo(request);
     return client;
@@ -53,7 +54,11 @@ class RunningVmTest {
   void waitsForASlowShutdownWhileTheProcessResponds() throws Exception {
     try (ServerSocketChannel listener = listen()) {
       RunningVm vm = new RunningVm("dev", directory, _ -> {}, Duration.ofSeconds(3));
-      FutureTask<Boolean> stop = new FutureTask<>(() -> { vm.stop(false); return true; });
+      FutureTask<Boolean> stop =
+          new FutureTask<>(() -> {
+            vm.stop(false);
+            return true;
+          });
       Thread.ofPlatform().daemon().start(stop);
       answer(accept(listener, ControlServer.STATE));
       SocketChannel shutdown = accept(listener, ControlServer.SHUT_DOWN);

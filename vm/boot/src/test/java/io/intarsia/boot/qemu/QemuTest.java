@@ -25,21 +25,43 @@ class QemuTest {
 
     StuckProcess() throws IOException {}
 
-    @Override public OutputStream getOutputStream() { return OutputStream.nullOutputStream(); }
+    @Override
+    public OutputStream getOutputStream() {
+      return OutputStream.nullOutputStream();
+    }
 
-    @Override public InputStream getInputStream() { return Channels.newInputStream(output.source()); }
+    @Override
+    public InputStream getInputStream() {
+      return Channels.newInputStream(output.source());
+    }
 
-    @Override public InputStream getErrorStream() { return InputStream.nullInputStream(); }
+    @Override
+    public InputStream getErrorStream() {
+      return InputStream.nullInputStream();
+    }
 
-    @Override public int waitFor() { return onExit().join().exitValue(); }
+    @Override
+    public int waitFor() {
+      return onExit().join().exitValue();
+    }
 
-    @Override public CompletableFuture<Process> onExit() { return new CompletableFuture<>(); }
+    @Override
+    public CompletableFuture<Process> onExit() {
+      return new CompletableFuture<>();
+    }
 
-    @Override public int exitValue() { throw new IllegalThreadStateException(); }
+    @Override
+    public int exitValue() {
+      throw new IllegalThreadStateException();
+    }
 
-    @Override public void destroy() {}
+    @Override
+    public void destroy() {}
 
-    @Override public ProcessHandle toHandle() { return handle; }
+    @Override
+    public ProcessHandle toHandle() {
+      return handle;
+    }
   }
 
   @Test

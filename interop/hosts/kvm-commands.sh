@@ -1,0 +1,83 @@
+#!/bin/bash
+# Checks that the commands that start VMs use KVM, for root and for a member of the group kvm, and that they warn any other user.
+#
+# /srv/guest.raw is the guest of kvm-commands-guest.sh.
+set -eu
+# shellcheck source=interop/hosts/assert.sh
+. ./assert.sh
+options=(--memory 128MiB --cpus 1 --timeout 10m)
+
+# These wrappers record what each QEMU replies to query-kvm.
+install -D /dev/stdin /usr/local/wrappers/qemu-system-x86_64 <<'END'
+#!/bin/sh
+case $* in *'-qmp stdio'*) set -- "$@" -trace monitor_qmp_respond -D "$HOME/replies/$$" ;; esac
+exec /usr/bin/qemu-system-x86_64 "$@"
+END
+install /dev/stdin /usr/local/wrappers/virsh <<'END'
+#!/bin/sh
+case $* in *'create --paused'*) ;; *) exec /usr/bin/virsh "$@" ;; esac
+/usr/bin/virsh "$@" || exit
+/usr/bin/virsh qemu-monitor-command "$(/usr/bin/virsh list --name | grep doctor)" query-kvm >"$HOME/replies/libvirt"
+END
+
+# become USER LIBVIRT-URI: the following commands run as this user, on a new store.
+become() {
+  user=$1 uri=$2 home=/home/$1
+  echo "as $user:"
+  install -d -o "$user" "$home" "$home/replies"
+  cd "$home"
+  intarsia -q init
+  intarsia -q checkin /srv/guest.raw tiny
+}
+
+intarsia() {
+  setpriv --reuid "$user" --regid "$user" --init-groups env -i LC_ALL=C.UTF-8 "PATH=/usr/local/wrappers:$PATH" "HOME=$home" \
+    "INTARSIA_STORE=$home/store" "LIBVIRT_DEFAULT_URI=$uri" intarsia "$@"
+}
+
+# assert_kvm true|false: checks the VMs since the last call. There must be at least one.
+assert_kvm() {
+  local file
+  for file in replies/*; do
+    grep -qE "\"enabled\": ?$1, ?\"present\"" "$file" || fail "query-kvm did not return $1: $(head "$file")"
+    rm "$file"
+  done
+}
+
+check_commands() {
+  local clocks=/sys/devices/system/clocksource/clocksource0/available_clocksource
+  expect 0 passed intarsia test-boot tiny "${options[@]}"
+  assert_kvm true
+
+  intarsia -q clone tiny dev
+  expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "echo written by $user >/mnt/note; cat $clocks; exit 7"
+  assert_kvm true
+
+  intarsia -q start dev </dev/null
+  assert_kvm true
+  expect 0 "written by $user" intarsia exec dev -- "grep kvm-clock $clocks && cat /mnt/note"
+  intarsia -q stop dev
+
+  expect 0 'ok +test' intarsia doctor --test --connect "$uri" --timeout 10m
+  grep -qE 'ok +kvm' <<<"$output" || fail "$output"
+  [ -e replies/libvirt ] || fail "the VM of doctor --test was not queried"
+  assert_kvm true
+}
+
+become root qemu:///system
+check_commands
+expect 0 Linux intarsia run tiny --rm "${options[@]}" -- uname
+assert_kvm true
+
+useradd --groups kvm member
+become member qemu:///session
+check_commands
+
+# Emulation inside emulation is too slow to wait for the boot.
+useradd outsider
+become outsider qemu:///session
+warning='cannot open /dev/kvm.*slow emulation'
+expect 1 "$warning.*group kvm" intarsia run tiny --rm --timeout 1 -- true
+expect 5 "$warning.*group kvm" intarsia test-boot tiny --timeout 1
+expect 0 "warning +kvm .*$warning" intarsia doctor --timeout 10m
+assert_kvm false
