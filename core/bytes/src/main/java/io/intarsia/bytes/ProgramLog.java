@@ -16,10 +16,10 @@ final class ProgramLog {
           intarsia intarsia-freeze intarsia-guard intarsia-reaper intarsia-socket java
           sh env setsid flock unshare chroot id stat stty sync scp ssh ssh-keygen ssh-keyscan openssl
           mount umount fusermount3 fuse2fs fsfreeze losetup partx sfdisk lsblk findmnt lvm
-          e2fsck resize2fs xfs_growfs btrfs ntfs-3g ntfsresize grype trivy
+          e2fsck resize2fs xfs_growfs btrfs ntfs-3g ntfsresize setfiles setpriv rm xargs grype trivy
           qemu-system-x86_64 qemu-system-aarch64 qemu-kvm qemu-nbd virtiofsd swtpm
           qemu-img bitmap convert create info resize
-          rclone cat copy delete hashsum lsf lsjson moveto serve
+          rclone backend cat copy delete hashsum lsf lsjson move moveto purge rmdir serve
           systemctl systemd-analyze daemon-reload disable enable show start stop
           virsh autostart backup-begin blockcopy blockjob capabilities checkpoint-create
           checkpoint-delete checkpoint-list define destroy domcapabilities domid domjobabort

@@ -64,9 +64,6 @@ public final class Messages implements Progress {
 
   @Override
   public void note(String text) {
-    if (DebugLog.isOn()) {
-      DebugLog.event("printed a warning (from {})", DebugLog.callers());
-    }
     synchronized (warnings) {
       if (warnings.size() < MAX_KEPT) {
         warnings.add(text);
