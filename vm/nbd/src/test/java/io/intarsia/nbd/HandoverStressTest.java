@@ -152,13 +152,15 @@ class HandoverStressTest {
     assertThat(client.in.readInt()).isEqualTo(Protocol.SIMPLE_REPLY_MAGIC);
     int error = client.in.readInt();
     Step step = steps.get(Math.toIntExact(client.in.readLong()));
-    assertThat(step.answered.complete(true)).as("first reply to %d", step.cookie).isTrue();
     assertThat(error).isEqualTo(step.kind == Kind.REFUSED_WRITE ? Protocol.ENOSPC : 0);
     assertThat(step.writtenBytes).hasValue(step.kind == Kind.WRITE ? step.length : 0);
     if (step.kind == Kind.READ || step.kind == Kind.BLOCKED_READ) {
       byte[] expected = Arrays.copyOfRange(data, step.cookie, step.cookie + step.length);
-      assertThat(Arrays.mismatch(client.in.readNBytes(step.length), expected)).isNegative();
+      byte[] actual = new byte[step.length];
+      client.in.readFully(actual);
+      assertThat(Arrays.mismatch(actual, expected)).isNegative();
     }
+    assertThat(step.answered.complete(true)).as("first reply to %d", step.cookie).isTrue();
   }
 
   /** One request, and what has happened to it. */
