@@ -351,12 +351,38 @@ class BackupTest {
             case $* in *block-export-add*changes-vdb*) kill -KILL $PPID; exit ;; esac
             exec /usr/bin/virsh "$@"
             """);
-    assertThat(Cli.end(cli.start(dying, "backup", "fast")).status()).isEqualTo(137);
+    // systemd would kill the process that keeps the connection, unless it has a scope of its own.
+    writeScript(
+        work.resolve("bin/systemd-run"),
+        """
+        while [ "${1#--}" != "$1" ]; do shift; done
+        echo "$INTARSIA_SCOPE_COMMAND" >>scopes
+        exec "$@"
+        """);
+    List<String> service = Stream.concat(dying.stream(), Stream.of("INVOCATION_ID=1")).toList();
+    assertThat(Cli.end(cli.start(service, "backup", "fast")).status()).isEqualTo(137);
 
     libvirt.write("fast", 0, 1, MIB, PAGE);
     assertThat(readBytes(backUp("fast"), 0)).isEqualTo(PAGE);
     assertThat(libvirt.virsh("domstate", "fast")).isEqualTo("running");
+    assertThat(work.resolve("scopes")).content().contains("intarsia-socket");
     libvirt.virsh("destroy", "fast");
+  }
+
+  @Test
+  void aKilledVirshIsNotARefusalToWorkAround() throws IOException {
+    libvirt.define("whole", disk("system.raw"));
+    backUp("whole");
+    writeScript(
+        programs.resolve("virsh"),
+        """
+        case $* in *" define "*) mkdir once 2>&- && kill $$ ;; esac
+        exec /usr/bin/virsh "$@"
+        """);
+    Cli.Outcome outcome = resident.run(cli, "restore", "whole", "--no-start", "--copy", work);
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err()).contains("'define' was terminated by a signal");
+    assertThat(libvirt.virsh("list", "--all")).doesNotContain("whole-restored");
   }
 
   @Test

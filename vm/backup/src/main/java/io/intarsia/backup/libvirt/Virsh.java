@@ -24,6 +24,9 @@ public record Virsh(String uri) {
   /** How long libvirt may take to answer a command, or to advance a job. */
   public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+  /** The exit statuses after SIGHUP, SIGINT, SIGKILL and SIGTERM. */
+  private static final List<Integer> SIGNALLED = List.of(129, 130, 137, 143);
+
   /** The default connection: {@code LIBVIRT_DEFAULT_URI}, or else {@code qemu:///system}. */
   public static Virsh forDefaultUri() {
     return new Virsh(System.getenv().getOrDefault("LIBVIRT_DEFAULT_URI", "qemu:///system"));
@@ -95,7 +98,12 @@ public record Virsh(String uri) {
   private static HostProgram.Outcome await(List<String> command, String document, String name)
       throws IOException {
     try {
-      return HostProgram.await(start(command), document, TIMEOUT);
+      HostProgram.Outcome outcome = HostProgram.await(start(command), document, TIMEOUT);
+      if (SIGNALLED.contains(outcome.status())) {
+        // Callers work around a LibvirtException, but libvirt may have carried out this command.
+        throw new IOException("the command '" + name + "' was terminated by a signal");
+      }
+      return outcome;
     } catch (TimeoutException e) {
       throw timedOut(name);
     }

@@ -104,12 +104,12 @@ public record Restore(
       try {
         return finish(request, vm, live, server, diskUndo.keepAll());
       } catch (IOException e) {
-        if (Thread.currentThread().isInterrupted()) {
+        if (!(e instanceof LibraryException)) {
           progress.note(
-              e instanceof LibraryException
-                  ? String.valueOf(e.getMessage())
-                  : vm.identity().name()
-                      + " was already restored, and is kept; it may not have been started");
+              vm.identity().name()
+                  + " was already restored, and is kept; it may not have been started");
+        } else if (Thread.currentThread().isInterrupted()) {
+          progress.note(String.valueOf(e.getMessage()));
         }
         throw e;
       }

@@ -47,10 +47,10 @@ final class Guard implements AutoCloseable {
    * @throws LibraryException if another backup holds the lock
    */
   static Guard start(Virsh virsh, String uuid, Path directory) throws IOException {
+    // A waiting flock would die of SIGTERM, and the JVM would then close the script's input.
+    List<String> command = new ArrayList<>(List.of("setsid", "flock", "--no-fork"));
     // With the dot, flock cannot create a file if the directory has just been deleted.
-    List<String> command =
-        new ArrayList<>(
-            List.of("setsid", "flock", "-E", "" + BUSY, "-w", LOCK_SECONDS, directory + "/."));
+    command.addAll(List.of("-E", "" + BUSY, "-w", LOCK_SECONDS, directory + "/."));
     command.addAll(List.of("sh", "-c", Scripts.text("guard.sh"), "intarsia-guard"));
     command.addAll(
         List.of(virsh.uri(), uuid, directory.toString(), "" + ProcessHandle.current().pid()));

@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.bytes.LibC;
 import io.intarsia.bytes.Programs;
 import java.io.Closeable;
@@ -16,12 +17,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Keeps this process's connections to QEMU's NBD server open until QEMU closes them, even if this
- * process is killed. Some QEMU builds, such as Debian 12's, abort with a failed assertion in {@code
- * nbd_blockdev_client_closed} when a client disconnects from a disk that has an I/O thread.
+ * process or its whole service is killed. Some QEMU builds, such as Debian 12's, abort with a
+ * failed assertion in {@code nbd_blockdev_client_closed} when a client disconnects from a disk that
+ * has an I/O thread.
  */
 final class SocketKeeper implements Closeable {
   /**
@@ -74,7 +77,7 @@ final class SocketKeeper implements Closeable {
     }
     try {
       return Programs.start(
-          new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "intarsia-socket")
+          OwnScope.of(List.of("setsid", "sh", "-c", SCRIPT, "intarsia-socket"))
               .redirectInput(ProcessBuilder.Redirect.INHERIT)
               .redirectError(ProcessBuilder.Redirect.DISCARD));
     } finally {

@@ -14,6 +14,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -176,6 +177,9 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     }
     Freeze freeze = Freeze.begin(vm, progress::note);
     try (freeze) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException();
+      }
       Uninterrupted.run(job::begin);
     }
     return freeze.outcome();

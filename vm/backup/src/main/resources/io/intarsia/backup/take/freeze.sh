@@ -17,7 +17,12 @@ if ! flock -w 5 9; then
 fi
 
 if error=$(v domfsfreeze "$vm"); then report frozen; else report failed "$error"; fi
-timeout -s KILL "$seconds" cat >/dev/null 9>&- && result=thawed || result="lapsed the backup did not begin within $seconds seconds"
+timeout -s KILL "$seconds" cat >/dev/null 9>&-
+case $? in
+0) result=thawed ;;
+124 | 137) result="lapsed the backup did not begin within $seconds seconds" ;;
+*) result="lapsed the backup was interrupted" ;;
+esac
 
 if error=$(v domfsthaw "$vm"); then
   report "$result"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +23,7 @@ class GuardTest {
   void theWatcherOfAKilledGuardHoldsNoLockAndEnds() throws Exception {
     try (Guard guard = Guard.start(VIRSH, "vm", directory)) {
       guard.watch(directory, 0);
-      ProcessHandle flock = awaitChild(ProcessHandle.current(), "flock");
-      ProcessHandle script = awaitChild(flock, "sh");
+      ProcessHandle script = guardProcess();
       ProcessHandle watcher = awaitChild(script, "sh");
       awaitChild(watcher, "sleep");
       signal("STOP", watcher);
@@ -42,9 +42,31 @@ class GuardTest {
   }
 
   @Test
+  void theGuardStillEndsTheJobAfterSigterm() throws IOException {
+    try (Guard guard = Guard.start(VIRSH, "vm", directory)) {
+      ProcessHandle process = guardProcess();
+      signal("TERM", process);
+      Path socket = Files.createFile(directory.resolve(Guard.SOCKET));
+      guard.endJob();
+      assertThat(socket).doesNotExist();
+      assertThat(process.isAlive()).isTrue();
+    }
+  }
+
+  @Test
   void otherFailuresAreNotReportedAsABusyLock() {
     assertThatThrownBy(() -> Guard.start(VIRSH, "vm", directory.resolve("gone")))
         .hasMessageContainingAll("cannot lock the VM", "gone");
+  }
+
+  private ProcessHandle guardProcess() throws IOException {
+    for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+      Path lock = Path.of("/proc/" + child.pid() + "/fd/3");
+      if (Files.exists(lock) && Files.isSameFile(lock, directory)) {
+        return child;
+      }
+    }
+    throw new AssertionError("no child process holds the lock");
   }
 
   private static ProcessHandle awaitChild(ProcessHandle parent, String program)
