@@ -99,7 +99,7 @@ final class Notifier {
           _ ->
               "check that the mail server "
                   + channel.server()
-                  + " is running and accepts this sender and login, or change the setting 'smtp'",
+                  + " is running, and check the settings 'smtp', 'smtp-password-file', 'mail-from' and 'mail'",
           withDeadline(_ -> channel.send(message, outward)));
     }
     if (settings.isOn(Key.WEBHOOK)) {

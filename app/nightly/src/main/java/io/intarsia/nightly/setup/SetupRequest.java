@@ -48,7 +48,7 @@ public final class SetupRequest {
    */
   public SetupRequest(List<String> arguments, InputStream in) throws IOException {
     for (String argument : arguments) {
-      String[] pair = argument.split("=", 2);
+      String[] pair = argument.split(" *=", 2);
       if (argument.equals("-")) {
         readJson(in.readNBytes(MAX_JSON_BYTES));
       } else if (pair.length < 2) {

@@ -59,7 +59,7 @@ public record Message(
     }
     StringBuilder text =
         new StringBuilder(
-            isTest() ? "Notifications from this library will be delivered here.\n\n" : "");
+            isTest() ? "This is a test. Intarsia will send its notifications here.\n\n" : "");
     Alert.byKind(alerts)
         .forEach((kind, all) -> {
           text.append(kind.headline(all.size())).append(":\n");
