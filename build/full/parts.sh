@@ -149,6 +149,12 @@ debian_package() {
   cp dist/intarsia_*.deb "$1/intarsia.deb"
 }
 
+# on_kvm_host [COMMAND...]
+on_kvm_host() {
+  once package debian_package
+  on_debian_13 kvm.sh "$scratch/package/intarsia.deb" "$@"
+}
+
 # cockpit SUITE
 cockpit() {
   once package debian_package
@@ -263,11 +269,13 @@ part boot/arm64 "$bootstrap cpio:cpio qemu-system-arm:qemu-system-aarch64 qemu-e
   'program interop/boot/arm64.sh' 'program interop/boot/arm64.sh'
 
 hosts='program interop/hosts app/cli/src/package/intarsia app/cli/src/package/apparmor'
+part hosts/lint shellcheck:shellcheck interop/hosts 'shellcheck -x interop/hosts/*.sh'
 part hosts/backup "$bootstrap" "$hosts" 'on_debian_13 namespaces.sh ./backup.sh'
 part hosts/doctor "$bootstrap" "$hosts" 'on_debian_13 namespaces.sh ./doctor.sh'
 part hosts/run "$bootstrap systemd:systemctl" "$hosts interop/boot/disks.sh" run_on_debian_13
 part hosts/apparmor "$bootstrap" "$hosts" 'on_debian_13 confined.sh apparmor ./backup.sh'
 part hosts/selinux "$bootstrap" "$hosts" 'on_debian_13 confined.sh selinux ./backup.sh'
+part hosts/kvm "$bootstrap cpio:cpio" "$hosts package app/cli/src/package" on_kvm_host
 part hosts/old-glibc "$bootstrap" "$hosts" 'program interop/hosts/old-glibc.sh'
 part hosts/arm64 "$bootstrap qemu-user-static:qemu-aarch64-static unzip:unzip" "$hosts" 'program interop/hosts/arm64.sh'
 

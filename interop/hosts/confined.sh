@@ -28,6 +28,7 @@ kvm)
   cp -a "$here" opt/tests
   # udev would load the module only after libvirt has started its VMs.
   KERNEL_ARGUMENTS+=' modules_load=kvm_amd,kvm_intel'
+  KERNEL_ARGUMENTS+=' kvm.halt_poll_ns=0 init_on_alloc=0 norandmaps nowatchdog loglevel=5' # for speed
   prepare='udevadm wait --timeout 300 /dev/kvm'
   # The system's own QEMU, so that the emulation of AMD-V does not depend on this host's version.
   usr=$system/root/usr
@@ -67,8 +68,7 @@ find opt -exec setfattr -h -n security.selinux -v system_u:object_r:bin_t:s0 {} 
 mke2fs -q -t ext4 -d opt opt.raw 2G >/dev/null
 rm -r opt
 
-arguments="root=/dev/vda rw console=ttyS0 panic=1 security=$module enforcing=1 systemd.mount-extra=/dev/vdb:/opt:ext4:ro"
-arguments+=' mitigations=off init_on_alloc=0 norandmaps nowatchdog loglevel=5'
+arguments="root=/dev/vda rw console=ttyS0 panic=1 mitigations=off security=$module enforcing=1 systemd.mount-extra=/dev/vdb:/opt:ext4:ro"
 # At the end of its input, QEMU disconnects the port, and the guest's writes to it block.
 [ -t 0 ] || { mkfifo input && exec <>input; }
 TMPDIR=$work timeout --foreground -k 10 "${TIME_LIMIT:-10800}" "${qemu[@]}" -nodefaults -display none -no-reboot -machine q35 -m 3G -nic none \

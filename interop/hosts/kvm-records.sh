@@ -31,9 +31,9 @@ await() {
   done
 }
 
-synced() { grep -aoE 'record [0-9]+ [-0-9a-f]{36}' console || true; }
+synced() { grep -aoE '# [0-9]+ [0-9a-f]{8}' console || true; }
 has_synced() { [ "$(synced | wc -l)" -ge "$1" ]; }
-await_records() { await has_synced $(($(synced | wc -l) + 3)); }
+await_records() { await has_synced $(($(synced | wc -l) + 2)); }
 is_off() { [ "$(virsh domstate records)" = 'shut off' ]; }
 assert_file_systems() { expect 0 "\"$1\"" virsh qemu-agent-command records --timeout 60 '{"execute": "guest-fsfreeze-status"}'; }
 assert_no_denials() { ! dmesg | grep -E 'apparmor="DENIED".*(intarsia|records)' || fail "AppArmor has denied access"; }
@@ -65,12 +65,11 @@ assert_records() {
 # nightly VERSION HOW
 nightly() {
   synced >expected
-  journalctl -q -n 1 --cursor-file=cursor >/dev/null
+  local start=$EPOCHSECONDS
   timeout 900 systemctl start intarsia-backup.service
   journalctl --sync
-  expect 0 "records@$1, with frozen file systems" journalctl -o cat -t intarsia-backup --after-cursor="$(<cursor)"
+  expect 0 "records@$1, with frozen file systems" journalctl -o cat -t intarsia-backup --since "@$start"
   [[ $output == *"$2"* ]] || fail "the disk was not read '$2': $output"
-  rm cursor
   assert_file_systems thawed
   intarsia -q checkout "records@$1" actual.raw
   assert_records
@@ -122,8 +121,8 @@ END
   virsh autostart records
   virsh start records
   assert_running $work/disk.qcow2
-  # The package's policy would keep only the last backup of the day.
-  sed -i '1i keep-last = 3' /etc/intarsia/nightly.toml
+  # Each further step would start a JVM.
+  echo 'verify = false' >/etc/intarsia/nightly.toml
   sync
   nightly 1 'in full'
   nightly 2 'only changes'
@@ -148,10 +147,10 @@ recover() {
   assert_running $work/disk.qcow2
   assert_file_systems thawed
   nightly 3 'in full'
-  expect 0 'records' intarsia backups
+  virsh destroy records
+  expect 0 good intarsia backups
   intarsia verify
 
-  virsh destroy records
   virsh undefine records
   rm disk.qcow2 console
   # --trust keeps the console's file.
@@ -159,7 +158,8 @@ recover() {
   assert_running live/records-vda
   assert_no_denials
 
-  # This boot ends with an orderly shutdown.
+  # This boot ends with an orderly shutdown, during which the guest's console is still logged.
+  install -D -m 644 /dev/stdin /run/systemd/system/virtlogd.service.d/late.conf <<<$'[Unit]\nBefore=libvirt-guests.service'
   install -D -m 644 /dev/stdin /run/systemd/system/command.service.d/reboot.conf <<<$'[Unit]\nSuccessAction=reboot'
   systemctl daemon-reload
 }
