@@ -56,7 +56,15 @@ export function spinner(text) {
   return element('span', {}, element('span', { class: 'spinner' }), text);
 }
 
-const TIME_FORMAT = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+/** Names the browser's time zone, because the schedule uses the host's. */
+const TIME_FORMAT = new Intl.DateTimeFormat(undefined, {
+  year: 'numeric',
+  month: 'short',
+  day: 'numeric',
+  hour: 'numeric',
+  minute: '2-digit',
+  timeZoneName: 'short',
+});
 
 /** @param {string} instant */
 export function formatTime(instant) {

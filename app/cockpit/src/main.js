@@ -1,6 +1,7 @@
 // Starts the page, and shows the view that its address names.
 
 import { find } from './dom.js';
+import { isJobRunning, refreshJob } from './job.js';
 import { showOverview } from './overview.js';
 import { reportFailure } from './problems.js';
 import { openRestore } from './restore.js';
@@ -11,6 +12,7 @@ import { followTheme } from './theme.js';
 import { createLogDirectory } from './units.js';
 
 const TASKS_INTERVAL_MILLIS = 5_000;
+const PROGRESS_INTERVAL_MILLIS = 15_000;
 const STATUS_INTERVAL_MILLIS = 60_000;
 
 const loading = find('p', '#loading');
@@ -64,7 +66,12 @@ async function start() {
   cockpit.addEventListener('locationchanged', render);
   taskEvents.addEventListener('exit', refreshStatus);
   await createLogDirectory();
-  await Promise.all([poll(refreshTasks, TASKS_INTERVAL_MILLIS), poll(refreshStatus, STATUS_INTERVAL_MILLIS)]);
+  await Promise.all([
+    poll(refreshTasks, TASKS_INTERVAL_MILLIS),
+    poll(refreshJob, TASKS_INTERVAL_MILLIS),
+    poll(async () => isJobRunning() && refreshStatus(), PROGRESS_INTERVAL_MILLIS),
+    poll(async () => isJobRunning() || refreshStatus(), STATUS_INTERVAL_MILLIS),
+  ]);
 }
 
 followTheme();

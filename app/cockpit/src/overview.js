@@ -1,6 +1,7 @@
 // The summary of the nightly job, and the table of VMs.
 
 import { badge, element, find, formatTime } from './dom.js';
+import { isJobRunning, jobEvents } from './job.js';
 import { reportFailure } from './problems.js';
 import { openRestore } from './restore.js';
 import { isBackupRunning, launch, taskEvents } from './tasks.js';
@@ -32,20 +33,17 @@ const runNow = find('button', '#back-up-all');
 let shownStatus = '';
 
 /** Backups share the nightly job's lock, so only one can run. */
-function updateBackupButtons(disabled = isBackupRunning()) {
+function updateBackupButtons(disabled = isBackupRunning() || isJobRunning()) {
   for (const button of [runNow, ...table.querySelectorAll('.back-up')]) {
     button.toggleAttribute('disabled', disabled);
   }
 }
 
-/**
- * @param {string} title
- * @param {string[]} words
- */
-async function backUp(title, words) {
+/** @param {Vm} vm */
+async function backUp(vm) {
   updateBackupButtons(true);
   try {
-    await launch('backup', title, words);
+    await launch('backup', `Backup of ${vm.vm}`, ['nightly', '--', vm.uuid]);
   } catch (error) {
     updateBackupButtons();
     throw error;
@@ -73,7 +71,7 @@ function describe(status, vm) {
 function row(status, vm) {
   const backUpNow = element('button', { class: 'back-up', 'aria-label': `Back up now: ${vm.vm}` }, 'Back up now');
   backUpNow.hidden = !vm.defined;
-  backUpNow.onclick = () => reportFailure(backUp(`Backup of ${vm.vm}`, ['nightly', '--', vm.uuid]));
+  backUpNow.onclick = () => reportFailure(backUp(vm));
   const restore = element('button', { class: 'restore', 'aria-label': `Restore ${vm.vm}` }, 'Restore');
   restore.disabled = vm.points.length === 0;
   restore.onclick = () => openRestore(status, vm);
@@ -114,7 +112,7 @@ function summary({ settings, lastRun, next, store }) {
 /** @param {HostStatus} status */
 export function showOverview(status) {
   // Rebuilding the table loses the keyboard focus and the selection.
-  const visible = JSON.stringify({ ...status, lastRun: null });
+  const visible = JSON.stringify({ ...status, lastRun: null, steps: null });
   if (visible !== shownStatus) {
     shownStatus = visible;
     find('tbody', '', table).replaceChildren(...status.vms.map(vm => row(status, vm)));
@@ -125,8 +123,7 @@ export function showOverview(status) {
   find('p', '#no-vms').hidden = !table.hidden;
 }
 
-runNow.onclick = () => reportFailure(backUp('Nightly job', ['nightly']));
 find('button', '#open-settings').onclick = () => cockpit.location.go(['settings']);
-find('button', '#open-log').onclick = () => cockpit.jump('/system/services#/intarsia-backup.service');
+jobEvents.addEventListener('change', () => updateBackupButtons());
 taskEvents.addEventListener('task', () => updateBackupButtons());
 taskEvents.addEventListener('exit', () => updateBackupButtons());

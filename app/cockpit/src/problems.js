@@ -14,7 +14,7 @@ export function messageOf(error) {
 
 /**
  * Replaces the alerts of one source.
- * @param {'status' | 'tasks' | 'action'} source
+ * @param {'status' | 'tasks' | 'job' | 'action'} source
  * @param {string[]} errors
  * @param {string[]} warnings
  */

@@ -12,6 +12,17 @@ const DESTINATIONS = { mirror: 'Mirror', push: 'Other store' };
 /** @type {Settings} */
 let saved = {};
 
+/** @type {Settings} The host's settings when the form was filled. */
+let original = {};
+
+/**
+ * @param {Settings[string] | undefined} one
+ * @param {Settings[string] | undefined} other
+ */
+function differ(one, other) {
+  return JSON.stringify(one) !== JSON.stringify(other);
+}
+
 function namedFields() {
   return [...form.querySelectorAll('input'), ...form.querySelectorAll('select')].filter(field => field.name);
 }
@@ -89,7 +100,16 @@ function readFields() {
 
 /** Returns only what the user has changed, so that saving does not undo someone else's edits. */
 export function changedSettings() {
-  return Object.fromEntries(Object.entries(readFields()).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(saved[key])));
+  return Object.fromEntries(Object.entries(readFields()).filter(([key, value]) => differ(value, saved[key])));
+}
+
+/**
+ * Returns the changed settings that someone else has meanwhile given another value.
+ * @param {Settings} changes
+ * @param {Settings} current
+ */
+export function conflictingKeys(changes, current) {
+  return Object.keys(changes).filter(key => differ(current[key], original[key]) && differ(current[key], changes[key]));
 }
 
 /** @param {HostStatus} status */
@@ -122,6 +142,7 @@ export function fillFields(status) {
   offerEncryption();
   store.oninput = offerEncryption;
 
+  original = settings;
   saved = readFields();
   if (isNew) {
     delete saved.store;

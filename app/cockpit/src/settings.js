@@ -3,7 +3,7 @@
 import { badge, element, find, showDialog, spinner } from './dom.js';
 import { saveSettings, testSettings } from './intarsia.js';
 import { messageOf, showProblems } from './problems.js';
-import { changedSettings, fillFields } from './settings-fields.js';
+import { changedSettings, conflictingKeys, fillFields } from './settings-fields.js';
 import { exchangeKeys } from './ssh.js';
 import { refreshStatus } from './status.js';
 
@@ -52,6 +52,11 @@ async function showRecoveryKey(key) {
 async function save(destination) {
   showActivity('Saving…');
   const changes = changedSettings();
+  const latest = Object.keys(changes).length > 0 ? await refreshStatus() : null;
+  const conflicts = latest ? conflictingKeys(changes, latest.settings) : [];
+  if (conflicts.length > 0) {
+    throw new Error(`Nothing was saved, because these settings have been changed elsewhere: ${conflicts.join(', ')}. Reload the page to see them.`);
+  }
   const result = await saveSettings(changes);
   activity.replaceChildren();
   showProblems('action', [], result.warnings);

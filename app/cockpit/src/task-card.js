@@ -8,6 +8,7 @@ import { cancelTask, dismissTask } from './units.js';
 /** @import { TaskEvent } from './units.js' */
 
 const MAX_OUTPUT_LINES = 500;
+const CANCEL_ROLLBACK = 'Stop the rollback? If it has begun to write, the VM cannot start until you roll it back again.';
 
 /** @type {Badges} */
 const STATES = {
@@ -25,6 +26,7 @@ export class TaskCard {
   #bar = find('progress', '', this.root);
   #details = find('details', '', this.root);
   #output = find('pre', '', this.root);
+  #hasError = false;
 
   /** @param {string} unit */
   constructor(unit) {
@@ -33,7 +35,11 @@ export class TaskCard {
     this.#bar.setAttribute('aria-labelledby', unit);
     this.#cancel.setAttribute('aria-describedby', unit);
     this.#dismiss.setAttribute('aria-describedby', unit);
-    this.#cancel.onclick = () => reportFailure(cancelTask(unit));
+    this.#cancel.onclick = () => {
+      if (this.root.dataset.kind !== 'rollback' || confirm(CANCEL_ROLLBACK)) {
+        void reportFailure(cancelTask(unit));
+      }
+    };
     this.#dismiss.onclick = () => reportFailure(dismissTask(unit).then(() => this.#remove()));
   }
 
@@ -67,6 +73,9 @@ export class TaskCard {
         break;
       case 'exit':
         this.#showExit(event.status);
+        break;
+      case 'error':
+        this.#showError(event);
         break;
       default:
         this.#showMessage(event);
@@ -107,6 +116,19 @@ export class TaskCard {
     }
   }
 
+  /**
+   * The final error often only repeats earlier messages, each after the name of its step.
+   * @param {MessageLine} line
+   */
+  #showError(line) {
+    this.#hasError = true;
+    const shown = this.#output.textContent ?? '';
+    const causes = line.message.split('; ').map(part => part.replace(/^.*?: /, ''));
+    if (!causes.every(cause => shown.includes(cause))) {
+      this.#showMessage(line);
+    }
+  }
+
   /** @param {string} status a number, or the name of a signal */
   #showExit(status) {
     if (status === '0') {
@@ -114,7 +136,9 @@ export class TaskCard {
     } else if (this.root.dataset.state === 'cancelling' || status === '143' || status === 'TERM') {
       this.#showState('cancelled');
     } else {
-      this.#showMessage({ type: 'info', message: `exit status: ${status}` });
+      if (!this.#hasError) {
+        this.#showMessage({ type: 'error', message: `exit status: ${status}` });
+      }
       this.#showState('failed');
     }
     // The output of a restore says what to do next.

@@ -15,6 +15,7 @@ const PROPERTIES = [
   'EnvironmentFile=-/etc/default/intarsia-backup',
   'LimitNOFILE=65536',
   'OOMScoreAdjust=800',
+  'OOMPolicy=continue',
   // After SIGTERM, intarsia needs its child processes to release the VM.
   'KillMode=mixed',
   'TimeoutStopSec=15min',
@@ -90,10 +91,13 @@ export async function runInUnit(words) {
  */
 export async function startTask(kind, title, words) {
   const unit = newUnitName('task');
+  const started = (await run(['date', '--iso-8601=seconds'])).trim(); // The browser's clock may differ.
   /** @type {TaskHeader} */
-  const header = { type: 'task', kind, title, started: new Date().toISOString() };
+  const header = { type: 'task', kind, title, started };
   const properties = [
     ...(kind === 'backup' ? BACKUP_PROPERTIES : []),
+    // At shutdown, the task must release its VM while libvirt and the store are still there.
+    'After=network-online.target remote-fs.target libvirtd.service virtqemud.service libvirt-guests.service intarsia.service',
     `StandardOutput=append:${logOf(unit)}`,
     'StandardError=inherit',
     'ExecStartPre=/usr/bin/printenv TASK_HEADER',

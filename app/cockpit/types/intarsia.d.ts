@@ -13,6 +13,7 @@ interface HostStatus {
   storeArguments: string[];
   connect: string;
   lastRun?: { state: string; started: string };
+  steps: string[];
   vms: Vm[];
 }
 

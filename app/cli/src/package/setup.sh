@@ -52,7 +52,8 @@ install | upgrade)
 remove)
   if has_systemd; then
     systemctl disable --now intarsia-backup.timer intarsia.service
-    systemctl stop intarsia-backup.service
+    # The tasks of the Cockpit page need the program to release their VMs.
+    systemctl stop intarsia-backup.service 'intarsia-task-*.service'
     systemctl reset-failed intarsia-backup.service 2>/dev/null || true
   fi
   exclude_apparmor_rule

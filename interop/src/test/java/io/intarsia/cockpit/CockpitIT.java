@@ -47,7 +47,7 @@ class CockpitIT {
         System.err.println(context.getDisplayName() + ": " + failure + "\n" + page.texts("body"));
         System.err.println(host.run("journalctl --no-pager --lines=20 --unit='intarsia*'"));
         host.run(
-            "touch /root/proceed; systemctl stop 'intarsia-task-*'; rm -f /run/intarsia-cockpit/*");
+            "touch /root/proceed; systemctl stop intarsia-backup 'intarsia-task-*'; rm -f /run/intarsia-cockpit/*");
         page.open("");
         throw failure;
       };
@@ -149,7 +149,8 @@ class CockpitIT {
     String init = page.text("#ssh-init");
     String authorizedKey = page.text("#ssh-line");
     page.click("#ssh-close");
-    assertThat(page.text("#checks [data-status=failed]")).contains("offsite", "authorized_keys");
+    assertThat(page.text("#checks [data-status=failed]"))
+        .contains("offsite", "authorized_keys", "Save and show keys");
     page.checkLayouts("test-results");
 
     assertThat(authorizedKey).contains("--append-only");
@@ -315,6 +316,32 @@ class CockpitIT {
     assertThat(settings()).contains(file);
     assertThat(host.run("journalctl --all --output=verbose"))
         .doesNotContain(password, host.run("cat /root/recovery-key"));
+  }
+
+  @Test
+  @Order(13)
+  void doesNotOverwriteAnotherAdministratorsChange() {
+    page.click("#open-settings");
+    page.fill("#keep-last", "11");
+    host.run("sed -i 's/^keep-last = 10$/keep-last = 30/' $1", SETTINGS);
+    page.click("#save");
+    assertThat(page.text("#settings-error")).contains("changed elsewhere: keep-last");
+    assertThat(settings()).contains("\nkeep-last = 30\n");
+    page.click("#settings-close");
+  }
+
+  @Test
+  @Order(14)
+  void startsFollowsAndCancelsTheService() throws IOException {
+    configureVm("pre-command = 'sleep 600'");
+    page.click("#back-up-all");
+    page.awaitText("#job-steps", "backup ");
+    assertThat(host.run("systemctl show -P ActiveState intarsia-backup")).isEqualTo("activating");
+    assertThat(page.texts(".back-up:enabled")).isEmpty();
+    page.checkLayouts("job");
+    page.click("#cancel-job");
+    page.awaitText("#summary", "Stopped");
+    page.find("#back-up-all:enabled");
   }
 
   /** Replaces the VM's table at the end of the file, as an administrator would in an editor. */

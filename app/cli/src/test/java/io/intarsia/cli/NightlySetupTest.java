@@ -185,6 +185,24 @@ class NightlySetupTest {
 
   /** Only the connection is simulated; interop/ssh.sh has a real server. */
   @Test
+  void reportsAnUnfinishedRollback() throws IOException {
+    Path node =
+        Files.writeString(
+            home.resolve("node.xml"),
+            """
+            <node><domain type='test' xmlns:test='http://libvirt.org/schemas/domain/test/1.0'>
+              <name>web</name><uuid>6695eb01-f6a4-8304-79aa-97f2502e1930</uuid>
+              <memory>8192</memory><os><type>hvm</type></os><test:runstate>5</test:runstate>
+              <metadata><intarsia:rollback xmlns:intarsia='urn:intarsia:rollback:1' argument='web@3'/></metadata>
+            </domain></node>
+            """);
+    Files.writeString(
+        config(), "connect = 'test://%s'\nstore = '%s/first'\n".formatted(node, home));
+    assertThat(status().at("/problems/0").asString())
+        .startsWith("web cannot start until its rollback to web@3 has finished");
+  }
+
+  @Test
   void acceptsOnlyTheHostKeyThatWasShown() throws IOException {
     HostProgram.run(List.of("ssh-keygen", "-t", "ed25519", "-N", "", "-f", home + "/host"));
     Files.writeString(

@@ -33,11 +33,14 @@ record Remedies(Key key, String address) {
     if (failure.contains("IDENTIFICATION HAS CHANGED")) {
       return "find out why the host key has changed; if that was intended, remove the old one with 'ssh-keygen -R'";
     } else if (failure.contains("Host key verification failed")) {
-      return "compare and accept the host key: in Cockpit's settings, or by running this in a terminal as the job's user: intarsia --store "
+      return "compare and accept the host key "
+          + (key == Key.PUSH ? "with 'Save and show keys' in Cockpit, or " : "")
+          + "by running this in a terminal as the job's user: intarsia --store "
           + ShellQuoting.of(address)
           + " list";
     } else if (failure.contains("Permission denied (")) {
-      return "give the job's user an SSH key without a passphrase, and add it to authorized_keys on the other host";
+      return "give the job's user an SSH key without a passphrase, and add it to authorized_keys on the other host"
+          + (key == Key.PUSH ? "; in Cockpit, 'Save and show keys' shows the line to add" : "");
     }
     return "check that the other host is reachable, and that its store exists and is writable for the SSH user";
   }

@@ -1,5 +1,7 @@
 package io.intarsia.nightly.setup;
 
+import io.intarsia.backup.PendingRollback;
+import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Columns;
@@ -10,6 +12,8 @@ import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.nightly.LocalHost;
@@ -64,6 +68,7 @@ public final class JobStatus {
       settings.checkSkipped(defined);
       settings.checkVms(vms());
     }
+    defined.forEach(vm -> attempt(() -> checkRollback(vm)));
     attempt(() -> schedule = Schedule.of(settings));
     problems.addAll(0, settings.problems());
   }
@@ -103,6 +108,30 @@ public final class JobStatus {
         }
       }
     }
+  }
+
+  /** After a reboot, nothing else tells the user about an interrupted rollback. */
+  private void checkRollback(Vm vm) throws IOException {
+    if (running.contains(vm.uuid())) {
+      return;
+    }
+    Xml rollback = PendingRollback.of(Xml.parse(host.virsh().run("dumpxml", vm.uuid())));
+    if (rollback != null) {
+      problems.add(
+          "%s cannot start until its rollback to %s has finished; if that was interrupted, repeat it"
+              .formatted(vm.name(), rollback.get("argument")));
+    }
+  }
+
+  /** A VM's failure is left out, because a later backup may have succeeded. */
+  private List<String> steps() {
+    List<NightlyStep> steps = lastRun == null ? List.of() : lastRun.steps();
+    return steps.stream()
+        .filter(step ->
+            step.outcome() == Outcome.RUNNING
+                || (step.outcome() == Outcome.FAILED && step.vm() == null))
+        .map(step -> step.name() + (step.message().isEmpty() ? "" : ": " + step.message()))
+        .toList();
   }
 
   public List<String> problems() {
@@ -175,7 +204,7 @@ public final class JobStatus {
     if (lastRun != null) {
       NightlyRunReport.summary(json.object("lastRun"), lastRun).endObject();
     }
-    json.array("vms", vms(), this::vm).endObject();
+    json.put("steps", steps()).array("vms", vms(), this::vm).endObject();
   }
 
   private void vm(JsonOutput json, Vm vm) {
