@@ -83,7 +83,7 @@ find vault | sort >before
 tested ok ""
 await far_side_is_gone
 find vault | sort | diff before -
-tested failed "remove the push-keep settings" "push-keep-daily = 7"
+tested failed "remove the retention settings" "push-keep-daily = 7"
 INTARSIA_SSH_COMMAND="ssh -F none -i $work/restricted -o UserKnownHostsFile=/dev/null" tested failed "accept the host key"
 use host
 tested failed authorized_keys

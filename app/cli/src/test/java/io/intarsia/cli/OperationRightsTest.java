@@ -544,7 +544,7 @@ class OperationRightsTest {
   }
 
   private void addTransferRules() {
-    addRule(STRANGER, "Transfer.probe()", user -> user.library.transfer().probe());
+    addRule(STRANGER, "Transfer.probe(boolean)", user -> user.library.transfer().probe(false));
     addListingRule("Transfer.images()", user -> user.library.transfer().images());
     addListingRule(
         "Transfer.known(List)",

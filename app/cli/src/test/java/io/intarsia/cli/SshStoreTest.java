@@ -61,6 +61,16 @@ class SshStoreTest {
   }
 
   @Test
+  void probeOfAnAppendOnlyKeyFailsOnlyWithRetention() throws Exception {
+    String url = "ssh://localhost" + vault();
+    assertThat(client("push", "--backups", "--probe", url).status()).isZero();
+
+    Run withRetention = client("push", "--backups", "--probe", "--keep-daily=7", url);
+    assertThat(withRetention.status()).isNotZero();
+    assertThat(withRetention.err()).contains("cannot remove old backups");
+  }
+
+  @Test
   void appendOnlyKeyAddsAndReadsButRemovesNothing() throws Exception {
     String url = "ssh://localhost" + vault();
     Run.good(home, "describe", "vm", "not copied");

@@ -5,6 +5,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.Retention;
 import io.intarsia.nightly.Checklist.Status;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -61,6 +62,9 @@ public final class Preflight {
           _ -> "start libvirt, run the command as root, or change the setting 'connect'",
           step -> listVms(step, vms))) {
         new SettingsCheck(settings, host, store).run(vms);
+        if (hasStore && settings.store().isRemote()) {
+          checkRetention(store, vms);
+        }
       }
     }
     reportSettings();
@@ -79,6 +83,21 @@ public final class Preflight {
     return checks;
   }
 
+  private void checkRetention(StoreConnection store, List<Vm> vms) throws IOException {
+    if (vms.stream().map(settings::retention).allMatch(Retention.NOTHING::equals)) {
+      return;
+    }
+    checks.run(
+        "retention",
+        "old backups can be removed",
+        new Remedies(Key.STORE, settings.store().location())::of,
+        step ->
+            store.call(library -> {
+              StoreProbe.run(library.transfer(), /* removes= */ true, step::note);
+              return true;
+            }));
+  }
+
   private void checkStore(Step step, StoreConnection store) throws IOException {
     ExpectedStore expected = new ExpectedStore(settings, host, store);
     isStoreNew = expected.isYetToBeCreated();
@@ -93,7 +112,7 @@ public final class Preflight {
       }
       expected.check();
       store.call(library -> {
-        StoreProbe.run(library.transfer(), step::note);
+        StoreProbe.run(library.transfer(), /* removes= */ false, step::note);
         return true;
       });
     }

@@ -121,6 +121,7 @@ final class RunRecorder {
       });
     } catch (IOException e) {
       // Only the web UI misses it, and older servers do not accept it.
+      DebugLog.ignored("cannot record the progress", e);
     }
   }
 

@@ -206,10 +206,8 @@ final class TransferCommand extends LibraryCommand {
                 done);
         if (probe.get()) {
           copy.probe();
-          StoreProbe.run(other.transfer(), program::note);
-          if (SshAddress.parse(store) != null && !retention.get().equals(Retention.NOTHING)) {
-            requireFullAccess(other);
-          }
+          StoreProbe.run(
+              other.transfer(), !retention.get().equals(Retention.NOTHING), program::note);
           return ExitStatus.DONE;
         }
         status =
@@ -254,17 +252,6 @@ final class TransferCommand extends LibraryCommand {
     double seconds = (System.nanoTime() - start) / 1e9;
     printReport(json -> json(json, done, seconds), text -> text(text, done));
     return status;
-  }
-
-  /** An SSH key is either append-only or an administrator's. */
-  private static void requireFullAccess(Library destination) throws IOException {
-    try {
-      destination.settings();
-    } catch (NotAllowedException e) {
-      throw new LibraryException(
-          "the SSH key is append-only, so it cannot remove old backups; remove the push-keep settings, and apply retention on the other host",
-          e);
-    }
   }
 
   /**

@@ -11,14 +11,20 @@ import java.util.function.Consumer;
 public final class StoreProbe {
   private StoreProbe() {}
 
-  public static void run(Transfer receiver, Consumer<String> warnings) throws IOException {
+  /**
+   * @param removes whether the user will also apply retention
+   */
+  public static void run(Transfer receiver, boolean removes, Consumer<String> warnings)
+      throws IOException {
     try {
-      if (!receiver.probe()) {
+      if (!receiver.probe(removes)) {
         warnings.accept("it has less than 1 GiB free");
       }
     } catch (UnknownOperationException e) {
       requirePermission(receiver);
-      warnings.accept("it may be full: the release of Intarsia on that host is too old to check");
+      warnings.accept(
+          "it may be full%s: the release of Intarsia on that host is too old to check"
+              .formatted(removes ? " or append-only" : ""));
     }
   }
 

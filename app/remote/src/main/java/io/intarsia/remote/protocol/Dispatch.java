@@ -138,7 +138,7 @@ public final class Dispatch {
       case TRANSFER_IMAGES -> result = transfer().images();
       case TRANSFER_KNOWN -> result = transfer().known(arg());
       case TRANSFER_MISSING -> result = transfer().missing(arg(), arg());
-      case TRANSFER_PROBE -> result = transfer().probe();
+      case TRANSFER_PROBE -> result = transfer().probe(booleanArg());
       case TRANSFER_PUT -> transfer().put(arg(), arg());
       case TRANSFER_FINISH -> result = transfer().finish(arg(), arg(), arg(), arg());
       case TRANSFER_ADOPT -> result = transfer().adopt(arg(), booleanArg());

@@ -41,11 +41,11 @@ class StoreProbeTest {
   @Test
   void checksOnlyThePermissionOnAnOlderServerAndSaysSo() throws IOException {
     List<String> warnings = new ArrayList<>();
-    StoreProbe.run(olderServer(new NoSuchVersionException("no such base")), warnings::add);
+    StoreProbe.run(olderServer(new NoSuchVersionException("no such base")), false, warnings::add);
     assertThat(warnings).singleElement().asString().contains("may be full");
 
     IOException readOnly = new IOException("read-only");
-    assertThatThrownBy(() -> StoreProbe.run(olderServer(readOnly), warnings::add))
+    assertThatThrownBy(() -> StoreProbe.run(olderServer(readOnly), false, warnings::add))
         .isSameAs(readOnly);
   }
 }

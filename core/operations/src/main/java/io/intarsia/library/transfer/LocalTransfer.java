@@ -178,8 +178,11 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
-  public boolean probe() throws IOException {
+  public boolean probe(boolean removes) throws IOException {
     workspaces.permissions().requireSending();
+    if (removes) {
+      workspaces.permissions().requireRetention();
+    }
     return workspaces.call(workspace -> {
       workspace.requireWritable();
       workspace.store().requireWritable(); // also needs the key

@@ -75,9 +75,10 @@ public interface Transfer {
    * Checks that the user may send data, and that the store is writable and not full. It stores
    * nothing.
    *
+   * @param removes whether the user's token or SSH key must also allow removing versions
    * @return false if less than 1 GiB is known to be free
    */
-  default boolean probe() throws IOException {
+  default boolean probe(boolean removes) throws IOException {
     throw new LibraryException("this store cannot be tested");
   }
 

@@ -178,6 +178,19 @@ public record ImagePermissions(Principal principal) {
   }
 
   /**
+   * Checks that the user may later remove the versions that they add.
+   *
+   * @throws NotAllowedException if the user's token or SSH key is append-only
+   */
+  public void requireRetention() throws NotAllowedException {
+    if (principal.atMost().right() != AccessRight.ADMIN) {
+      throw new NotAllowedException(
+          "the token or SSH key is append-only, so it cannot remove old backups; remove the"
+              + " retention settings for this store, and apply retention on its host");
+    }
+  }
+
+  /**
    * Checks that the user may create an image whose name is not known yet.
    *
    * @throws NotAllowedException if the user's token is read-only or limited to specific images
