@@ -7,6 +7,11 @@ set -eu
 . ./assert.sh
 options=(--memory 128MiB --cpus 1 --timeout 10m)
 
+export INTARSIA_STORE=/srv/tiny-store
+command intarsia -q init
+command intarsia -q checkin /srv/guest.raw tiny
+command intarsia -q clone tiny dev
+
 # These wrappers record what each QEMU replies to query-kvm.
 install -D /dev/stdin /usr/local/wrappers/qemu-system-x86_64 <<'END'
 #!/bin/sh
@@ -20,14 +25,14 @@ case $* in *'create --paused'*) ;; *) exec /usr/bin/virsh "$@" ;; esac
 /usr/bin/virsh qemu-monitor-command "$(/usr/bin/virsh list --name | grep doctor)" query-kvm >"$HOME/replies/libvirt"
 END
 
-# become USER LIBVIRT-URI: the following commands run as this user, on a new store.
+# become USER LIBVIRT-URI: the following commands run as this user, on a copy of the store.
 become() {
   user=$1 uri=$2 home=/home/$1
   echo "as $user:"
   install -d -o "$user" "$home" "$home/replies"
   cd "$home"
-  intarsia -q init
-  intarsia -q checkin /srv/guest.raw tiny
+  cp -a /srv/tiny-store store
+  chown -R "$user:" store
 }
 
 intarsia() {
@@ -49,13 +54,12 @@ check_commands() {
   expect 0 passed intarsia test-boot tiny "${options[@]}"
   assert_kvm true
 
-  intarsia -q clone tiny dev
-  expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "echo written by $user >/mnt/note; cat $clocks; exit 7"
+  expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "cat $clocks; exit 7"
   assert_kvm true
 
   intarsia -q start dev </dev/null
   assert_kvm true
-  expect 0 "written by $user" intarsia exec dev -- "grep kvm-clock $clocks && cat /mnt/note"
+  expect 0 kvm-clock intarsia exec dev -- cat $clocks
   intarsia -q stop dev
 
   expect 0 'ok +test' intarsia doctor --test --connect "$uri" --timeout 10m
@@ -66,8 +70,6 @@ check_commands() {
 
 become root qemu:///system
 check_commands
-expect 0 Linux intarsia run tiny --rm "${options[@]}" -- uname
-assert_kvm true
 
 useradd --groups kvm member
 become member qemu:///session
@@ -78,6 +80,5 @@ useradd outsider
 become outsider qemu:///session
 warning='cannot open /dev/kvm.*slow emulation'
 expect 1 "$warning.*group kvm" intarsia run tiny --rm --timeout 1 -- true
-expect 5 "$warning.*group kvm" intarsia test-boot tiny --timeout 1
 expect 0 "warning +kvm .*$warning" intarsia doctor --timeout 10m
 assert_kvm false

@@ -292,6 +292,7 @@ public final class LiveImages implements LiveService {
       records().discard(live);
       directory.deleteDiscarded(records());
     }
+    directory.deleteDiscarded(records()); // on NFS, the open lock file has kept its directory
   }
 
   /**
