@@ -1,6 +1,7 @@
 package io.intarsia.bytes;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +17,18 @@ public final class FileTrees {
   /** Deletes a file or tree, if any. Follows no links, and tolerates a concurrent deletion. */
   public static void delete(Path root) throws IOException {
     Files.walkFileTree(root, new Deletion());
+  }
+
+  /**
+   * The same for a tree whose files may be open. NFS keeps those under other names until they are
+   * closed, so part of the tree may remain for the caller to delete later.
+   */
+  public static void deleteUnlessOpen(Path root) throws IOException {
+    try {
+      delete(root);
+    } catch (DirectoryNotEmptyException e) {
+      DebugLog.ignored("cannot delete a directory with open files", e);
+    }
   }
 
   private static final class Deletion extends SimpleFileVisitor<Path> {

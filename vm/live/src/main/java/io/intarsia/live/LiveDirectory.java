@@ -1,6 +1,5 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.live.LiveRecord;
@@ -8,7 +7,6 @@ import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -98,12 +96,7 @@ final class LiveDirectory {
       return;
     }
     for (long id : records.discarded(ids)) {
-      try {
-        FileTrees.delete(of(id));
-      } catch (DirectoryNotEmptyException e) {
-        // NFS keeps a deleted file under another name until it is closed.
-        DebugLog.ignored("a discarded live image still has open files", e);
-      }
+      FileTrees.deleteUnlessOpen(of(id));
     }
   }
 }

@@ -118,7 +118,7 @@ final class LayerDirectory {
   }
 
   boolean isSingle(int number) throws IOException {
-    return numbers().equals(List.of(number));
+    return numbers().stream().filter(each -> each >= number).toList().equals(List.of(number));
   }
 
   /** Grows the only layer to a larger disk size. */
@@ -142,9 +142,9 @@ final class LayerDirectory {
     return bytes;
   }
 
-  /** Deletes a layer, in any state; it must be closed. */
+  /** Deletes a layer, in any state. If a commit still has it open, {@link #openFrom} finishes. */
   void delete(int number) throws IOException {
-    FileTrees.delete(path(number));
+    FileTrees.deleteUnlessOpen(path(number));
   }
 
   private Path path(int number) {
