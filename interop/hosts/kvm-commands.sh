@@ -5,12 +5,18 @@
 set -eu
 # shellcheck source=interop/hosts/assert.sh
 . ./assert.sh
-options=(--memory 128MiB --cpus 1 --timeout 10m)
+clocks=/sys/devices/system/clocksource/clocksource0/available_clocksource
+options=(--memory 128MiB --cpus 1)
 
 export INTARSIA_STORE=/srv/tiny-store
 command intarsia -q init
 command intarsia -q checkin /srv/guest.raw tiny
 command intarsia -q clone tiny dev
+# This boot sector prints the text that follows it on the serial port.
+{ basenc -d --base16 <<<FA31C08ED8FCBE177CBAF803AC84C07403EEEBF8F4EBFD && printf '\r\nlogin: '; } >/srv/sector.raw
+printf '\x55\xaa' | dd status=none of=/srv/sector.raw bs=1 seek=510
+truncate -s 1M /srv/sector.raw
+command intarsia -q checkin /srv/sector.raw sector
 
 # These wrappers record what each QEMU replies to query-kvm.
 install -D /dev/stdin /usr/local/wrappers/qemu-system-x86_64 <<'END'
@@ -49,15 +55,12 @@ assert_kvm() {
   done
 }
 
+# The VM of start has the options of the preceding run.
 check_commands() {
-  local clocks=/sys/devices/system/clocksource/clocksource0/available_clocksource
-  expect 0 passed intarsia test-boot tiny "${options[@]}"
+  expect 0 passed intarsia test-boot sector "${options[@]}"
   assert_kvm true
 
-  expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "cat $clocks; exit 7"
-  assert_kvm true
-
-  intarsia -q start dev </dev/null
+  intarsia -q start dev --timeout 10m </dev/null
   assert_kvm true
   expect 0 kvm-clock intarsia exec dev -- cat $clocks
   intarsia -q stop dev
@@ -69,10 +72,15 @@ check_commands() {
 }
 
 become root qemu:///system
+expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "cat $clocks; exit 7"
+assert_kvm true
 check_commands
 
 useradd --groups kvm member
 become member qemu:///session
+# This run is cut short to save a boot.
+expect 1 'did not shut down cleanly' intarsia run live/dev "${options[@]}" --console --timeout 1
+assert_kvm true
 check_commands
 
 # Emulation inside emulation is too slow to wait for the boot.

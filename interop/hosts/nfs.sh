@@ -3,6 +3,7 @@
 set -eu
 # shellcheck source=interop/hosts/expect.sh
 . ./expect.sh
+if grep -qw fips=1 /proc/cmdline; then expect 0 1 cat /proc/sys/crypto/fips_enabled; fi
 
 install -d -o nobody export
 mkdir nfs
