@@ -32,8 +32,9 @@ kvm)
   prepare='udevadm wait --timeout 300 /dev/kvm'
   # The system's own QEMU, so that the emulation of AMD-V does not depend on this host's version.
   usr=$system/root/usr
-  qemu=(env "QEMU_MODULE_DIR=$usr/lib/x86_64-linux-gnu/qemu" "$usr/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2"
-    --library-path "$usr/lib/x86_64-linux-gnu" "$usr/bin/qemu-system-x86_64" -L "$usr/share/qemu" -L "$usr/share/seabios")
+  qemu=(env GLIBC_TUNABLES=glibc.malloc.hugetlb=1 "QEMU_MODULE_DIR=$usr/lib/x86_64-linux-gnu/qemu"
+    "$usr/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2" --library-path "$usr/lib/x86_64-linux-gnu"
+    "$usr/bin/qemu-system-x86_64" -L "$usr/share/qemu" -L "$usr/share/seabios")
   if [ -w /dev/kvm ] && grep -qsx '[Y1]' /sys/module/kvm_{amd,intel}/parameters/nested; then
     qemu+=(-accel kvm -cpu host -smp 2)
   else

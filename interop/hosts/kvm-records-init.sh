@@ -21,7 +21,7 @@ until [ -e /run/shutdown ]; do
   number=$((number + 1))
   printf '%4095s\n' "# $number $boot" >>/data/records
   echo "# $number $boot"
-  read -r -t 6 _ || true
+  read -r -t 4 _ || true
 done
 umount /data
 echo unmounted

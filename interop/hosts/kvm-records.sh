@@ -27,7 +27,7 @@ await() {
   local deadline=$((SECONDS + 400))
   until "$@"; do
     [ $SECONDS -lt $deadline ] || fail "timed out waiting for: $*"
-    sleep 3
+    sleep 5
   done
 }
 
@@ -84,7 +84,7 @@ hold() {
 case "\$*" in *$1*)
   rm /usr/local/bin/virsh
   touch $work/held
-  while [ -e $work/held ]; do sleep 1; done
+  while [ -e $work/held ]; do sleep 5; done
 esac
 exec /usr/bin/virsh "\$@"
 END

@@ -18,14 +18,13 @@ mount -o loop,nobarrier root.raw disk
 cp "$package" disk/intarsia.deb
 TMPDIR=/tmp chroot disk dpkg -i /intarsia.deb >/dev/null
 rm disk/intarsia.deb
-# Under emulation, the optimizing compiler doubles the time of a short command.
-echo -XX:TieredStopAtLevel=1 >>disk/usr/lib/intarsia/jvm.options
 
 # Without auditd, AppArmor's denials are in the kernel's log. libvirt compiles the profiles of its VMs itself.
 chroot disk systemctl --root=/ -q mask grub-common.service auditd.service audit-rules.service ldconfig.service systemd-journal-catalog-update.service \
   dpkg-db-backup.timer e2scrub_all.timer fstrim.timer logrotate.timer
 find disk/etc/apparmor.d -maxdepth 1 -type f ! -name '*libvirt*' -delete
-# Each switch between processes empties the emulator's caches.
+# Each switch between processes, and above all to a guest, empties the emulator's caches.
+install -D -m 644 /dev/stdin disk/etc/systemd/system/machine.slice.d/weight.conf <<<$'[Slice]\nCPUWeight=5'
 echo 'w /sys/kernel/debug/sched/base_slice_ns - - - - 20000000' >disk/etc/tmpfiles.d/scheduler.conf
 # libvirt starts every emulator to ask for its capabilities.
 rm disk/usr/bin/qemu-system-i386
