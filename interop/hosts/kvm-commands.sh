@@ -9,14 +9,14 @@ clocks=/sys/devices/system/clocksource/clocksource0/available_clocksource
 options=(--memory 128MiB --cpus 1)
 
 export INTARSIA_STORE=/srv/tiny-store
-command intarsia -q init
-command intarsia -q checkin /srv/guest.raw tiny
-command intarsia -q clone tiny dev
+env intarsia -q init
+env intarsia -q checkin /srv/guest.raw tiny
+env intarsia -q clone tiny dev
 # This boot sector prints the text that follows it on the serial port.
 { basenc -d --base16 <<<FA31C08ED8FCBE177CBAF803AC84C07403EEEBF8F4EBFD && printf '\r\nlogin: '; } >/srv/sector.raw
 printf '\x55\xaa' | dd status=none of=/srv/sector.raw bs=1 seek=510
 truncate -s 1M /srv/sector.raw
-command intarsia -q checkin /srv/sector.raw sector
+env intarsia -q checkin /srv/sector.raw sector
 
 # These wrappers record what each QEMU replies to query-kvm.
 install -D /dev/stdin /usr/local/wrappers/qemu-system-x86_64 <<'END'
