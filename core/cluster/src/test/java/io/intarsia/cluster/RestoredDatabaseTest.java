@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores a cluster's database from a backup, as described in docs/guides/backup-library.md. */
+/** Restores a cluster's database from a backup, as described in docs/guides/backup-store.md. */
 @Tag("daemon")
 class RestoredDatabaseTest {
   private static final int DISK_BYTES = 3 << 20;

@@ -95,7 +95,7 @@ final class MirrorCommand extends LibraryCommand {
     refuseIf(
         program.stores().server() != null || program.stores().isCluster(),
         "mirror needs a store in a local directory; for a server, run it there with --store DIR, and for a cluster,"
-            + " see docs/guides/backup-library.md");
+            + " see docs/guides/backup-store.md");
     refuseIf(restore.get() && startAgain.get(), "--new cannot be combined with --restore");
     refuseIf(
         restore.get() && verifies(),

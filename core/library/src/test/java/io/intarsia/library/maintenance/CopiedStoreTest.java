@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Copies a store's directory during check-ins, in the order that docs/guides/backup-library.md
+ * Copies a store's directory during check-ins, in the order that docs/guides/backup-store.md
  * prescribes.
  */
 class CopiedStoreTest {
