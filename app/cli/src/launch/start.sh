@@ -17,7 +17,7 @@ else
   esac
 fi
 unset LANGUAGE
-# Freed native memory is kept for the next frame instead of being returned to the system (docs/internals/decisions/0016).
+# Freed native memory is kept for the next frame instead of being returned to the system (docs/internals/decisions/0013).
 export MALLOC_TRIM_THRESHOLD_=268435456 MALLOC_MMAP_THRESHOLD_=67108864
 # Each arena keeps its own freed memory, and glibc would allow eight for each processor.
 export MALLOC_ARENA_MAX=16
