@@ -2,6 +2,7 @@
 # changed-files.sh [--corpus DIR] [--runs N] [FILES]: checkin --backing of 100 changed files among FILES (1000000),
 # on ext4, XFS and NTFS. With --corpus, the disks and their first versions stay in DIR and are used again.
 # Needs root, qemu-utils, xfsprogs, ntfs-3g and GNU time.
+# Target: XFS and NTFS take at most twice as long as ext4.
 set -euo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)

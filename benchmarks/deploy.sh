@@ -1,6 +1,7 @@
 #!/bin/sh
 # deploy.sh FIRST SECOND [--rounds N]: makes a file with the disk of one version that of the next: by `checkout`, and by `deploy` with its note
 # and without it, in turn; medians. Each disk is compared with its image. --directory says where stores and disks are (default: the temporary one).
+# Targets: 20% of checkout's time with the note, and 50% without it.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 PYTHONPATH=$home/benchmarks/peers exec python3 -B - "${INTARSIA_COMMAND:-$home/intarsia}" "$@" <<'PYTHON'

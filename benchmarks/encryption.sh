@@ -1,6 +1,7 @@
 #!/bin/sh
 # encryption.sh FIRST SECOND [--rounds N]: check-in (new, similar, known) and check-out of two raw images, in a plain store and in one that
 # a key file encrypts, in turn; medians, and how fast the encrypted one is. --directory says where the stores are (default: /dev/shm).
+# Target: at least 85% of the unencrypted speed.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 exec python3 - "${INTARSIA_COMMAND:-$home/intarsia}" "$@" <<'PYTHON'

@@ -11,6 +11,7 @@
 # Cold rows start with a new store, a new server and an empty page cache. The second clone gets a new server and an empty page cache too,
 # but finds the read cache that the first has left. Warm rows follow three reads of the whole disk. Each figure is the median of RUNS (3).
 # CACHE_SIZE sets read-cache.size. DISK.raw should have 4 GiB, and its first GiB should be full. Needs root.
+# Targets, relative to qemu-nbd: 5 when cold, 1.5 for the second clone, and 1.1 for warm reads and writes (1.5 in the live directory).
 set -euo pipefail
 intarsia=${INTARSIA_COMMAND:-$(dirname -- "$0")/../intarsia}
 base=$(readlink -f "$1")

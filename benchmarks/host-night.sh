@@ -5,6 +5,7 @@
 # upgrades every 30th file and appends to 20 logs. The kernel's driver makes these changes, and QEMU replays them.
 # --all times 'intarsia backup --all' instead. --keep DIR keeps the disks and the changes for later runs.
 # Needs root, virtnbdbackup, qemu-utils, and a running libvirtd without other VMs.
+# Targets for four VMs: at most 0.65 times virtnbdbackup's time for the first backups, and 1.05 times for the night.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}

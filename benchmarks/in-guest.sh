@@ -3,6 +3,7 @@
 #
 # Each run starts with an empty page cache and an empty read cache. Each figure is the median of RUNS (3). QEMU uses KVM if it can.
 # DIR keeps the guest's disk for later runs. Needs root, an x86 host, mmdebstrap and a Debian mirror, which DEBIAN_MIRROR may name.
+# Target: at most 1.1 times the time on qcow2.
 set -euo pipefail
 intarsia=${INTARSIA_COMMAND:-$(dirname -- "$0")/../intarsia}
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-guest.XXXXXX")

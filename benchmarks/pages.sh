@@ -4,6 +4,7 @@
 # pages.sh --many STORE: only makes that store.
 # pages.sh --store STORE: measures a copy of such a store. With INTARSIA_COMMAND, nothing is built.
 # pages.sh --month STORE: only makes a store to look at, with 30 nights of backups of 20 VMs.
+# Target: at most 0.5 s for each page.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}

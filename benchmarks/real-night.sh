@@ -4,6 +4,7 @@
 # a copy of its files. During the night, the directory NEW-FILES is installed, every 30th file is upgraded, and 20 logs grow. The kernel's
 # driver makes these changes, and QEMU replays them on each tool's own paused VM. --keep DIR keeps the disks and the changes for later runs.
 # Needs root, a running libvirtd, virtnbdbackup, qemu-utils, xfsprogs and GNU time.
+# Targets: at most virtnbdbackup's time for the full backup and the idle night, and 1.15 times for the night.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}

@@ -3,6 +3,7 @@
 # by server-disk.sh. During the day, 20,000 messages arrive, 5,000 are deleted and 10,000 renamed, 1% of the table's pages change, and
 # 200 MiB of media are added. DISK.raw is only read. --keep DIR keeps the changes for later runs.
 # Needs root, a running libvirtd, virtnbdbackup, qemu-utils, qemu-storage-daemon, GNU time and 25 GB of disk space.
+# Targets: at most 2.5 times virtnbdbackup's time for the night, and 1.2 times for the idle night.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}

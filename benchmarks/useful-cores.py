@@ -4,6 +4,7 @@
 The JVM is told that it has PROCESSORS (default 16), so it divides the work as it would on a large host. A command takes at least as long
 as its busiest thread plus the garbage collection pauses, which stop all threads. Its CPU time divided by that sum is an upper bound for
 its speed-up. The figures are CPU times, so the machine may be small or busy.
+Targets: 12 of 16 cores for a first check-in, and 10 for verify.
 """
 import os, re, subprocess, sys, tempfile, time
 from pathlib import Path

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # virtnbdbackup.sh IMAGE.raw: times a full backup, an incremental one and a restore against virtnbdbackup. Between the backups, 1 % of the
 # disk's 64 KiB clusters get 8 KiB of new data. Each tool has its own paused VM. Needs root, a running libvirtd, virtnbdbackup and qemu-utils.
+# Target: at most twice virtnbdbackup's time for the incremental backup.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}

@@ -17,7 +17,7 @@ from rounds import OPERATIONS, Rounds, Space, Sparse, say
 def arguments():
     parser = argparse.ArgumentParser(
         prog="compare.sh",
-        description="Runs Intarsia and the peers that are installed, interleaved, page cache warm, checks every restored image, and writes a table of medians.",
+        description="Runs Intarsia and the peers that are installed, interleaved, page cache warm, checks every restored image, and prints a table of medians.",
     )
     parser.add_argument("--corpus", metavar="DIR", help="a directory whose raw/*.raw are measured (truth/layout.tsv says which hold ext4)")
     parser.add_argument("--builder", metavar="SCRIPT", help="makes the corpus first, where it is not there: SCRIPT DIR small")
@@ -26,7 +26,6 @@ def arguments():
     parser.add_argument("--tools", metavar="A,B", help="only programs whose name contains one of these; intarsia always runs")
     parser.add_argument("--only", metavar="A,B", help="only these of first, second, again, restore, qcow2, space, sparse")
     parser.add_argument("--work", metavar="DIR", help="scratch directory (default: a new one under $TMPDIR)")
-    parser.add_argument("--name", metavar="WHAT", help="name of the result's file (default: small or large)")
     return parser.parse_args()
 
 
@@ -76,19 +75,13 @@ def main():
         sparse = Sparse(work, programs[0], sparse_image) if sparse_image and "sparse" in only else None
     except measure.Failed as failure:
         sys.exit(f"compare.sh: {failure}")
-    what = args.name or ("large" if args.large else "small")
+    what = "large" if args.large else "small"
     title = f"Comparison with other tools: {what} images"
     targets = report.LARGE_TARGETS if args.large else report.SMALL_TARGETS
     command = f"benchmarks/compare.sh {'--large' if args.large else '--corpus DIR'} --runs {args.runs}"
     command += "".join(f" --{name} {value}" for name, value in (("tools", args.tools), ("only", args.only)) if value)
     text = report.markdown(title, command, rounds, args.runs, every, space, sparse, [*programs, *variants], targets)
-    results = os.path.join(tools.HOME, "benchmarks", "results")
-    os.makedirs(results, exist_ok=True)
-    target = os.path.join(results, f"{what}.md")
-    with open(target, "w", encoding="utf-8") as file:
-        file.write(text)
     print(text)
-    say(f"written: {target}")
     if not args.work:
         shutil.rmtree(work)
 
