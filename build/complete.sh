@@ -33,11 +33,10 @@ exit_if_build_failed() {
   exit 1
 }
 
-find_jdk
 echo "check: this takes 20 to 30 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes"
 disable_clamav_updates
 # shellcheck disable=SC2086
-need_packages $all_packages
+need_jdk_and_packages $all_packages nodejs:node npm:npm
 build/javascript.sh
 
 set_test_environment

@@ -61,10 +61,9 @@ summarize() {
   return 1
 }
 
-find_jdk
 disable_clamav_updates
 # shellcheck disable=SC2086
-need_packages $all_packages
+need_jdk_and_packages $all_packages
 set_test_environment
 echo "check: compiling"
 compile_all_modules

@@ -23,8 +23,7 @@ done
 # shellcheck disable=SC2086
 tested=$(printf '%s\n' $tested | sort -u)
 
-find_jdk
-need_packages maven:mvn
+need_jdk_and_packages maven:mvn
 set_test_environment
 isolate_tests
 expire_users_of_changed_types

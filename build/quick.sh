@@ -50,9 +50,8 @@ print_left_out() {
   done
 }
 
-find_jdk
 # shellcheck disable=SC2086
-need_packages $quick_packages
+need_jdk_and_packages $quick_packages
 set_test_environment
 isolate_tests
 echo "check: compiling"

@@ -18,7 +18,8 @@ find_jdk() {
   done
   cat >&2 <<'END'
 intarsia: JDK 25 or newer is required, but none was found in JAVA_HOME or /usr/lib/jvm.
-On Debian and Ubuntu, install Temurin from https://packages.adoptium.net/artifactory/deb (see https://adoptium.net/installation/linux):
+On Debian 13: apt-get install openjdk-25-jdk-headless
+On other releases of Debian and Ubuntu, install Temurin from https://packages.adoptium.net/artifactory/deb (see https://adoptium.net/installation/linux):
   apt-get install temurin-25-jdk
 On Fedora and RHEL, use Adoptium's RPM repository: dnf install temurin-25-jdk
 END
@@ -46,11 +47,27 @@ need_packages() {
   refuse_missing
 }
 
+# Whether apt can install a JDK 25. A new system has no package lists, which only root can download.
+distribution_has_jdk() {
+  command -v apt-get >/dev/null 2>&1 || return 1
+  [ "$(id -u)" != 0 ] || apt-get -qq update >&2 || true
+  apt-cache show openjdk-25-jdk-headless 2>/dev/null | grep -q '^Filename:' || grep -qsx VERSION_CODENAME=trixie /etc/os-release
+}
+
+# Like need_packages followed by find_jdk, but adds the distribution's JDK to the packages if there is no other.
+need_jdk_and_packages() {
+  if ! find_jdk 2>/dev/null && distribution_has_jdk; then
+    need_packages "openjdk-25-jdk-headless:/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)/bin/javac" "$@" && find_jdk
+  else
+    find_jdk && need_packages "$@"
+  fi
+}
+
 # Fails if packages are missing.
 refuse_missing() {
   [ -z "$missing" ] || {
     if command -v apt-get >/dev/null 2>&1; then
-      echo "intarsia: these packages are missing:$missing (as root: apt-get install$missing)" >&2
+      echo "intarsia: these packages are missing:$missing (as root: apt-get update && apt-get install --no-install-recommends$missing)" >&2
     else
       echo "intarsia: install this distribution's equivalents of these Debian packages:$missing" >&2
     fi

@@ -8,8 +8,8 @@ home=$1
 cd "$home"
 . build/toolchain.sh
 
-find_jdk
-need_packages maven:mvn
+# The training run and the demo create ext4 file systems.
+need_jdk_and_packages maven:mvn e2fsprogs:mke2fs
 mkdir -p .build
 exec 9>.build/lock
 if ! flock -n 9; then
