@@ -18,14 +18,20 @@ printf '\x55\xaa' | dd status=none of=/srv/sector.raw bs=1 seek=510
 truncate -s 1M /srv/sector.raw
 env intarsia -q checkin /srv/sector.raw sector
 
-# These wrappers record what each QEMU replies to query-kvm.
+for file in linux initrd; do debugfs -R "dump $file /srv/$file" "/srv/guest.raw?offset=$((1 << 20))" 2>/dev/null; done
+
+# These wrappers record what each QEMU replies to query-kvm. While the file 'linux' exists, QEMU loads the kernel, which takes GRUB minutes.
 install -D /dev/stdin /usr/local/wrappers/qemu-system-x86_64 <<'END'
-#!/bin/sh
+#!/bin/bash
 case $* in *'-qmp stdio'*) set -- "$@" -trace monitor_qmp_respond -D "$HOME/replies/$$" ;; esac
+[ ! -e "$HOME/linux" ] || set -- "${@/bootindex=0/bootindex=1}" -kernel /srv/linux -initrd /srv/initrd \
+  -append 'console=ttyS0 quiet mitigations=off nokaslr nowatchdog init_on_alloc=0 cryptomgr.notests'
 exec /usr/bin/qemu-system-x86_64 "$@"
 END
 install /dev/stdin /usr/local/wrappers/virsh <<'END'
 #!/bin/sh
+# virsh starts a user's daemon, which must find the real QEMU.
+PATH=${PATH#*:}
 case $* in *'create --paused'*) ;; *) exec /usr/bin/virsh "$@" ;; esac
 /usr/bin/virsh "$@" || exit
 /usr/bin/virsh qemu-monitor-command "$(/usr/bin/virsh list --name | grep doctor)" query-kvm >"$HOME/replies/libvirt"
@@ -60,10 +66,15 @@ check_commands() {
   expect 0 passed intarsia test-boot sector "${options[@]}"
   assert_kvm true
 
+  touch linux
+  expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "cat $clocks; exit 7"
+  assert_kvm true
+
   intarsia -q start dev --timeout 10m </dev/null
   assert_kvm true
   expect 0 kvm-clock intarsia exec dev -- cat $clocks
   intarsia -q stop dev
+  rm linux
 
   expect 0 'ok +test' intarsia doctor --test --connect "$uri" --timeout 10m
   grep -qE 'ok +kvm' <<<"$output" || fail "$output"
@@ -72,15 +83,10 @@ check_commands() {
 }
 
 become root qemu:///system
-expect 7 kvm-clock intarsia run live/dev "${options[@]}" -- "cat $clocks; exit 7"
-assert_kvm true
 check_commands
 
 useradd --groups kvm member
 become member qemu:///session
-# This run is cut short to save a boot.
-expect 1 'did not shut down cleanly' intarsia run live/dev "${options[@]}" --console --timeout 1
-assert_kvm true
 check_commands
 
 # Emulation inside emulation is too slow to wait for the boot.
