@@ -335,8 +335,14 @@ class LibraryServerTest {
       })
   void validatesRequestPathsAndParameters(String request, int status, String expected)
       throws IOException {
-    String response = send(request + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
-    assertThat(response).startsWith("HTTP/1.1 " + status).contains(expected);
+    String headers = "Host: x\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+    try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      client.write(text(request + " HTTP/1.1\r\n" + headers));
+      assertThat(Channels.newInputStream(client).readAllBytes())
+          .asString(StandardCharsets.UTF_8)
+          .startsWith("HTTP/1.1 " + status)
+          .contains(expected);
+    }
   }
 
   @Test
