@@ -19,7 +19,8 @@ class ReadmeTest {
 
   @Test
   void transcriptShowsWhatTheCommandsPrint() throws Exception {
-    Files.write(guestFile("srv/data"), mebibytes(40));
+    // With its metadata, the disk has close to 41 MiB, which rounds alike for every mke2fs.
+    Files.write(guestFile("srv/data"), kibibytes(40_600));
     Files.writeString(guestFile("etc/os-release"), "ID=debian\nVERSION_ID=13\n");
     Files.writeString(guestFile("etc/hostname"), "web\n");
     createDisk("monday.raw", "3.5.1-1");
@@ -71,7 +72,7 @@ class ReadmeTest {
   }
 
   private void createDisk(String name, String opensslVersion) throws Exception {
-    Files.write(guestFile("usr/bin/openssl"), mebibytes(1));
+    Files.write(guestFile("usr/bin/openssl"), kibibytes(1024));
     Files.write(
         guestFile("var/lib/dpkg/status"),
         List.of(
@@ -89,8 +90,8 @@ class ReadmeTest {
     return file;
   }
 
-  private byte[] mebibytes(int count) {
-    byte[] bytes = new byte[count << 20];
+  private byte[] kibibytes(int count) {
+    byte[] bytes = new byte[count << 10];
     random.nextBytes(bytes);
     return bytes;
   }
