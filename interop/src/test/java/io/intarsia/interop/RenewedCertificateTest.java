@@ -40,12 +40,12 @@ class RenewedCertificateTest {
                 .context()
                 .getServerSocketFactory()
                 .createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      assertThat(handshakeOutput(server)).contains("CN = first");
+      assertThat(handshakeOutput(server)).containsPattern("CN ?= ?first");
       replace("second.pem", "shown.pem");
-      assertThat(handshakeOutput(server)).contains("CN = first");
+      assertThat(handshakeOutput(server)).containsPattern("CN ?= ?first");
       assertThat(notes).singleElement().asString().contains("does not match the certificate");
       replace("second.key", "shown.key");
-      assertThat(handshakeOutput(server)).contains("CN = second");
+      assertThat(handshakeOutput(server)).containsPattern("CN ?= ?second");
     }
   }
 
