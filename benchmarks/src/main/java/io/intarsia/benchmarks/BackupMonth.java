@@ -1,5 +1,6 @@
 package io.intarsia.benchmarks;
 
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;
@@ -248,7 +249,7 @@ public final class BackupMonth {
             root.toString(),
             disk.toString(),
             "8M");
-    if (mkfs.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() != 0) {
+    if (Programs.start(mkfs.redirectOutput(ProcessBuilder.Redirect.DISCARD)).waitFor() != 0) {
       throw new IOException("mke2fs failed");
     }
     return disk;

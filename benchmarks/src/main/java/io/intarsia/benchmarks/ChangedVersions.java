@@ -2,6 +2,7 @@ package io.intarsia.benchmarks;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.Programs;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
@@ -96,10 +97,11 @@ public final class ChangedVersions {
     Path script = Files.createTempFile("debugfs", null);
     Files.write(script, List.of(commands));
     Process process =
-        new ProcessBuilder("debugfs", "-w", "-f", script.toString(), disk + "?offset=" + PARTITION)
-            .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
-            .start();
+        Programs.start(
+            new ProcessBuilder(
+                    "debugfs", "-w", "-f", script.toString(), disk + "?offset=" + PARTITION)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD));
     if (process.waitFor() != 0) {
       throw new IOException("debugfs failed");
     }
