@@ -155,6 +155,10 @@ on_kvm_host() {
   on_debian_13 kvm.sh "$scratch/package/intarsia.deb" "$@"
 }
 
+nfs_in_fips_mode() {
+  KERNEL_ARGUMENTS=fips=1 on_kvm_host ./nfs.sh
+}
+
 # cockpit SUITE
 cockpit() {
   once package debian_package
@@ -276,7 +280,7 @@ part hosts/run "$bootstrap systemd:systemctl" "$hosts interop/boot/disks.sh" run
 part hosts/apparmor "$bootstrap" "$hosts" 'on_debian_13 confined.sh apparmor ./backup.sh'
 part hosts/selinux "$bootstrap" "$hosts" 'on_debian_13 confined.sh selinux ./backup.sh'
 part hosts/kvm "$bootstrap cpio:cpio" "$hosts package app/cli/src/package" on_kvm_host
-part hosts/nfs-fips "$bootstrap cpio:cpio" "$hosts package app/cli/src/package" 'KERNEL_ARGUMENTS=fips=1 on_kvm_host ./nfs.sh'
+part hosts/nfs-fips "$bootstrap cpio:cpio" "$hosts package app/cli/src/package" nfs_in_fips_mode
 part hosts/old-glibc "$bootstrap" "$hosts" 'program interop/hosts/old-glibc.sh'
 part hosts/arm64 "$bootstrap qemu-user-static:qemu-aarch64-static unzip:unzip" "$hosts" 'program interop/hosts/arm64.sh'
 
