@@ -3,14 +3,11 @@ package io.intarsia.library.tree;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.DiskSession;
-import io.intarsia.library.view.Fstab;
-import io.intarsia.library.view.FstabDevices;
 import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
-import io.intarsia.library.view.SystemChoice;
 import io.intarsia.library.view.SystemRoot;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.library.view.VersionTree;
@@ -92,16 +89,6 @@ public final class StoredVersion {
     return system == null || !system.isInside()
         ? new FileTree(this, named, TreePath.top(named.fileSystem()), Map.of())
         : new FileTree(this, named, system.directory(), system.mounts());
-  }
-
-  /** Its operating systems, and which of them boots. */
-  public SystemChoice systems() throws IOException {
-    return fileSystems.systems();
-  }
-
-  /** Resolves the fstab entries of the system whose root is in a given partition or volume. */
-  public FstabDevices devices(String root, List<Fstab.Line> fstab) {
-    return fileSystems.devices(root, fstab);
   }
 
   /** What a path leads to, links followed; null when nothing is there. */

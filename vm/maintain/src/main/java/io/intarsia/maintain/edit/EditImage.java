@@ -9,6 +9,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
@@ -98,7 +99,7 @@ public final class EditImage {
     String root;
     try (OpenTrees trees = library.openTrees()) {
       StoredVersion stored = trees.version(image);
-      boolean isChosen = part != null && stored.systems().doubt() != null;
+      boolean isChosen = part != null && VersionSystems.of(stored).doubt() != null;
       StoredFileSystems.Root system = isChosen ? null : EditedSystem.select(stored, null);
       root = isChosen ? part : system == null ? null : system.partition();
     }

@@ -2,6 +2,7 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.library.view.SystemChoice;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class EditedSystem {
       return requireCertain(
           version, "choose one with 'edit --part PART', or with NAME:PART in other commands");
     }
-    SystemChoice choice = version.systems();
+    SystemChoice choice = VersionSystems.of(version);
     return choice.systems().stream()
         .filter(each -> each.partition().equals(part) && choice.candidates().contains(part))
         .filter(
@@ -37,7 +38,7 @@ public final class EditedSystem {
    */
   public static @Nullable Root requireCertain(StoredVersion version, String advice)
       throws IOException {
-    SystemChoice choice = version.systems();
+    SystemChoice choice = VersionSystems.of(version);
     if (choice.doubt() != null) {
       throw new LibraryException(version.name() + ": " + choice.doubt() + "; " + advice);
     }

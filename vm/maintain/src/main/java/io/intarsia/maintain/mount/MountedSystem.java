@@ -5,6 +5,7 @@ import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.Fstab;
 import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
@@ -120,7 +121,7 @@ final class MountedSystem {
             : new String(Files.readAllBytes(fstab), StandardCharsets.UTF_8);
     List<Fstab.Line> lines = Fstab.read(text);
     List<SystemParts.Mount> mounts =
-        SystemParts.mounts(version.devices(system.name(), lines), lines, parts);
+        SystemParts.mounts(VersionSystems.devices(version, system.name(), lines), lines, parts);
     List<Part> others = new ArrayList<>(parts);
     mounts.forEach(mount -> others.remove(mount.part()));
     mounts.addAll(DiscoverablePartitions.of(files.resolve(Part.DISK), root, lines, others));

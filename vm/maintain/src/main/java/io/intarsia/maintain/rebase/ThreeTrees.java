@@ -5,6 +5,7 @@ import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.tree.VersionSystems;
 import io.intarsia.library.view.Fstab;
 import io.intarsia.maintain.mount.EditedSystem;
 import io.intarsia.maintain.mount.SystemParts;
@@ -54,9 +55,10 @@ record ThreeTrees(
         stored, "to rebase it, first make one system the boot loader's default");
     SystemFiles files = new SystemFiles(stored.tree(null));
     List<Fstab.Line> fstab = Fstab.read(files.read("/etc/fstab"));
-    String root = Objects.requireNonNull(stored.systems().root()).partition();
+    String root = Objects.requireNonNull(VersionSystems.of(stored).root()).partition();
     Map<String, String> parts =
-        SystemParts.byDirectory(library.show(version), stored.devices(root, fstab), fstab);
+        SystemParts.byDirectory(
+            library.show(version), VersionSystems.devices(stored, root, fstab), fstab);
     for (Map.Entry<String, String> part : parts.entrySet()) {
       files.mount(part.getKey(), stored.tree(part.getValue()));
     }
