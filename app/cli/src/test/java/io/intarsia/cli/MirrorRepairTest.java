@@ -265,6 +265,36 @@ class MirrorRepairTest {
     assertThat(update(ExitStatus.FAILED).err()).contains("diverged");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repairAbandonsNoRecordThatTheMirrorFailsToDeliver(boolean isCopy) throws IOException {
+    createMirror(false);
+    loseRecord(1);
+    Files.delete(mirror().resolve(isCopy ? RecordFile.key(1) : RecordFile.copyKey(1)));
+    Path remaining = mirror().resolve(isCopy ? RecordFile.copyKey(1) : RecordFile.key(1));
+    byte[] record = Files.readAllBytes(remaining);
+    replace(remaining, new byte[33 << 20]); // unlike a mode of 0, this is a read error for root too
+
+    assertThat(run(ExitStatus.FAILED, "repair", "--from", mirror().toString()).err())
+        .contains(RecordFile.key(1), "read error", "has given up nothing");
+
+    replace(remaining, record);
+    run(0, "repair", "--from", mirror().toString());
+    run(0, "show", "disk@1");
+  }
+
+  @Test
+  void verifyInPlaceFindsThatTheNewestRecordIsLost() throws IOException {
+    createMirror(false);
+    run(0, "--store", mirror().toString(), "verify");
+    Files.delete(mirror().resolve(RecordFile.key(12)));
+    Files.delete(mirror().resolve(RecordFile.copyKey(12)));
+
+    Run verify = run(ExitStatus.DAMAGE_FOUND, "--store", mirror().toString(), "verify");
+    assertThat(new String(verify.out(), UTF_8)).contains("may lack the newest versions");
+    run(0, "--store", mirror().toString(), "verify", "disk@1");
+  }
+
   @Test
   void repairSuggestsCommandsThatRecoverDataFromTheMirror() throws IOException {
     createMirror(false);

@@ -125,7 +125,7 @@ public final class MirrorRestore {
       finish(pending);
       if (!unreadable.isEmpty()) {
         progress.note(
-            "check the storage of %s. Run 'intarsia repair' on the restored store; 'intarsia mirror --verify 100%%' then replaces the unreadable files"
+            "check the storage of %s. Run 'intarsia repair --from REMOTE' on the restored store, which retries the downloads; 'intarsia mirror --verify 100%%' then replaces the unreadable files"
                 .formatted(remote));
       }
       boolean isDamaged = result.isDamaged() || !hasBothHeaders || !unreadable.isEmpty();
@@ -306,7 +306,7 @@ public final class MirrorRestore {
     }
     if (missing > 0) {
       progress.note(
-          "the mirror is incomplete: it lacks %d of %d records. If you have another mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia repair' to use the other records"
+          "the mirror is incomplete: it lacks %d of %d records. Run 'intarsia repair' with --from for this mirror and for any other; it gives up the records that none of them has"
               .formatted(missing, last));
     }
     if (!isFinished && (lastRecord != null || last == 0)) {

@@ -92,6 +92,9 @@ public interface StoreLocation {
     return false;
   }
 
+  /** Reports damage if this is a copy that is known to lack the store's newest records. */
+  default void requireComplete() throws IOException {}
+
   /** Whether small files get spare copies. A cluster's database has its own redundancy. */
   default boolean keepsCopies() {
     return host() == null;

@@ -131,6 +131,14 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
   }
 
   @Override
+  public void requireComplete() throws IOException {
+    if (!isComplete()) {
+      throw new DamagedException(
+          MirrorListing.LAST_RECORD, "the mirror is incomplete, and may lack the newest versions");
+    }
+  }
+
+  @Override
   public boolean isMirror() {
     return true;
   }

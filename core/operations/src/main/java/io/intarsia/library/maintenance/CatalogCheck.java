@@ -23,6 +23,7 @@ public final class CatalogCheck {
     String file = opened.catalogName();
     try {
       String problem = problem(opened);
+      opened.location().requireComplete();
       return problem == null ? null : new Problem(file, problem);
     } catch (DamagedException e) {
       return new Problem(e.file(), e.what());

@@ -6,6 +6,7 @@ import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.workspace.StoreCatalog;
@@ -16,6 +17,7 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.TooNewException;
 import io.intarsia.store.error.TooOldException;
+import io.intarsia.store.error.UnreadableException;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.record.RecordFile;
@@ -23,7 +25,10 @@ import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +45,7 @@ final class RecordRepair {
   private final RepairSources sources;
   private final List<String> notes;
   private final List<String> written = new ArrayList<>();
+  private final Map<Long, String> readErrors = new HashMap<>();
   private boolean sparesForMirror;
   private boolean needsMirror;
 
@@ -144,7 +150,7 @@ final class RecordRepair {
     for (RepairSource source : sources.list()) {
       if (source instanceof StoreRepairSource(String name, Store other)
           && other.header().id().equals(store.header().id())) {
-        others.add(new Source(name, other.records()::read));
+        others.add(new Source(name, number -> read(name, other, number)));
       }
     }
     List<Long> left = new ArrayList<>();
@@ -171,6 +177,20 @@ final class RecordRepair {
     }
   }
 
+  /** A mirror reports a failed download as damage, but a later attempt may succeed. */
+  private byte[] read(String name, Store other, long number) throws IOException {
+    try {
+      return other.records().read(number);
+    } catch (DamagedException e) {
+      for (Throwable failure : Stream.concat(Stream.of(e), Stream.of(e.getSuppressed())).toList()) {
+        if (failure.getCause() instanceof UnreadableException unreadable) {
+          readErrors.put(number, name + ": " + unreadable.what());
+        }
+      }
+      throw e;
+    }
+  }
+
   /** A diverged copy of the store, or its catalog, would bring in that copy's history. */
   private boolean agrees(Source source, RecordLog records, long last) throws IOException {
     for (long number = 1; number <= last; number++) {
@@ -188,6 +208,13 @@ final class RecordRepair {
 
   private void giveUp(Workspace opened, Catalog catalog, RecordLog records, List<Long> lost)
       throws IOException {
+    for (long number : lost) {
+      if (readErrors.containsKey(number)) {
+        throw new LibraryException(
+            "cannot restore %s from %s; the repair has stopped, and has given up nothing. Try again, or omit that source if the error is permanent"
+                .formatted(RecordFile.key(number), readErrors.get(number)));
+      }
+    }
     String obstacle = null;
     if (!opened.location().keepsCopies()) {
       obstacle = "run 'intarsia repair' on another host, or restore the database";
