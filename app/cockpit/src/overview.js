@@ -14,6 +14,7 @@ const VM_STATES = {
   failed: ['bad', 'Failed'],
   missing: ['warning', 'No backup'],
   skipped: ['neutral', 'No backup'],
+  unknown: ['neutral', 'Unknown'],
   old: ['warning', 'Overdue'],
   unbootable: ['bad', 'Boot test failed'],
   damaged: ['bad', 'Damaged'],
@@ -76,13 +77,16 @@ function row(status, vm) {
   restore.disabled = vm.points.length === 0;
   restore.onclick = () => openRestore(status, vm);
   const notes = [vm.error ?? [], vm.warnings ?? []].flat().map(note => element('p', { class: 'hint' }, note));
+  const isKnown = status.store.state !== 'unavailable';
+  const state = vm.skip && vm.state === 'missing' ? 'skipped' : vm.state;
+  const goodTime = vm.goodTime ? formatTime(vm.goodTime) : 'None';
   return element(
     'tr',
     { 'data-vm': vm.vm },
     element('th', { scope: 'row' }, element('strong', { class: 'name' }, vm.vm), element('p', { class: 'hint' }, describe(status, vm))),
-    element('td', { class: 'health' }, badge(VM_STATES, vm.skip && vm.state === 'missing' ? 'skipped' : vm.state), ...notes),
-    element('td', { 'data-label': 'Last good backup' }, vm.goodTime ? formatTime(vm.goodTime) : 'None'),
-    element('td', { class: 'points', 'data-label': 'Restore points' }, String(vm.points.length)),
+    element('td', { class: 'health' }, badge(VM_STATES, isKnown ? state : 'unknown'), ...notes),
+    element('td', { 'data-label': 'Last good backup' }, isKnown ? goodTime : ''),
+    element('td', { class: 'points', 'data-label': 'Restore points' }, isKnown ? String(vm.points.length) : ''),
     element('td', {}, element('div', { class: 'actions' }, backUpNow, restore)),
   );
 }
@@ -100,8 +104,9 @@ function summary({ settings, lastRun, next, store }) {
   /** @param {string[]} keys */
   const list = (...keys) => keys.flatMap(key => settings[key] ?? []).join('\n') || 'None';
   const schedule = settings.timer ? list('time') : element('span', { class: 'badge warning' }, 'Not scheduled');
+  const noRun = store.state === 'unavailable' ? 'Unknown' : 'None';
   return [
-    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}  `, badge(RUN_STATES, lastRun.state)] : ['None'])),
+    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}  `, badge(RUN_STATES, lastRun.state)] : [noRun])),
     fact('Next run', next ? formatTime(next) : schedule),
     fact(store.encrypted ? 'Store (encrypted)' : 'Store', list('store')),
     fact('Off-site copies', list('mirror', 'push')),
