@@ -399,7 +399,7 @@ class NightlyJobTest {
           String body =
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
           requests.add((exchange.getRequestURI() + " " + body).strip());
-          exchange.sendResponseHeaders(204, -1);
+          exchange.sendResponseHeaders(requests.getLast().equals("/typo") ? 404 : 204, -1);
           exchange.close();
         });
     server.start();
@@ -416,9 +416,13 @@ class NightlyJobTest {
 
       Files.move(store(), home.resolve("away"));
       assertThat(runJob(toml).status()).isOne();
-      assertThat(requests.get(3)).contains("on kvm1 failed", "no store");
+      assertThat(requests.get(3)).contains("on kvm1 failed", "check that its disk is mounted");
       assertThat(requests.get(4)).isEqualTo("/ping/fail?sesame");
       assertThat(store()).doesNotExist();
+
+      Files.move(home.resolve("away"), store());
+      assertThat(runJob(toml.replace("/ping?sesame", "/typo")).status()).isOne();
+      assertThat(requests.getLast()).contains("on kvm1 failed", "ping", "404");
     } finally {
       server.stop(0);
     }

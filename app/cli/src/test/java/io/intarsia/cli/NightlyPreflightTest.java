@@ -107,6 +107,24 @@ class NightlyPreflightTest {
   }
 
   @Test
+  void warnsOfVariablesThatAScheduledRunLacks() throws IOException {
+    assertThat(test(true, "")).contains("not inherit INTARSIA_STORE, RCLONE_CONFIG from");
+
+    Path file = Files.writeString(home.resolve("variables"), "RCLONE_CONFIG=/dev/null\n");
+    NightlySettings withFile =
+        new NightlySettings(home.resolve("nightly.toml"), file, settings("").environment());
+    assertThat(withFile.environmentWarning()).contains("not inherit INTARSIA_STORE from");
+  }
+
+  @Test
+  void checksTheScratchDirectory() throws IOException {
+    String toml = "[vm.db]\nscratch = '$D/fast'";
+    assertThat(test(false, toml)).contains("fast: no such directory");
+    Files.createDirectory(home.resolve("fast"));
+    assertThat(test(true, toml)).contains("fast is writable");
+  }
+
+  @Test
   void recommendsACopyOnlyIfThereIsNone() throws IOException {
     host.sharedDiskWarning = "shares a disk";
     Run.good(home, "--store", home + "/far", "init");

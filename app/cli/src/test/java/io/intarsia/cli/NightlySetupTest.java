@@ -180,10 +180,13 @@ class NightlySetupTest {
     Files.move(store(), home.resolve("unmounted"));
     json(set(form));
     assertThat(status().at("/store/state").asString()).isEqualTo("unavailable");
+    assertThat(status().get("problems").toString()).contains("is missing", "disk is mounted");
     assertThat(store()).doesNotExist();
+
+    Run.good(home, "--store=" + store(), "init");
+    assertThat(status().get("problems").toString()).contains("has been replaced");
   }
 
-  /** Only the connection is simulated; interop/ssh.sh has a real server. */
   @Test
   void reportsAnUnfinishedRollback() throws IOException {
     Path node =
@@ -202,6 +205,7 @@ class NightlySetupTest {
         .startsWith("web cannot start until its rollback to web@3 has finished");
   }
 
+  /** Only the connection is simulated; interop/ssh.sh has a real server. */
   @Test
   void acceptsOnlyTheHostKeyThatWasShown() throws IOException {
     HostProgram.run(List.of("ssh-keygen", "-t", "ed25519", "-N", "", "-f", home + "/host"));

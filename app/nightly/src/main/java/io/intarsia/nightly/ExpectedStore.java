@@ -4,13 +4,14 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.StoreSettings;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.store.Store;
 import java.io.IOException;
 import java.util.List;
 
 /** Keeps the job from using a new store where a disk with the real one should be mounted. */
-record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection store) {
+public record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection store) {
 
   /**
    * Opens the store, and remembers it.
@@ -37,8 +38,13 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
    * unmounted disk.
    */
   boolean isYetToBeCreated() throws IOException {
-    if (!settings.isDefault(Key.STORE)
-        || store.bounded(() -> Store.exists(settings.store().path()))) {
+    return isNew() && settings.isDefault(Key.STORE);
+  }
+
+  /** Whether the store's directory has no store. Fails if it had one in an earlier run. */
+  public boolean isNew() throws IOException {
+    StoreSettings place = settings.store();
+    if (store.bounded(() -> !place.isDirectory() || Store.exists(place.path()))) {
       return false;
     }
     if (!new HostState(settings).storeId().isEmpty()) {
@@ -59,7 +65,7 @@ record ExpectedStore(NightlySettings settings, NightlyHost host, StoreConnection
   }
 
   /** Returns the store's ID, or fails if the store is new to this host and another was here. */
-  String check() throws IOException {
+  public String check() throws IOException {
     String id = store.call(library -> library.backups().storeId());
     String expected = new HostState(settings).storeId();
     if (!expected.isEmpty() && !expected.equals(id) && !wasUsedBefore()) {

@@ -2,7 +2,6 @@ package io.intarsia.nightly;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.terminal.PasswordInput;
-import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.settings.Key;
@@ -68,23 +67,33 @@ final class Notifier {
         || settings.isOn(Key.PING_FAILURE);
   }
 
-  /** Adds a step for each channel. The ping is last, so that it also covers the others. */
+  /**
+   * Adds a step for each channel. The ping follows the others, so that it also covers them. They in
+   * turn report a failed ping, because a monitor that has never had one raises no alarm.
+   */
   void send(RunRecorder recorder, List<String> warnings) {
-    NightlyRun run = recorder.snapshot();
-    if (run.state().isFailure() || settings.general().alwaysNotifies()) {
-      Message message = Message.of(run, warnings, recorder.wasRecorded());
-      if (settings.isOn(Key.WEBHOOK)) {
-        Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
-        recorder.add("webhook").run(withDeadline(_ -> webhook.send(message, outward)));
-      }
-      if (mail != null) {
-        Mail channel = mail;
-        recorder.add("mail").run(withDeadline(_ -> channel.send(message, outward)));
+    if (recorder.snapshot().state().isFailure() || settings.general().alwaysNotifies()) {
+      sendSummary(recorder, warnings);
+    }
+    boolean hasFailed = recorder.snapshot().state().isFailure();
+    String url = hasFailed ? failureUrl() : settings.get(Key.PING);
+    if (!url.isEmpty()) {
+      boolean hasPinged = recorder.add("ping").run(withDeadline(_ -> ping(new Webhook(url))));
+      if (!hasPinged && !hasFailed) {
+        sendSummary(recorder, warnings);
       }
     }
-    String url = recorder.snapshot().state().isFailure() ? failureUrl() : settings.get(Key.PING);
-    if (!url.isEmpty()) {
-      recorder.add("ping").run(withDeadline(_ -> ping(new Webhook(url))));
+  }
+
+  private void sendSummary(RunRecorder recorder, List<String> warnings) {
+    Message message = Message.of(recorder.snapshot(), warnings, recorder.wasRecorded());
+    if (settings.isOn(Key.WEBHOOK)) {
+      Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
+      recorder.add("webhook").run(withDeadline(_ -> webhook.send(message, outward)));
+    }
+    if (mail != null) {
+      Mail channel = mail;
+      recorder.add("mail").run(withDeadline(_ -> channel.send(message, outward)));
     }
   }
 

@@ -68,6 +68,7 @@ public final class Preflight {
       }
     }
     reportSettings();
+    checkScratch(vms);
     String sharedDisk = hasStore ? host.sharedDisk(vms) : null;
     if (sharedDisk != null) {
       checks.add("disk", Status.WARNING, sharedDisk, SettingsCheck.sharedDiskRemedy(settings));
@@ -124,6 +125,28 @@ public final class Preflight {
     }
   }
 
+  private void checkScratch(List<Vm> vms) throws IOException {
+    List<String> directories =
+        vms.stream()
+            .map(settings::of)
+            .filter(own -> !own.skip())
+            .flatMap(own -> Stream.ofNullable(own.scratch()))
+            .distinct()
+            .toList();
+    for (String directory : directories) {
+      checks.run(
+          "scratch",
+          directory + " is writable",
+          _ -> "create or mount the directory, or change the setting 'scratch'",
+          step -> {
+            if (!Files.isDirectory(Path.of(directory))) {
+              throw new LibraryException(directory + ": no such directory");
+            }
+            checkSpace(step, Path.of(directory));
+          });
+    }
+  }
+
   private static void checkSpace(Step step, Path path) throws IOException {
     Path parent = path.getParent();
     if (parent != null && Files.notExists(path)) {
@@ -154,6 +177,10 @@ public final class Preflight {
     settings.warnings().forEach(text -> checks.add("settings", Status.WARNING, text, null));
     if (settings.problems().isEmpty()) {
       checks.add("settings", Status.OK, "all are valid", null);
+    }
+    String inherited = settings.environmentWarning();
+    if (inherited != null) {
+      checks.add("environment", Status.WARNING, inherited, null);
     }
   }
 

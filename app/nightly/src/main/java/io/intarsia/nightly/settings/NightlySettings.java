@@ -34,6 +34,7 @@ public final class NightlySettings {
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
   private final Map<String, String> environment;
+  private final List<String> inherited = new ArrayList<>();
   private final String job;
   private final Map<Vm, VmSettings> byVm = new ConcurrentHashMap<>();
   private volatile JobSettings general;
@@ -53,6 +54,7 @@ public final class NightlySettings {
     Variables read = new Variables(variables, environment);
     this.environment = read.environment;
     this.job = job(toml, variables);
+    inherited.addAll(read.inherited);
     add(inToml);
     this.ofFile = List.copyOf(all);
     add(read.found);
@@ -84,6 +86,16 @@ public final class NightlySettings {
   /** The name that identifies this job: its settings file, and any unusual variables file. */
   public String job() {
     return job;
+  }
+
+  /** A warning if the caller's environment has variables that a scheduled run lacks, or null. */
+  public @Nullable String environmentWarning() {
+    return inherited.isEmpty()
+        ? null
+        : "a scheduled run does not inherit %s from your shell; set what it needs in %s"
+            .formatted(
+                String.join(", ", inherited),
+                job.equals(NightlyRun.DEFAULT_JOB) ? VARIABLES : "a file for --env-file");
   }
 
   private static boolean isSameSetting(Assignment one, Assignment other) {

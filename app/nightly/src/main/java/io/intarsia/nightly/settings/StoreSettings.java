@@ -1,5 +1,6 @@
 package io.intarsia.nightly.settings;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,11 @@ public record StoreSettings(String location, Kind kind, @Nullable String keyFile
   /** Whether the store is behind a server or SSH. */
   public boolean isRemote() {
     return kind != Kind.PATH;
+  }
+
+  /** Whether the store is neither remote nor a cluster. The directory need not exist. */
+  public boolean isDirectory() {
+    return !isRemote() && !location.endsWith(".toml") && !Files.isRegularFile(path());
   }
 
   /** Only for a store that is not remote. */

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,15 @@ final class Variables {
           PREFIX + "OPTIONS", CommandOptions.BACKUP,
           PREFIX + "PUSH_OPTIONS", CommandOptions.PUSH,
           PREFIX + "TEST_BOOT_OPTIONS", CommandOptions.TEST_BOOT);
+
+  /** The variables that decide which stores and servers the job reaches, and how it logs in. */
+  private static final Pattern SIGNIFICANT =
+      Pattern.compile(
+          "INTARSIA_(STORE|TOKEN|INSECURE|HOST_CONFIG|(KEY|SSH)_COMMAND|BACKUP_\\w+)|LIBVIRT_DEFAULT_URI"
+              + "|(RCLONE|AWS|AZURE|GOOGLE|OS|OCI|SSL_CERT)_\\w+|(?i:(https?|no)_proxy)");
+
+  /** The significant variables whose values do not come from the file. */
+  final Set<String> inherited = new TreeSet<>();
 
   final Assignments found = new Assignments();
 
@@ -56,6 +67,9 @@ final class Variables {
         read(name, origin.value(), origin);
       } else {
         read(name, value.replace("\r\n", "\n").replace('\r', '\n'), null);
+        if (!value.isEmpty() && SIGNIFICANT.matcher(name).matches()) {
+          inherited.add(name);
+        }
       }
     });
   }

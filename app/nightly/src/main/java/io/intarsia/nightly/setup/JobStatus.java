@@ -16,6 +16,7 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.nightly.ExpectedStore;
 import io.intarsia.nightly.LocalHost;
 import io.intarsia.nightly.StoreConnection;
 import io.intarsia.nightly.settings.Key;
@@ -90,13 +91,15 @@ public final class JobStatus {
   private void readStore() throws IOException {
     try (StoreConnection store =
         new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
-      if (store.bounded(() -> StoreSetup.isNew(settings))) {
+      ExpectedStore expected = new ExpectedStore(settings, host, store);
+      if (expected.isNew()) {
         storeState = "new";
         return;
       }
       backups.addAll(store.call(library -> library.backups().list()));
       isEncrypted = store.call(library -> library.backups().isEncrypted());
       storeState = "ready";
+      attempt(expected::check);
       for (Vm vm : vms()) {
         attempt(() -> points.put(vm, store.call(it -> RestorePoints.of(it, vm, status(vm)))));
       }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ public record Setup(
       changed.add(SetupRequest.SMTP_PASSWORD);
     }
     draft.save();
+    Optional.ofNullable(settings.environmentWarning()).ifPresent(warnings);
     String timerError = setTimer(timerChanges, changed);
     return new SetupReport(
         changed,

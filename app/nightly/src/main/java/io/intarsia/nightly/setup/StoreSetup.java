@@ -30,16 +30,10 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
   private static final int KEY_BYTES = 32;
 
   /** Whether the store is a directory that has yet to be created, rather than to be mounted. */
-  static boolean isNew(NightlySettings settings) throws IOException {
-    return isDirectory(settings)
+  private static boolean isNew(NightlySettings settings) throws IOException {
+    return settings.store().isDirectory()
         && !Store.exists(settings.store().path())
         && new HostState(settings).storeId().isEmpty();
-  }
-
-  private static boolean isDirectory(NightlySettings settings) {
-    return !settings.store().isRemote()
-        && !settings.store().location().endsWith(".toml")
-        && !Files.isRegularFile(settings.store().path());
   }
 
   private static KeyInput key(NightlySettings settings) {
@@ -53,7 +47,7 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
     NightlySettings settings = draft.settings();
     boolean encrypts = request.isTrue(SetupRequest.ENCRYPT);
     boolean isChosen = encrypts || draft.hasChanged(Key.STORE) || draft.hasChanged(Key.KEY_FILE);
-    if (!isDirectory(settings)) {
+    if (!settings.store().isDirectory()) {
       if (encrypts || settings.isOn(Key.MIRROR)) {
         throw new LibraryException(
             (encrypts ? "encrypt" : "mirror") + " requires a store that is a local directory");
