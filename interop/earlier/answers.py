@@ -9,12 +9,22 @@ import sys
 
 VARIES = {"id", "created", "time", "seconds", "dataBytes", "storedBytes", "indexBytes", "mtime", "timestamp", "used", "token", "revoked", "serialNumber"}
 
+# Since 0.5.0, each version has one more byte of metadata, which says that its listings record their gaps.
+WITH_METADATA = {"metadataBytes", "exclusiveBytes", "sharedBytes", "sentBytes", "checkedBytes", "readBytes"}
+VERSIONS = 6
 
-def same(earlier, later):
+
+def same_value(key: str, earlier: object, later: object) -> bool:
+    if key in WITH_METADATA and isinstance(earlier, int) and isinstance(later, int):
+        return abs(later - earlier) <= VERSIONS
+    return key in VARIES or same(earlier, later)
+
+
+def same(earlier: object, later: object) -> bool:
     if isinstance(earlier, dict) and isinstance(later, dict):
         if later.get("action") == "rename":  # the human-readable detail now starts with the old name
             earlier, later = (dict(entry, detail=re.sub(r"^from \S+ ", "", entry["detail"])) for entry in (earlier, later))
-        return all(key in later and (key in VARIES or same(value, later[key])) for key, value in earlier.items())
+        return all(key in later and same_value(key, value, later[key]) for key, value in earlier.items())
     if isinstance(earlier, list) and isinstance(later, list):
         return len(earlier) == len(later) and all(map(same, earlier, later))
     return earlier == later
