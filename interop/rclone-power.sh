@@ -1,5 +1,5 @@
 #!/bin/bash
-# ChunkedDisk the power of a mirror's disk before and after each call of rclone in an update. Needs root.
+# Cuts the power of a mirror's disk before and after each call of rclone in an update. Needs root.
 # The disk is a loop device, and a copy of its backing file is what a power failure leaves.
 # Arguments: the kinds of destination, out of 'path' and 'crypt'. The default is both.
 set -euo pipefail
