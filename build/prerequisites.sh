@@ -5,7 +5,9 @@ packages() {
   awk -v tiers="^($1)\$" '$1 ~ tiers { for (i = 3; i <= NF; i++) print $2 ":" $i }' build/packages.txt
 }
 quick_packages=$(packages quick)
-all_packages=$(packages "quick|all|$(uname -m)")
+tiers="quick|all|$(uname -m)"
+grep -qsE 'CODENAME=(bullseye|bookworm|jammy)' /etc/os-release || tiers="$tiers|qemu8"
+all_packages=$(packages "$tiers")
 
 # Whether loop devices and FUSE are available.
 can_mount() {

@@ -55,7 +55,7 @@ class DirtyLogTest {
   static List<Arguments> crashes() {
     return List.of(
         Arguments.of("-b size=4096", "shutdown -f"),
-        Arguments.of("-b size=4096 -l size=10m", "shutdown"),
+        Arguments.of("-b size=4096 -l size=10m -m rmapbt=0 -i nrext64=0", "shutdown"),
         Arguments.of("-b size=1024 -n size=8192 -m rmapbt=1", "shutdown -f"),
         Arguments.of("-b size=2048 -i size=1024,nrext64=1 -l su=32768", "shutdown"),
         Arguments.of("-b size=4096 -m reflink=0,bigtime=0 -i sparse=0", "shutdown -f"));

@@ -2,6 +2,7 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.formats.filesystem.ext4.Mke2fsOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -127,7 +128,7 @@ class ExtListingTest {
   private static Path make(String options) throws IOException {
     Path image = Files.createTempFile(directory, "ext", ".img");
     List<Object> command = new ArrayList<>(List.of("mke2fs", "-q", "-F", "-N", 4096));
-    command.addAll(List.of(options.split(" ", -1)));
+    command.addAll(List.of(Mke2fsOptions.adapt(options).split(" ", -1)));
     command.addAll(List.of("-d", tree, image, options.contains("65536") ? "256M" : "64M"));
     Tool.run(command.toArray());
     addSpecialFiles(image);

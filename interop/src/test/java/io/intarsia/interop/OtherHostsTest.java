@@ -38,9 +38,12 @@ class OtherHostsTest {
         words.indexOf("-cp"),
         List.of(
             "-XX:ActiveProcessorCount=384", "-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2"));
+    // The locale's name selects the messages. Since glibc 2.39, C.UTF-8 ignores LANGUAGE.
+    Files.createSymbolicLink(work.resolve("de_DE.UTF-8"), Path.of("/usr/lib/locale/C.utf8"));
     Files.writeString(
         work.resolve("intarsia"),
-        "#!/bin/sh\nLC_ALL=C.UTF-8 LANGUAGE=de exec '" + String.join("' '", words) + "' \"$@\"\n");
+        "#!/bin/sh\nLOCPATH='%s' LC_ALL=de_DE.UTF-8 LANGUAGE=de exec '%s' \"$@\"\n"
+            .formatted(work, String.join("' '", words)));
     Tool.run("chmod", "+x", work.resolve("intarsia"));
   }
 

@@ -34,7 +34,7 @@ final class ExtImage {
   static ExtImage make(Path directory, int mebibytes, String options) throws IOException {
     Path file = Files.createTempFile(directory, "ext", ".img");
     List<String> command = new ArrayList<>(List.of("mke2fs", "-q", "-F"));
-    command.addAll(List.of(options.split(" ", -1)));
+    command.addAll(List.of(Mke2fsOptions.adapt(options).split(" ", -1)));
     command.add(file.toString());
     command.add(mebibytes + "M");
     run(0, command);
@@ -121,7 +121,7 @@ final class ExtImage {
     return Ext4FileSystem.READER.open(new MemorySource("image", image));
   }
 
-  /** Free blocks according to dumpe2fs, which lists only the first block of a cluster. */
+  /** Free blocks according to dumpe2fs, whose older releases list only a cluster's first block. */
   BitSet freeBlocks() throws IOException {
     BitSet free = new BitSet();
     int blockSize = 1;
@@ -144,7 +144,7 @@ final class ExtImage {
       if (!range.isBlank()) {
         String[] ends = range.trim().split("-", -1);
         int last = Integer.parseInt(ends[ends.length - 1]);
-        free.set(Integer.parseInt(ends[0]), last + blocksPerCluster);
+        free.set(Integer.parseInt(ends[0]), (last / blocksPerCluster + 1) * blocksPerCluster);
       }
     }
   }
