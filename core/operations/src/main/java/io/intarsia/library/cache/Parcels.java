@@ -86,7 +86,7 @@ public final class Parcels {
       }
       at += item.length();
     }
-    List<Fingerprint> found = fingerprints == null ? null : fingerprints.ofChunks(batch);
+    List<Fingerprint> found = fingerprints == null ? null : fingerprints.ofDigests(batch.digests());
     boolean isIntact = true;
     for (int i = 0; i < chunks.size(); i++) {
       ChunkVerifier.Chunk chunk = chunks.get(i);

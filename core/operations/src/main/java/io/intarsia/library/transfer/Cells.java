@@ -43,7 +43,7 @@ final class Cells implements BlockMap.Visitor {
       batch.add(cell.offset, cell.length);
     }
     List<Fingerprint> expected = cells.stream().map(Cell::fingerprint).toList();
-    if (!reader.fingerprints().ofChunks(batch).equals(expected)) {
+    if (!reader.fingerprints().ofDigests(batch.digests()).equals(expected)) {
       throw new InvalidObjectException("fingerprint mismatch in a block map");
     }
   }

@@ -153,7 +153,9 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
       batch.add(at, item.length());
       at += item.length();
     }
-    if (!Fingerprints.plain().ofChunks(batch).equals(items.stream().map(Item::name).toList())) {
+    if (!Fingerprints.plain()
+        .ofDigests(batch.digests())
+        .equals(items.stream().map(Item::name).toList())) {
       throw malformed();
     }
   }

@@ -203,7 +203,7 @@ final class KeyedNames implements SharedNames {
         batch.add(at, chunk.length);
         at += chunk.length;
       }
-      for (Fingerprint name : Fingerprints.plain().ofChunks(batch)) {
+      for (Fingerprint name : Fingerprints.plain().ofDigests(batch.digests())) {
         names.put(chunks.get(next++), name);
       }
     }

@@ -76,7 +76,7 @@ public final class ChunkVerifier {
         batch.add(frame.offset + chunk.offset, chunk.length);
       }
     }
-    Iterator<Fingerprint> found = fingerprints.ofChunks(batch).iterator();
+    Iterator<Fingerprint> found = fingerprints.ofDigests(batch.digests()).iterator();
     for (Frame frame : frames) {
       List<Fingerprint> mismatched = new ArrayList<>();
       for (Chunk chunk : frame.chunks) {

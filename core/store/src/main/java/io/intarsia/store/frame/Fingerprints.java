@@ -1,6 +1,5 @@
 package io.intarsia.store.frame;
 
-import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.store.chunk.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +24,8 @@ public interface Fingerprints {
     return ofSha256(Fingerprint.ofChunk(bytes, offset, length));
   }
 
-  /** The fingerprints of a batch of chunks, in their order. */
-  default List<Fingerprint> ofChunks(Sha256Batch chunks) {
-    byte[] digests = chunks.digests();
+  /** The fingerprints of the chunks with these concatenated SHA-256 digests, in their order. */
+  default List<Fingerprint> ofDigests(byte[] digests) {
     List<Fingerprint> fingerprints = new ArrayList<>(digests.length / Fingerprint.LENGTH);
     for (int at = 0; at < digests.length; at += Fingerprint.LENGTH) {
       fingerprints.add(ofSha256(Fingerprint.read(digests, at)));

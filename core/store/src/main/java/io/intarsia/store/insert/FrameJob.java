@@ -201,7 +201,7 @@ final class FrameJob {
       chunks.add(at, base.length());
       at += base.length();
     }
-    return fingerprinting.ofChunks(chunks).equals(List.copyOf(bases.keySet()));
+    return fingerprinting.ofDigests(chunks.digests()).equals(List.copyOf(bases.keySet()));
   }
 
   private long[] anchors(Fingerprints fingerprinting) {

@@ -141,7 +141,7 @@ public record Chunker(
       }
       at += run.bufferBytes();
     }
-    return fingerprints.ofChunks(hashes);
+    return fingerprints.ofDigests(hashes.digests());
   }
 
   private List<Piece> splitGuided(

@@ -180,7 +180,7 @@ public final class DiskMatch {
       at += length;
     }
     reads.finish();
-    return reader.fingerprints().ofChunks(chunks);
+    return reader.fingerprints().ofDigests(chunks.digests());
   }
 
   /**
