@@ -362,6 +362,7 @@ class ReadCacheTest {
     Path file = store.directory().resolve(CacheDirectory.NAME).resolve(name);
     Files.delete(file);
     Files.createDirectory(file);
+    Files.createFile(file.resolveSibling("damaged")); // past damage must not hide a present fault
     assertThat(reader(store, false).prefetch(chunks.keySet().iterator().next())).isFalse();
     assertReported(file.toString());
   }

@@ -50,8 +50,8 @@ public final class CacheHealth {
       limit.read();
       CacheProblem problem = obstacle();
       if (problem == null && cache.exists()) {
-        problem = recentDamage();
-        return problem != null ? problem : stuckLock();
+        problem = stuckLock();
+        return problem != null ? problem : recentDamage();
       }
       return problem;
     } catch (NumberFormatException e) {
