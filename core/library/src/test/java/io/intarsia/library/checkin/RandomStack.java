@@ -17,6 +17,12 @@ final class RandomStack {
 
   private static final Kind[] KINDS = Kind.values();
 
+  /**
+   * Half of a smaller physical volume can regain its full size through trailing metadata. It is
+   * then indistinguishable from a clone, and makes the original ambiguous.
+   */
+  private static final int MIN_STRIPED = 16 * UNIT;
+
   private enum Kind {
     TABLE,
     LINEAR,
@@ -66,6 +72,9 @@ final class RandomStack {
         KINDS[
             random.nextInt(
                 mustBeReadable ? List.of(KINDS).indexOf(Kind.MD_STRIPES) : KINDS.length)];
+    if ((kind == Kind.MD_STRIPES || kind == Kind.INTEL_STRIPES) && data.length < MIN_STRIPED) {
+      kind = Kind.DRBD;
+    }
     boolean isStale = kind == Kind.STALE_MD || kind == Kind.STALE_RAID1;
     boolean isMirror = isStale || kind == Kind.MD || kind == Kind.RAID1;
     isShared |= kind.compareTo(Kind.ORIGIN) >= 0;
