@@ -7,6 +7,7 @@ packages() {
 quick_packages=$(packages quick)
 tiers="quick|all|$(uname -m)"
 grep -qsE 'CODENAME=(bullseye|bookworm|jammy)' /etc/os-release || tiers="$tiers|qemu8"
+grep -qsE 'CODENAME=(bullseye|bookworm|jammy|noble)' /etc/os-release || tiers="$tiers|split"
 all_packages=$(packages "$tiers")
 
 # Whether loop devices and FUSE are available.
