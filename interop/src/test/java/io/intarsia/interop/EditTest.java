@@ -258,6 +258,13 @@ class EditTest {
   }
 
   @Test
+  void editsNtfsThroughItsFuseDriver() throws IOException {
+    cli.good("checkin", Ntfs.make(directory.resolve("ntfs.raw"), "", "16M"), "ntfs");
+    cli.good("edit", "ntfs", "--", "sh", "-c", "printf edited > note.txt");
+    assertThat(cli.good("cat", "ntfs@2:/note.txt")).asString(UTF_8).isEqualTo("edited");
+  }
+
+  @Test
   void explainsWhyAnImageCannotBeMounted() throws IOException {
     Path windows = Ntfs.make(directory.resolve("windows.raw"), "", "16M");
     Ntfs.work(windows, "", "{ printf hibr; head -c 4092 /dev/zero; } > hiberfil.sys");

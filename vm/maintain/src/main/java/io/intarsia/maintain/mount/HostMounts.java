@@ -51,7 +51,10 @@ final class HostMounts {
    */
   static void unmountCleanly(Mounted mounted) throws IOException {
     if (mounted.source().startsWith(LOOP)) {
-      HostProgram.run(List.of("mount", "-o", "remount,ro", "--", mounted.directory().toString()));
+      // Through the new mount API, FUSE drivers such as ntfs-3g reject their own current options.
+      String oldApi = "LIBMOUNT_FORCE_MOUNT2=always";
+      String directory = mounted.directory().toString();
+      HostProgram.run(List.of("env", oldApi, "mount", "-o", "remount,ro", "--", directory));
     }
     unmount(mounted.directory());
   }
