@@ -56,7 +56,7 @@ test_tarball() {
   # The runtime trusts the public CAs, and none that was added to the build host.
   trusted=$("$share/../lib/intarsia/runtime/bin/keytool" -list -rfc -cacerts -storepass changeit | grep -c 'BEGIN CERTIFICATE')
   [ "$trusted" = "$(ls /usr/share/ca-certificates/mozilla | wc -l)" ] || fail "the runtime trusts $trusted CAs, not just Mozilla's"
-  COLUMNS=999 "$intarsia" help | grep -F share/doc/intarsia/docs/README.md
+  COLUMNS=999 "$intarsia" help --all | grep -F share/doc/intarsia/docs/README.md
   cd /
 }
 
