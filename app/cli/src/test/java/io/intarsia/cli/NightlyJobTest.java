@@ -126,7 +126,7 @@ class NightlyJobTest {
   }
 
   @Test
-  void backsUpNamedVmsWithoutReplacingTheJobsResult() throws IOException {
+  void backsUpNamedVmsWithoutReplacingBackupsOrTheJobsResult() throws IOException {
     runJob("after-job = 'false'");
     String runs = Run.json(home, "backups", "--runs").toString();
     String toml =
@@ -145,7 +145,7 @@ class NightlyJobTest {
     assertThat(host.log).containsSubsequence("pre db", "after partial");
     assertThat(runOnly(toml, "web").status()).isZero();
     assertThat(runOnly(toml, "db", "wbe").status()).isOne();
-    assertThat(versions("db")).containsExactly(2);
+    assertThat(versions("db")).containsExactly(1, 2);
     assertThat(versions("web")).containsExactly(1, 2);
     assertThat(Run.json(home, "backups", "--runs")).hasToString(runs);
   }

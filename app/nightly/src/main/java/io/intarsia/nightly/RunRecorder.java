@@ -49,6 +49,10 @@ final class RunRecorder {
     this.output = output;
   }
 
+  boolean isPartial() {
+    return isPartial;
+  }
+
   /** Only for the job's own report. The store dates the record by its clock. */
   private static Instant now() {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -24,8 +24,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     return words;
   }
 
-  /** A skipped VM is backed up only on request, and the policy was not written for it. */
-  BackupTask backup(Vm vm) {
+  BackupTask backup(Vm vm, Retention retention) {
     VmSettings own = settings.of(vm);
     return new BackupTask(
         vm,
@@ -36,7 +35,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
         own.freeze(),
         own.bytesPerSecond(),
         false,
-        own.skip() ? Retention.NOTHING : settings.retention(vm));
+        retention);
   }
 
   List<String> push(String destination) {

@@ -2,12 +2,14 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.policy.BackupRecorder;
+import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.Budget;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.BackupHooks;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -61,7 +63,7 @@ final class VmSteps {
     this.store = store;
     this.recorder = recorder;
     for (Vm vm : vms) {
-      String kept = settings.of(vm).skip() ? "all" : settings.retentionText(vm);
+      String kept = recorder.isPartial() ? "all" : settings.retentionText(vm);
       steps.put(vm, recorder.add("backup " + vm.name(), vm, kept));
     }
   }
@@ -162,9 +164,7 @@ final class VmSteps {
     BackupOutcome outcome;
     try {
       hooks.before(vm);
-      outcome =
-          worker.backUp(
-              new StepCommands(settings, host).backup(vm), step::out, step::err, step::progress);
+      outcome = worker.backUp(task(vm), step::out, step::err, step::progress);
     } catch (IOException e) {
       outcome = BackupOutcome.failed(vm, host.name(), message(e));
     }
@@ -176,6 +176,15 @@ final class VmSteps {
     } catch (IOException e) {
       return new Attempt(outcome.withError(message(e)), false);
     }
+  }
+
+  /**
+   * A backup on request removes nothing. It may be of a broken VM that is about to be rolled back,
+   * and retention would keep it in place of the same day's good backup.
+   */
+  private BackupTask task(Vm vm) {
+    return new StepCommands(settings, host)
+        .backup(vm, recorder.isPartial() ? Retention.NOTHING : settings.retention(vm));
   }
 
   /** The hooks of a VM that has ended since the job began would probably fail. */

@@ -51,7 +51,7 @@ final class NightlyCommand extends Subcommand {
   private final Argument<List<String>> vms =
       optionalParameters(
           "VM",
-          "Back up only these VMs, by name or UUID, with their hooks and retention. The other steps and the"
+          "Back up only these VMs, by name or UUID, with their settings and hooks. Retention, the other steps and the"
               + " notifications are left out, and this does not count as a run of the job.");
   private final Argument<Path> config =
       fileOption("--config", "Read the settings from FILE. Default: " + SETTINGS + ".");
