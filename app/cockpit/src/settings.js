@@ -48,6 +48,25 @@ async function showRecoveryKey(key) {
   box.textContent = '';
 }
 
+/**
+ * Has the browser confirm leaving the page until it is done, because a recovery key cannot be shown again.
+ * @param {Settings} changes
+ */
+async function saveAndShowKey(changes) {
+  window.onbeforeunload = event => event.preventDefault();
+  try {
+    const result = await saveSettings(changes);
+    activity.replaceChildren();
+    showProblems('action', [], result.warnings);
+    if (result.recoveryKey) {
+      await showRecoveryKey(result.recoveryKey);
+    }
+    return result;
+  } finally {
+    window.onbeforeunload = null;
+  }
+}
+
 /** @param {string} [destination] the only SSH destination whose keys to show; by default, those that may need setting up */
 async function save(destination) {
   showActivity('Saving…');
@@ -57,12 +76,7 @@ async function save(destination) {
   if (conflicts.length > 0) {
     throw new Error(`Nothing was saved, because these settings have been changed elsewhere: ${conflicts.join(', ')}. Reload the page to see them.`);
   }
-  const result = await saveSettings(changes);
-  activity.replaceChildren();
-  showProblems('action', [], result.warnings);
-  if (result.recoveryKey) {
-    await showRecoveryKey(result.recoveryKey);
-  }
+  const result = await saveAndShowKey(changes);
   for (const ssh of result.ssh) {
     if (destination ? ssh.destination === destination : ssh.fingerprint || changes.push) {
       await exchangeKeys(ssh);

@@ -104,11 +104,13 @@ class CockpitIT {
     page.click("#test");
     host.run("printf %s \"$1\" >/root/recovery-key", page.text("#recovery-key"));
     page.checkLayouts("recovery-key");
+    assertThat(page.confirmsLeaving()).isTrue();
     page.click("#recovery-close");
 
     assertThat(page.text("#checks [data-status=ok]")).contains(STORE, MIRROR, "mail");
     assertThat(page.text("#checks [data-status=warning]")).contains("shares a disk");
     assertThat(page.texts("#checks [data-status=failed]")).isEmpty();
+    assertThat(page.confirmsLeaving()).isFalse();
     assertThat(takeMail()).contains("RCPT TO:<ops@example.org>", "Test notification");
     host.run("systemctl is-enabled $1; systemctl is-active $1", "intarsia-backup.timer");
     assertThat(host.run("systemctl show -p TimersCalendar intarsia-backup.timer"))

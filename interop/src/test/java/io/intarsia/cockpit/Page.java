@@ -92,6 +92,13 @@ final class Page implements AutoCloseable {
     return ((List<?>) Objects.requireNonNull(texts)).stream().map(String::valueOf).toList();
   }
 
+  /** Sends the event itself, because the driver would accept the browser's prompt unseen. */
+  boolean confirmsLeaving() {
+    return Boolean.FALSE.equals(
+        driver.executeScript(
+            "return dispatchEvent(new Event('beforeunload', {cancelable: true}))"));
+  }
+
   String text(String selector) {
     awaitText(selector, "");
     return String.join("\n", texts(selector));
