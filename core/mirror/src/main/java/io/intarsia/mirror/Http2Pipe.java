@@ -212,7 +212,8 @@ final class Http2Pipe implements AutoCloseable {
         || (type == HEADERS && payload[0] != STATUS_200 && payload[0] != STATUS_206)) {
       response.fail("rclone's request failed");
     } else if (type == DATA && length > response.maxBytes - response.body.size()) {
-      response.fail("rclone sent more than was requested");
+      response.fail(
+          "rclone sent more than was requested; the remote may not support range requests");
       send(RST_STREAM, 0, stream, number(CANCEL));
     } else {
       response.body.write(payload, 0, type == DATA ? length : 0);

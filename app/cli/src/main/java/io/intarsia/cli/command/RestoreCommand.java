@@ -308,6 +308,11 @@ final class RestoreCommand extends LibraryCommand {
     if (mirror != null && !dryRun.get()) {
       variables.putAll(
           MirrorOpening.handOver(mirror, library.directory(), program.streams().environment()));
+      if (!mirror.isDirectory() && !variables.getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
+        program.note(
+            "if rclone logs in through your SSH agent, the VM's live images hang after you log out; in that case,"
+                + " set key_file for the remote, or stay logged in until --move-to has finished");
+      }
     }
     return new RestoreRequest.Program(words, variables);
   }

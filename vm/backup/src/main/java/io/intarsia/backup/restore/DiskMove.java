@@ -31,12 +31,15 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
       if (failure != null
           || !uses(file, "dumpxml", uuid)
           || !uses(file, "dumpxml", uuid, "--inactive")) {
+        // Ctrl-C may end virsh before it interrupts this thread, and then suppresses the error.
+        progress.note(
+            "the VM still needs its NBD server. Finish the move as described in docs/guides/restore.md, and then stop the server with: "
+                + server.stop());
         throw new LibraryException(
-            "the VM was restored, but --move-to failed for disk %s (%s). The VM still needs its NBD server. Finish the move as described in docs/guides/restore.md, and then stop the server with: %s"
+            "the VM was restored, but --move-to failed for disk %s (%s)"
                 .formatted(
                     each.getKey(),
-                    failure == null || failure.isEmpty() ? "the copy was aborted" : failure,
-                    server.stop()));
+                    failure == null || failure.isEmpty() ? "the copy was aborted" : failure));
       }
     }
   }

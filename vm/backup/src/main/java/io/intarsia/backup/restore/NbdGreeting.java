@@ -20,7 +20,7 @@ final class NbdGreeting {
   /**
    * Waits for them.
    *
-   * @param isStarting whether a server that is not listening yet may still come up
+   * @param isStarting whether a server that has not answered yet may still come up
    * @return false if they do not arrive in time
    */
   static boolean await(Path socket, BooleanSupplier isStarting) throws IOException {
@@ -29,7 +29,9 @@ final class NbdGreeting {
       try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
         channel.configureBlocking(false);
         int read;
-        while ((read = channel.read(ByteBuffer.allocate(64))) == 0 && pause(start)) {
+        while ((read = channel.read(ByteBuffer.allocate(64))) == 0
+            && isStarting.getAsBoolean()
+            && pause(start)) {
           // systemd accepts the connection before the server runs.
         }
         return read > 0;

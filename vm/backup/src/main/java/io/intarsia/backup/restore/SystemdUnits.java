@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  */
 record SystemdUnits(Path directory, String systemctl) implements DiskService {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Pattern MAIN_PID = Pattern.compile("MainPID=([1-9]\\d*)");
 
   /** Units if this machine runs systemd, otherwise a detached process. */
   static DiskService orProcess() {
@@ -58,16 +61,26 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
           systemctl("disable", socket);
         });
     systemctl("enable", "--now", socket);
-    if (!NbdGreeting.await(task.socket(), () -> false)) {
-      throw new LibraryException(
-          "the NBD server for the live images did not start; see 'journalctl -u " + service + "'");
-    }
+    startServer(service, task.socket());
     return new Restored.Server(
         service,
         task.socket(),
         "systemctl disable --now %s; systemctl stop %s; rm %s.*"
             .formatted(socket, service, directory.resolve(task.name())),
         null);
+  }
+
+  /** Watches the process, because a waiting connection makes systemd restart it endlessly. */
+  private void startServer(String service, Path socket) throws IOException {
+    systemctl("start", service);
+    Matcher pid = MAIN_PID.matcher(systemctl("show", "--property=MainPID", service));
+    ProcessHandle server =
+        pid.find() ? ProcessHandle.of(Long.parseLong(pid.group(1))).orElse(null) : null;
+    if (server == null || !NbdGreeting.await(socket, server::isAlive)) {
+      throw new LibraryException(
+          "the NBD server for the live images did not start; see 'journalctl -u %s'. Paths in a key command or in rclone's configuration must be absolute"
+              .formatted(service));
+    }
   }
 
   private static String socketUnit(Task task) {
@@ -130,7 +143,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
             .collect(Collectors.joining());
   }
 
-  private void systemctl(String... words) throws IOException {
+  private String systemctl(String... words) throws IOException {
     List<String> command = new ArrayList<>(List.of(systemctl));
     command.addAll(List.of(words));
     String name = "'systemctl " + String.join(" ", words) + "'";
@@ -140,6 +153,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
       if (outcome.status() != 0) {
         throw new LibraryException(name + " failed: " + outcome.output().strip());
       }
+      return outcome.output();
     } catch (TimeoutException e) {
       throw new LibraryException(name + " timed out after " + TIMEOUT.toMinutes() + " minutes");
     }
