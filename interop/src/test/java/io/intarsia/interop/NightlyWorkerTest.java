@@ -113,6 +113,31 @@ class NightlyWorkerTest {
     }
   }
 
+  @Test
+  @Tag("root")
+  void theTestFailsIfADiskOrTheScratchDirectoryIsInaccessible() throws IOException {
+    Kernel.required();
+    Cli cli = Cli.create(work.resolve("store"));
+    Path disk = work.resolve("a.raw");
+    Path settings = Files.writeString(work.resolve("nightly.toml"), "scratch = '" + work + "'");
+    Object[] test = {"nightly", "--test", "--config", settings};
+    try (Libvirt libvirt = Libvirt.start()) {
+      libvirt.define("a", disk);
+      String label = "<seclabel type='static' model='dac'><label>+65534:+65534</label></seclabel>";
+      String definition = libvirt.virsh("dumpxml", "a").replace("</domain>", label + "</domain>");
+      libvirt.virsh("define", Files.writeString(work.resolve("a.xml"), definition));
+      Tool.run("chmod", "700", work);
+      Cli.Outcome failed = Cli.end(cli.start(libvirt.environment(), test));
+      assertThat(new String(failed.out(), StandardCharsets.UTF_8))
+          .containsSubsequence("failed   vm a", "a.raw", "failed   scratch", "cannot enter");
+
+      Tool.run("truncate", "-s", "4M", disk);
+      Tool.run("chmod", "711", work);
+      Cli.Outcome passed = Cli.end(cli.start(libvirt.environment(), test));
+      assertThat(passed.status()).as(new String(passed.out(), StandardCharsets.UTF_8)).isZero();
+    }
+  }
+
   private void start(Libvirt libvirt, String... vms) throws IOException {
     for (String vm : vms) {
       Path disk = work.resolve(vm + ".raw");

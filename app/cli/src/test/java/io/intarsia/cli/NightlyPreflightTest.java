@@ -108,11 +108,12 @@ class NightlyPreflightTest {
 
   @Test
   void warnsOfVariablesThatAScheduledRunLacks() throws IOException {
-    assertThat(test(true, "")).contains("not inherit INTARSIA_STORE, RCLONE_CONFIG from");
+    assertThat(test(true, "")).contains("not inherit HOME, INTARSIA_STORE, RCLONE_CONFIG from");
 
     Path file = Files.writeString(home.resolve("variables"), "RCLONE_CONFIG=/dev/null\n");
-    NightlySettings withFile =
-        new NightlySettings(home.resolve("nightly.toml"), file, settings("").environment());
+    Map<String, String> environment = settings("").environment();
+    environment.put("HOME", System.getProperty("user.home"));
+    NightlySettings withFile = new NightlySettings(home.resolve("nightly.toml"), file, environment);
     assertThat(withFile.environmentWarning()).contains("not inherit INTARSIA_STORE from");
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.take.AccessChecks;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.Budget;
@@ -77,6 +78,16 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   @Override
   public List<String> diskTargets(Vm vm) throws IOException {
     return vm.diskTargets(virsh());
+  }
+
+  @Override
+  public void requireDisks(Vm vm, List<String> excluded) throws IOException {
+    new AccessChecks(virsh(), vm).requireDisks(excluded);
+  }
+
+  @Override
+  public void requireScratchAccess(Vm vm, Path directory) throws IOException {
+    new AccessChecks(virsh(), vm).requireScratch(directory);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.library.Library;
 import io.intarsia.nightly.worker.BackupWorker;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,12 @@ public interface NightlyHost {
 
   /** The target names of a VM's disks, such as {@code vda}. */
   List<String> diskTargets(Vm vm) throws IOException;
+
+  /** Fails if libvirt cannot open one of a stopped VM's disks. */
+  default void requireDisks(Vm vm, List<String> excluded) throws IOException {}
+
+  /** Fails if the VM's QEMU cannot enter the directory. */
+  default void requireScratchAccess(Vm vm, Path directory) throws IOException {}
 
   /** A warning if the store shares a disk with one of these VMs, or null. */
   default @Nullable String sharedDisk(List<Vm> vms) {

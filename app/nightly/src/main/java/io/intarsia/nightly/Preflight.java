@@ -1,16 +1,21 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.take.ImageName;
+import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.ExitStatus;
-import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.nightly.Checklist.Status;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.VmSettings;
 import io.intarsia.remote.client.StoreProbe;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +28,6 @@ import java.util.stream.Stream;
  * a hook may stop a service or report to a monitor.
  */
 public final class Preflight {
-  private static final long FULL_BYTES = 32L << 20;
-  private static final long LOW_BYTES = 1L << 30;
-
   private final NightlySettings settings;
   private final NightlyHost host;
   private final Checklist checks;
@@ -64,6 +66,9 @@ public final class Preflight {
         new SettingsCheck(settings, host, store).run(vms);
         if (hasStore && settings.store().isRemote()) {
           checkRetention(store, vms);
+        }
+        if (hasStore) {
+          checkDisks(store, vms);
         }
       }
     }
@@ -125,6 +130,33 @@ public final class Preflight {
     }
   }
 
+  /** A running VM has its disks open, and a pre-command may provide those of a stopped one. */
+  private void checkDisks(StoreConnection store, List<Vm> vms) throws IOException {
+    for (Vm vm : vms) {
+      VmSettings own = settings.of(vm);
+      try {
+        if (!own.skip() && own.preCommand().isEmpty() && isStoppedHere(store, vm)) {
+          host.requireDisks(vm, own.excludedDisks());
+        }
+      } catch (InterruptedIOException e) {
+        throw e;
+      } catch (IOException e) {
+        checks.add(
+            "vm " + vm.name(),
+            Status.FAILED,
+            Failure.of(e).message(),
+            "make its disks available, or set 'exclude-disks' or 'skip' for it");
+      }
+    }
+  }
+
+  /** False for a VM that another host backs up. */
+  private boolean isStoppedHere(StoreConnection store, Vm vm) throws IOException {
+    return !host.isRunning(vm)
+        && (isStoreNew
+            || store.call(it -> OtherHost.of(it, ImageName.of(it, vm), vm, host.name()) == null));
+  }
+
   private void checkScratch(List<Vm> vms) throws IOException {
     List<String> directories =
         vms.stream()
@@ -137,12 +169,18 @@ public final class Preflight {
       checks.run(
           "scratch",
           directory + " is writable",
-          _ -> "create or mount the directory, or change the setting 'scratch'",
+          _ ->
+              "create or mount the directory and let QEMU's user enter it, or change the setting 'scratch'",
           step -> {
             if (!Files.isDirectory(Path.of(directory))) {
               throw new LibraryException(directory + ": no such directory");
             }
             checkSpace(step, Path.of(directory));
+            for (Vm vm : vms) {
+              if (!settings.of(vm).skip() && directory.equals(settings.of(vm).scratch())) {
+                host.requireScratchAccess(vm, Path.of(directory));
+              }
+            }
           });
     }
   }
@@ -152,13 +190,13 @@ public final class Preflight {
     if (parent != null && Files.notExists(path)) {
       checkSpace(step, parent);
     } else if (!Files.isRegularFile(path)) {
-      long freeBytes = path.toFile().getUsableSpace();
+      SpaceLeft space = SpaceLeft.in(path);
       if (!Files.isWritable(path)) {
         throw new LibraryException("cannot write to " + path);
-      } else if (freeBytes < FULL_BYTES) {
+      } else if (space == SpaceLeft.NONE) {
         throw new LibraryException("the file system of " + path + " is full");
-      } else if (freeBytes < LOW_BYTES) {
-        step.note("it has only " + Sizes.text(freeBytes) + " free");
+      } else if (space == SpaceLeft.LOW) {
+        step.note(SpaceLeft.WARNING);
       }
     }
   }
@@ -199,12 +237,22 @@ public final class Preflight {
   }
 
   private void checkTimer() {
-    if (settings.job().equals(NightlyRun.DEFAULT_JOB) && host.nextRun() == null) {
+    if (!settings.job().equals(NightlyRun.DEFAULT_JOB)) {
+      return;
+    }
+    if (host.nextRun() == null || !SystemdTimer.isEnabled()) {
       checks.add(
           "timer",
           Status.WARNING,
-          "intarsia-backup.timer is not active",
+          "intarsia-backup.timer is not active, or will not be after a reboot",
           "run 'systemctl enable --now intarsia-backup.timer'");
+    }
+    if (SystemdTimer.isServiceMasked()) {
+      checks.add(
+          "timer",
+          Status.WARNING,
+          "intarsia-backup.service is masked",
+          "run 'systemctl unmask intarsia-backup.service'");
     }
   }
 }

@@ -18,8 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Asks systemd when the packaged timer next elapses. */
+/** Asks systemd whether and when it will run the packaged job. */
 final class SystemdTimer {
+  private static final Path SYSTEMD = Path.of("/run/systemd/system");
   private static final Pattern CALENDAR = Pattern.compile("OnCalendar=(.*?) ;");
   private static final Pattern TIME = Pattern.compile("([\\d-]{10}) ([\\d:]{8}) UTC");
 
@@ -27,7 +28,7 @@ final class SystemdTimer {
 
   /** The time before the timer's random delay; null if the timer is not active. */
   static @Nullable Instant nextRun() {
-    if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+    if (!Files.isDirectory(SYSTEMD)) {
       return null;
     }
     try {
@@ -52,6 +53,27 @@ final class SystemdTimer {
     } catch (IOException | TimeoutException | DateTimeParseException e) {
       DebugLog.ignored("cannot query the timer", e);
       return null;
+    }
+  }
+
+  static boolean isEnabled() {
+    return unitFileState("intarsia-backup.timer").equals("enabled");
+  }
+
+  static boolean isServiceMasked() {
+    return unitFileState("intarsia-backup.service").startsWith("masked");
+  }
+
+  /** Empty without systemd. */
+  private static String unitFileState(String unit) {
+    if (!Files.isDirectory(SYSTEMD)) {
+      return "";
+    }
+    try {
+      return output("systemctl", "is-enabled", unit).strip();
+    } catch (IOException | TimeoutException e) {
+      DebugLog.ignored("cannot query a unit", e);
+      return "";
     }
   }
 

@@ -4,6 +4,7 @@ import io.intarsia.bytes.DurationText;
 import io.intarsia.bytes.HostFileSystem;
 import io.intarsia.bytes.MountInfo;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.store.StoreFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,6 +13,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,14 @@ public final class LocalDisks {
   /** Whether another directory is on one of these file systems. */
   boolean contain(Path other) throws IOException {
     return devices.containsValue(device(other));
+  }
+
+  /** The most that any of them has, because a union uses the others when one is full. */
+  SpaceLeft spaceLeft() {
+    return devices.keySet().stream()
+        .map(directory -> SpaceLeft.in(Remote.existingPart(directory)))
+        .max(Comparator.naturalOrder())
+        .orElse(SpaceLeft.ENOUGH);
   }
 
   /** A mount point above the destination that is in fstab and has nothing mounted on it. */

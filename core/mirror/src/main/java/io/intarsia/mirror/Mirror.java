@@ -6,6 +6,7 @@ import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
 import io.intarsia.store.error.DamagedException;
@@ -78,6 +79,11 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       MirrorState state = examine(snapshot, scratch.resolve("theirs"));
       new Ancestry(workspace.store(), state).require();
       checkDisk(state.isMirror());
+      switch (remote.disks().spaceLeft()) {
+        case NONE -> throw new LibraryException("the file system of " + remote + " is full");
+        case LOW -> progress.note(SpaceLeft.WARNING);
+        case ENOUGH -> {}
+      }
       WriteProbe.run(remote, scratch);
     } finally {
       FileTrees.delete(scratch);

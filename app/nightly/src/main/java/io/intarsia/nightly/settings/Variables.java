@@ -67,11 +67,21 @@ final class Variables {
         read(name, origin.value(), origin);
       } else {
         read(name, value.replace("\r\n", "\n").replace('\r', '\n'), null);
-        if (!value.isEmpty() && SIGNIFICANT.matcher(name).matches()) {
+        if (!value.isEmpty() && isSignificant(name, value)) {
           inherited.add(name);
         }
       }
     });
+  }
+
+  /** The home directory holds tokens and rclone's remotes, and sudo may keep the caller's. */
+  private static boolean isSignificant(String name, String value) {
+    Path home = Path.of(System.getProperty("user.home"));
+    return switch (name) {
+      case "HOME" -> !Path.of(value).equals(home);
+      case "XDG_CONFIG_HOME" -> !Path.of(value).equals(home.resolve(".config"));
+      default -> SIGNIFICANT.matcher(name).matches();
+    };
   }
 
   /** The value without a comment. In a command, the shell recognizes comments itself. */

@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.library.transfer.Transfer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,7 +19,7 @@ public final class StoreProbe {
       throws IOException {
     try {
       if (!receiver.probe(removes)) {
-        warnings.accept("it has less than 1 GiB free");
+        warnings.accept(SpaceLeft.WARNING);
       }
     } catch (UnknownOperationException e) {
       requirePermission(receiver);

@@ -13,8 +13,6 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Implements {@link Transfer#probe} for a store in a directory. */
 record DirectoryProbe(Path store) {
-  private static final long FULL_BYTES = 32L << 20;
-  private static final long LOW_BYTES = 1L << 30;
   private static final int TEST_BYTES = 1 << 20;
 
   boolean run() throws IOException {
@@ -27,13 +25,13 @@ record DirectoryProbe(Path store) {
         requireWritable(folder);
       }
     }
-    long freeBytes = store.toFile().getUsableSpace();
-    if (freeBytes < FULL_BYTES) {
+    SpaceLeft space = SpaceLeft.in(store);
+    if (space == SpaceLeft.NONE) {
       throw new LibraryException(
           "the store's file system is full; enlarge it, or remove old backups there and run 'intarsia gc'");
     }
     writeTestFile();
-    return freeBytes >= LOW_BYTES;
+    return space == SpaceLeft.ENOUGH;
   }
 
   private void requireWritable(Path directory) throws LibraryException {

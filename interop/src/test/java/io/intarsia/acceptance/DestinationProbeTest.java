@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command with which {@code nightly --test} checks a push destination. */
+/** The commands with which {@code nightly --test} checks its destinations. */
 @Tag("root")
-class PushProbeTest {
+class DestinationProbeTest {
   @TempDir Path work = Path.of("");
 
   private static Object[] probe(Path destination) {
@@ -30,13 +30,16 @@ class PushProbeTest {
         "size=200M",
         disk -> {
           Path far = Cli.create(disk.resolve("far")).store();
-          Cli.Outcome low = cli.run(probe(far));
-          assertThat(low.err()).contains("less than 1 GiB");
-          assertThat(low.status()).isZero();
+          Object[] mirror = {"mirror", "--probe", "--quiet", disk.resolve("mirror")};
+          for (Cli.Outcome low : List.of(cli.run(probe(far)), cli.run(mirror))) {
+            assertThat(low.err()).contains("less than 1 GiB");
+            assertThat(low.status()).isZero();
+          }
 
           Tool.run(
               "fallocate", "-l", disk.toFile().getUsableSpace() - (4 << 20), disk.resolve("other"));
           cli.refused("is full", probe(far));
+          cli.refused("is full", mirror);
         });
   }
 
