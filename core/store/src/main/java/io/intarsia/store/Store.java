@@ -522,6 +522,7 @@ public final class Store implements AutoCloseable {
     cachedFrames.close();
     parts.packs().close();
     parts.codec().close();
+    parts.index().unload();
     files.await();
     if (session == null) {
       return;

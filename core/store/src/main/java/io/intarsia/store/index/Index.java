@@ -97,6 +97,14 @@ public final class Index {
     return segments;
   }
 
+  /**
+   * Drops the mapped pages from this process's resident memory; they stay readable. Only Java's
+   * garbage collector unmaps a segment, so a process that often reopens a store maps it many times.
+   */
+  public void unload() {
+    view.segments().forEach(IndexSegment::unload);
+  }
+
   public static Set<PackId> covered(IndexView view) throws DamagedException {
     Set<PackId> covered = new HashSet<>();
     for (IndexSegment segment : view.segments()) {

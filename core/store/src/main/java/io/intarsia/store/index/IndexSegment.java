@@ -69,6 +69,10 @@ public final class IndexSegment {
     return key;
   }
 
+  void unload() {
+    pages.unload();
+  }
+
   /** All packs, by ordinal. The first call reads the whole table; lookups use {@link #pack}. */
   public List<SegmentPack> packs() throws DamagedException {
     List<SegmentPack> known = allPacks;

@@ -5,6 +5,7 @@ import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,17 @@ final class SegmentPages {
     int length = IndexLayout.PAGE_LENGTH - IndexLayout.PAGE_ROWS;
     if (TwinCrc.of(into, IndexLayout.PAGE_ROWS, length) != LittleEndian.i64(into, 0)) {
       throw damaged("checksum mismatch in page " + number);
+    }
+  }
+
+  void unload() {
+    for (ByteBuffer window : windows) {
+      if (window.isDirect()) {
+        MemorySegment memory = MemorySegment.ofBuffer(window);
+        if (memory.isMapped()) {
+          memory.unload();
+        }
+      }
     }
   }
 

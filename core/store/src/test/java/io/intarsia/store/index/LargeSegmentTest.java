@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreOptions;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlobs;
@@ -15,13 +17,17 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** An encrypted segment that is too large to decrypt at once is read page by page. */
-class SealedSegmentTest {
+/** A segment that is too large for the heap is mapped, or decrypted page by page. */
+class LargeSegmentTest {
   private static final String KEY = "index/a.idx";
   private static final int ENTRIES = 250_000; // more pages than stay in memory
 
@@ -48,7 +54,7 @@ class SealedSegmentTest {
   }
 
   @Test
-  void readsLargeSegmentByPageAndDetectsCorruption() throws IOException {
+  void readsEncryptedSegmentByPageAndDetectsCorruption() throws IOException {
     MemoryBlobs raw = new MemoryBlobs();
     BlobStore sealed =
         KeyChanges.create(raw, FileSystems.getDefault(), new byte[16], Secret.of(new byte[32]))
@@ -70,5 +76,27 @@ class SealedSegmentTest {
     Blobs.write(raw, KEY, bytes);
     IndexSegment damaged = IndexSegment.open(sealed, KEY);
     assertThatThrownBy(damaged::checkAll).isInstanceOf(DamagedException.class);
+  }
+
+  @Test
+  void closingTheStoreReleasesMappedPages(@TempDir Path directory) throws IOException {
+    List<Fingerprint> fingerprints;
+    IndexSegment segment;
+    try (Store store = Store.create(directory, StoreOptions.DEFAULT)) {
+      fingerprints = write(store.parts().blobs());
+      segment = store.parts().index().refresh().segments().getFirst();
+      segment.checkAll();
+      assertThat(residentKibibytes(directory.resolve(KEY))).isPositive();
+    }
+    assertThat(residentKibibytes(directory.resolve(KEY))).isZero();
+    assertThat(segment.find(fingerprints.getFirst())).isNotNegative();
+  }
+
+  private static long residentKibibytes(Path file) throws IOException {
+    return Pattern.compile(Pattern.quote(file.toRealPath().toString()) + "(?s).*?Rss: *(\\d+)")
+        .matcher(Files.readString(Path.of("/proc/self/smaps")))
+        .results()
+        .mapToLong(mapping -> Long.parseLong(mapping.group(1)))
+        .sum();
   }
 }
