@@ -10,13 +10,17 @@ import sys
 VARIES = {"id", "created", "time", "seconds", "dataBytes", "storedBytes", "indexBytes", "mtime", "timestamp", "used", "token", "revoked", "serialNumber"}
 
 # Since 0.5.0, each version has one more byte of metadata, which says that its listings record their gaps.
-WITH_METADATA = {"metadataBytes", "exclusiveBytes", "sharedBytes", "sentBytes", "checkedBytes", "readBytes"}
 VERSIONS = 6
+# Metadata is mostly hashes, and zstd leaves a block uncompressed unless it saves 1/64. That one byte can decide it.
+COMPRESSED = {"exclusiveBytes", "sharedBytes", "sentBytes", "checkedBytes", "readBytes"}
 
 
 def same_value(key: str, earlier: object, later: object) -> bool:
-    if key in WITH_METADATA and isinstance(earlier, int) and isinstance(later, int):
-        return abs(later - earlier) <= VERSIONS
+    if isinstance(earlier, int) and isinstance(later, int):
+        if key == "metadataBytes":
+            return abs(later - earlier) <= VERSIONS
+        if key in COMPRESSED:
+            return abs(later - earlier) <= VERSIONS + max(earlier, later) // 64
     return key in VARIES or same(earlier, later)
 
 
