@@ -10,6 +10,8 @@ work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-guest.XXXXXX")
 guest=$(realpath -m "${1:-$work/guest}")
 export INTARSIA_STORE=$work/store PATH=$PATH:/usr/sbin:/sbin
 server=''
+# Some cloud hosts have /dev/kvm without hardware virtualization (PVM), where an ordinary kernel does not boot.
+grep -qwE 'vmx|svm' /proc/cpuinfo && accelerators=kvm:tcg || accelerators=tcg
 trap '[ -z "$server" ] || kill $server; rm -rf --one-file-system "$work"' EXIT
 
 build_guest() {
@@ -45,7 +47,7 @@ boot() {
   sync
   find "$guest/disk.raw" "$work/store" -type f -exec dd if={} iflag=nocache count=0 status=none \;
   last=$EPOCHREALTIME
-  timeout 900 qemu-system-x86_64 -machine accel=kvm:tcg -m 1G -nodefaults -display none -serial stdio -no-reboot -drive "$2,if=virtio" \
+  timeout 900 qemu-system-x86_64 -machine "accel=$accelerators" -m 1G -nodefaults -display none -serial stdio -no-reboot -drive "$2,if=virtio" \
     -kernel "$guest/kernel" -initrd "$guest/initrd" -append 'root=/dev/vda rw console=ttyS0 quiet panic=-1 mitigations=off cryptomgr.notests' 2>"$work/qemu.log" </dev/null |
     while IFS=$'\r' read -r line _; do
     [[ $line == *'@@ '* ]] || continue
