@@ -24,9 +24,10 @@ with tempfile.TemporaryDirectory() as work:
     command = [intarsia, "--store", store, "-q"]
     timed(*command, "init")
     timed(*command, "checkin", image, "web")
-    before = size(store)
+    before = size(store) - size(store + "/read-cache")
     publishing = timed(*command, "publish", "web")
-    growth = size(store) - before
+    cached = size(store + "/read-cache")
+    growth = size(store) - cached - before
     server = subprocess.Popen([*command[:-1], "serve", "--listen", "127.0.0.1:0", "--json"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     try:
         document = b""
@@ -63,5 +64,6 @@ print(f"""qcow2 file of {length / 1e6:.0f} MB, medians of {rounds} rounds
 | server's peak memory with one download at a time | {alone:.0f} MB |
 | server's peak memory with twenty | {together:.0f} MB |
 | `publish` | {publishing:.1f} s |
-| growth of the store ({before / 1e6:.0f} MB; target: below 0.1%) | {growth} B, {growth / before:.4%} |""")
+| growth of the store ({before / 1e6:.0f} MB; target: below 0.1%) | {growth} B, {growth / before:.4%} |
+| read cache after `publish`, not counted above | {cached / 1e6:.0f} MB |""")
 PYTHON

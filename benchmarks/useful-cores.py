@@ -41,7 +41,8 @@ def measure(processors, store, *arguments):
     pauses = sum(seconds for name, seconds in threads.values() if name == COLLECTOR)
     busiest, name = max((seconds, name) for name, seconds in threads.values() if name != COLLECTOR)
     name = "main" if name == "java" else re.sub(r"-\d+$", "", name)
-    print(f"| {arguments[0]} | {total:.1f} | {name} {busiest:.2f} | {pauses:.2f} | {total / (busiest + pauses):.1f} | {usage.ru_maxrss // 1024} |", flush=True)
+    print(f"{arguments[0]}: the busiest thread is {name}", file=sys.stderr)  # it varies between runs, which median.py would refuse
+    print(f"| {arguments[0]} | {total:.1f} | {busiest:.2f} | {pauses:.2f} | {total / (busiest + pauses):.1f} | {usage.ru_maxrss // 1024} |", flush=True)
 
 
 def main():
