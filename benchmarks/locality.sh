@@ -104,9 +104,9 @@ print("| version | data, MB | cached: s | CPU s | MB per CPU s | of the first | 
 print("|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|")
 for row in rows:
     data = results[(row, False)][0][0] / 1e6
-    warm = min(r[1] for r in results[(row, False)])
+    warm = statistics.median(r[1] for r in results[(row, False)])
     cpu = statistics.median(r[2] for r in results[(row, False)])
-    cold = min(r[1] for r in results[(row, True)])
+    cold = statistics.median(r[1] for r in results[(row, True)])
     read = statistics.median(r[3] for r in results[(row, True)])
     first.setdefault("cpu", data / cpu)
     first.setdefault("cold", data / cold)

@@ -45,12 +45,12 @@ def measured(*words):
 def size(folder):
     return sum(os.path.getsize(os.path.join(at, name)) for at, _, names in os.walk(folder) for name in names) / 1e6
 
-print("| command | seconds, median | CPU seconds, least | lines |")
+print("| command | seconds | CPU seconds | lines |")
 print("|---|--:|--:|--:|")
 def row(words, runs):
     results = [measured(*words) for _ in range(runs)]
     print(f"| `{' '.join(words)}` | {statistics.median(r[0] for r in results):.2f} | "
-          f"{min(r[1] for r in results):.2f} | {results[0][2]} |", flush=True)
+          f"{statistics.median(r[1] for r in results):.2f} | {results[0][2]} |", flush=True)
 
 subprocess.run(["rm", "-rf", os.path.join(store, "search")], check=True)
 row(["search", "libssl*"], 1)  # makes the index of files

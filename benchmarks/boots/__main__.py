@@ -16,7 +16,7 @@ def recorded(image, directory, kernel):
     with closing(Guest(image, directory, kernel)) as guest:
         seconds = guest.wait_for_login()
         reads = guest.reads()
-    print(f"The VM read {len(reads)} times in {seconds:.0f} s.", flush=True)
+    print(f"The VM read {len(reads)} times in {seconds:.0f} s.", file=sys.stderr)
     return reads
 
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageWriteParam;
@@ -16,7 +17,7 @@ import javax.imageio.ImageWriter;
 /**
  * Prints the figures of benchmarks/results/pictures.md: {@code PictureFigures PHOTOGRAPH...}. The
  * photographs are first scaled to half size, which removes most of their compression artifacts.
- * Times are single-threaded CPU time, the best of three runs.
+ * Times are single-threaded CPU time, the median of three runs.
  */
 final class PictureFigures {
   private static final int[] SHARES = {10, 25, 50, 100};
@@ -81,6 +82,7 @@ final class PictureFigures {
     double pixels = (double) picture.width() * picture.height();
     for (int i = 0; i < SHARES.length; i++) {
       double[] row = new double[COLUMNS];
+      long[][] nanos = new long[3][RUNS];
       byte[] samples = {};
       for (int run = 0; run < RUNS; run++) {
         long begin = cpuNanos();
@@ -94,11 +96,13 @@ final class PictureFigures {
                 new ByteArrayInputStream(samples), new ByteArrayInputStream(answer.toByteArray()));
         long recovered = cpuNanos();
         row[1] = decibels(picture, result);
-        double[] times = {sensed - begin, solved - sensed, recovered - solved};
-        for (int step = 0; step < times.length; step++) {
-          double seconds = times[step] / 1000 / pixels;
-          row[3 + step] = run == 0 ? seconds : Math.min(row[3 + step], seconds);
-        }
+        nanos[0][run] = sensed - begin;
+        nanos[1][run] = solved - sensed;
+        nanos[2][run] = recovered - solved;
+      }
+      for (int step = 0; step < nanos.length; step++) {
+        Arrays.sort(nanos[step]);
+        row[3 + step] = nanos[step][RUNS / 2] / 1000.0 / pixels;
       }
       row[0] = 100 * samples.length / pixels;
       row[2] = decibels(picture, picture(jpeg(image, samples.length)));
