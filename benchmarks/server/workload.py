@@ -2,6 +2,7 @@
 
 usage: workload.py fill ROOT MESSAGES GIB
        workload.py day ROOT
+       workload.py age ROOT DAY
 """
 
 import os
@@ -65,8 +66,26 @@ def day(root: Path) -> None:
     (root / "srv/upload").write_bytes(rng.randbytes(200 * MIB))
 
 
+def age(root: Path, number: int) -> None:
+    """One of a series of days, whose changes are spread over the whole disk."""
+    rng = random.Random(number)
+    pages = (root / "srv/table").stat().st_size // PAGE_BYTES
+    with open(root / "srv/table", "r+b") as table:
+        for user in sorted(os.listdir(root / "var/mail")):
+            maildir = root / "var/mail" / user / "cur"
+            for name in rng.sample(sorted(os.listdir(maildir)), 25):
+                (maildir / name).unlink()
+            for n in range(50):
+                body = os.pread(table.fileno(), rng.randint(300, 3000), rng.randrange((pages - 1) * PAGE_BYTES))
+                (maildir / f"day{number}.{n}").write_bytes(b"%d" % number + body)
+        for page in rng.sample(range(pages), pages // 100):
+            os.pwrite(table.fileno(), rng.randbytes(200), page * PAGE_BYTES + rng.randrange(100, 7000))
+
+
 if __name__ == "__main__":
     if sys.argv[1] == "fill":
         fill(Path(sys.argv[2]), int(sys.argv[3]), int(sys.argv[4]))
+    elif sys.argv[1] == "age":
+        age(Path(sys.argv[2]), int(sys.argv[3]))
     else:
         day(Path(sys.argv[2]))

@@ -81,6 +81,11 @@ public final class Budget {
         : Math.clamp((host.available() + host.resident()) / 2, minBytes, maxBytes);
   }
 
+  /** The bytes that the kernel can probably keep in its page cache for each running operation. */
+  public static long pageCache() {
+    return HostMemory.LOCAL.available() / 2 / Math.max(1, load.operations);
+  }
+
   /** The bytes of the capacity that no running operation has claimed; may be negative. */
   public static long unclaimed() {
     return capacity() - load.claimedBytes;

@@ -136,9 +136,9 @@ final class Linux {
     call(LibC.SYNC_FILE_RANGE, descriptor, offset, length, SYNC_FILE_RANGE_WRITE, true);
   }
 
-  /** Starts to read a whole file into the page cache. */
-  static void willNeed(int descriptor) {
-    call(LibC.POSIX_FADVISE, descriptor, 0, 0, POSIX_FADV_WILLNEED, true);
+  /** Starts to read a range into the page cache. A length of 0 means the rest of the file. */
+  static void willNeed(int descriptor, long offset, long length) {
+    call(LibC.POSIX_FADVISE, descriptor, offset, length, POSIX_FADV_WILLNEED, true);
   }
 
   /** Linux applies the value to the calling thread only. */

@@ -38,6 +38,7 @@ import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.extract.ExtractFiles;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.extract.ExtractTar;
+import io.intarsia.library.extract.PlannedContents;
 import io.intarsia.library.extract.SentTree;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ChangeLog;
@@ -125,7 +126,6 @@ import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.view.AttachedDisks;
-import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.FileLister;
@@ -481,7 +481,7 @@ final class LocalLibrary
     workspaces.run(workspace -> {
       VersionTree tree = new VersionTree(workspace, find(workspace, path.image()));
       DirectoryEntry file = tree.requireFile(path);
-      ContentBytes.copy(workspace.store().reader(), file.content(), out);
+      PlannedContents.copy(workspace.store().reader(), file, out);
     });
   }
 

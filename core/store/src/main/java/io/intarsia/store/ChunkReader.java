@@ -5,9 +5,11 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.read.ReadPlan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +75,25 @@ public interface ChunkReader {
   default void expect(Fingerprint fingerprint) throws IOException {}
 
   /**
-   * Announces the next calls of {@link #readFrame}, in order, so that a mirror can download ahead.
+   * Has no effect.
+   *
+   * @deprecated use {@link #plan}
    */
+  @Deprecated
   default void expectFrames(Collection<FrameId> frames) {}
+
+  /** Starts to fetch the data of a bulk read in pack order, ahead of its reader. */
+  default ReadPlan plan(ReadPlan.Script script) {
+    return ReadPlan.none();
+  }
+
+  /**
+   * Fetches one batch of chunks or objects in pack order. Errors are left to their reads.
+   *
+   * @param proceed asked before each request; it may wait, and cancels the rest by returning false
+   */
+  default void preload(Collection<Fingerprint> chunks, BooleanSupplier proceed)
+      throws IOException {}
 
   /** Records that a frame has a valid checksum but the wrong contents. */
   default void reportDamage(FrameId frame) throws IOException {}

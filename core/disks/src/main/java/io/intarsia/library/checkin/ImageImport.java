@@ -83,10 +83,14 @@ final class ImageImport {
     ByteSource disk = base == null ? plan.bytes() : new DenseSource(plan.bytes());
     Chunker chunker =
         new Chunker(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints());
-    try (Pipeline pipeline = new Pipeline(chunker, assembler, threads, batchBytes)) {
-      new BatchPlanner(
-              plan, guides.blocks(), base, hashing, chunkSize, batchBytes, pipeline::submit)
-          .run();
+    try (DeltaBasePlan bases = DeltaBasePlan.start(plan, guides.files(), base);
+        Pipeline pipeline = new Pipeline(chunker, assembler, threads, batchBytes)) {
+      BatchPlanner.BatchConsumer submit =
+          batch -> {
+            bases.reach(batch);
+            pipeline.submit(batch);
+          };
+      new BatchPlanner(plan, guides.blocks(), base, hashing, chunkSize, batchBytes, submit).run();
       pipeline.drain();
     }
     assembler.attach(attachments);

@@ -5,6 +5,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
+import io.intarsia.store.read.ReadPlan;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Disk pieces to be written, grouped by frame so that each frame is read and decompressed once. */
@@ -35,6 +37,8 @@ public final class FrameWindow {
 
   private final Queue<List<FrameWork>> queue = new ConcurrentLinkedQueue<>();
   private final List<Future<?>> workers = new ArrayList<>();
+  private final AtomicLong takenFrames = new AtomicLong();
+  private volatile ReadPlan plan = ReadPlan.none();
   private int pieces;
 
   /** The pieces in the queue or being written. Guarded by this. */
@@ -82,7 +86,9 @@ public final class FrameWindow {
       queue.add(
           List.copyOf(small.subList(at, Math.min(small.size(), at + SMALL_FRAMES_PER_BATCH))));
     }
-    reader.expectFrames(queue.stream().flatMap(List::stream).map(FrameWork::frame).toList());
+    List<FrameId> order = queue.stream().flatMap(List::stream).map(FrameWork::frame).toList();
+    takenFrames.set(0);
+    plan = reader.plan(ReadPlan.Script.of(order));
     frames.clear();
     smallFrames.clear();
     synchronized (this) {
@@ -104,6 +110,7 @@ public final class FrameWindow {
         if (batch == null) {
           break;
         }
+        plan.reach(takenFrames.addAndGet(batch.size()) - 1);
         writer.write(batch);
         written(batch);
       }
@@ -124,6 +131,7 @@ public final class FrameWindow {
   /** Drops the queued frames. */
   synchronized void cancel() {
     queue.clear();
+    plan.close();
     unwritten = 0;
     notifyAll();
   }

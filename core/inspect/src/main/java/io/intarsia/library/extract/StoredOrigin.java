@@ -15,9 +15,30 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A file or tree in a local store. */
-record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin {
+final class StoredOrigin implements TreeOrigin {
+  private final ChunkReader reader;
+  private final MountedPath place;
+
+  /** Those of the running walk. */
+  private @Nullable PlannedContents contents;
+
+  StoredOrigin(ChunkReader reader, MountedPath place) {
+    this.reader = reader;
+    this.place = place;
+  }
+
+  ChunkReader reader() {
+    return reader;
+  }
+
+  MountedPath place() {
+    return place;
+  }
+
   @FunctionalInterface
   interface Reading {
     void read(StoredOrigin origin) throws IOException;
@@ -71,7 +92,7 @@ record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin
 
   @Override
   public void visitContent(DirectoryEntry file, ContentBytes.Visitor visitor) throws IOException {
-    ContentBytes.visit(reader, file.content(), visitor);
+    Objects.requireNonNull(contents).visit(file, visitor);
   }
 
   @Override
@@ -81,7 +102,15 @@ record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin
 
   /** Walks the tree. */
   void walk(TreeTarget target) throws IOException {
-    TreeWriter tree = new TreeWriter(reader::readObject, target);
+    try (PlannedContents planned =
+        new PlannedContents(reader, seen -> walk(TreeTarget.NONE, seen))) {
+      contents = planned;
+      walk(target, planned::begin);
+    }
+  }
+
+  private void walk(TreeTarget target, PlannedContents.Entries seen) throws IOException {
+    TreeWriter tree = new TreeWriter(reader::readObject, target, seen);
     if (isRoot()) {
       tree.writeContents(place);
     } else {

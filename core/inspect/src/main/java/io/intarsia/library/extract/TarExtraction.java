@@ -35,22 +35,40 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     LinkGroups links = LinkGroups.below(start, reader::readObject);
     MountNote.of(reader::readObject, start).forEach(note -> note.addTo(notes));
     ArrayDeque<Level> stack = new ArrayDeque<>();
-    for (MountedPath item = start; item != null; item = next(stack)) {
-      byte[] name = Arrays.copyOfRange(item.shown(), parent.length + 1, item.shown().length);
-      if (item.entry().type() == FileType.DIRECTORY) {
-        directory(item, name, stack);
-      } else {
-        file(item, name, links);
+    try (PlannedContents contents = new PlannedContents(reader, entries -> list(start, entries))) {
+      for (MountedPath item = start; item != null; item = next(stack, notes)) {
+        byte[] name = Arrays.copyOfRange(item.shown(), parent.length + 1, item.shown().length);
+        if (item.entry().type() == FileType.DIRECTORY) {
+          directory(item, name);
+          enter(item, stack, notes);
+        } else {
+          contents.begin(item.entry());
+          file(item, name, links, contents);
+        }
       }
     }
   }
 
-  private void directory(MountedPath item, byte[] name, ArrayDeque<Level> stack)
-      throws IOException {
+  /** Lists the entries in the order of the archive. */
+  private void list(MountedPath start, PlannedContents.Entries entries) throws IOException {
+    Notes ignored = new Notes();
+    ArrayDeque<Level> stack = new ArrayDeque<>();
+    for (MountedPath item = start; item != null; item = next(stack, ignored)) {
+      entries.add(item.entry());
+      if (item.entry().type() == FileType.DIRECTORY) {
+        enter(item, stack, ignored);
+      }
+    }
+  }
+
+  private void directory(MountedPath item, byte[] name) throws IOException {
     byte[] named = name.length == 0 ? new byte[] {'.'} : name;
     byte[] withSlash = Arrays.copyOf(named, named.length + 1);
     withSlash[named.length] = '/';
     out.write(TarHeader.of(withSlash, item.entry(), NONE));
+  }
+
+  private void enter(MountedPath item, ArrayDeque<Level> stack, Notes notes) throws IOException {
     try {
       stack.push(
           new Level(
@@ -61,7 +79,8 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
   }
 
   /** The next entry of the innermost directory that has one left. */
-  private @Nullable MountedPath next(ArrayDeque<Level> stack) throws IOException {
+  private static @Nullable MountedPath next(ArrayDeque<Level> stack, Notes notes)
+      throws IOException {
     for (; !stack.isEmpty(); stack.pop()) {
       Level level = stack.element();
       try {
@@ -82,7 +101,8 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     return null;
   }
 
-  private void file(MountedPath item, byte[] name, LinkGroups links) throws IOException {
+  private void file(MountedPath item, byte[] name, LinkGroups links, PlannedContents contents)
+      throws IOException {
     DirectoryEntry entry = item.entry();
     if (entry.type() == FileType.SOCKET) {
       notes.add("sockets were skipped", item::shown);
@@ -96,7 +116,7 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     }
     if (entry.type() != FileType.FILE) {
       out.write(TarHeader.of(name, entry, NONE));
-    } else if (!data(item, name)) {
+    } else if (!data(item, name, contents)) {
       return;
     }
     if (group != null) {
@@ -105,7 +125,7 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
   }
 
   /** Writes a regular file; false if its data is unavailable. */
-  private boolean data(MountedPath item, byte[] name) throws IOException {
+  private boolean data(MountedPath item, byte[] name, PlannedContents contents) throws IOException {
     DirectoryEntry entry = item.entry();
     if (entry.content().kind() == ContentId.Kind.UNKNOWN) {
       notes.addMissing(
@@ -115,7 +135,7 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     }
     Data data = new Data(TarHeader.of(name, entry, NONE));
     try {
-      ContentBytes.copy(reader, entry.content(), data);
+      contents.visit(entry, ContentBytes.writingTo(data));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       if (data.begun) {
         throw e;

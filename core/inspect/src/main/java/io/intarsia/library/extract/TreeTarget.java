@@ -5,6 +5,26 @@ import java.io.IOException;
 
 /** Receives a tree entry by entry: each directory, then its entries, then its end. */
 interface TreeTarget {
+  /** Enters every directory, and ignores all entries. */
+  TreeTarget NONE =
+      new TreeTarget() {
+        @Override
+        public boolean enter(DirectoryEntry directory) {
+          return true;
+        }
+
+        @Override
+        public void leave(DirectoryEntry directory) {}
+
+        @Override
+        public void write(DirectoryEntry entry) {}
+
+        @Override
+        public void damaged(DirectoryEntry entry) {}
+
+        @Override
+        public void damagedDirectory() {}
+      };
 
   /** Goes down into a directory; false when it is left out, with all below it. */
   boolean enter(DirectoryEntry directory) throws IOException;

@@ -19,9 +19,12 @@ import java.util.ArrayDeque;
 final class TreeWriter {
   private final ObjectSource objects;
   private final TreeTarget target;
+  private final PlannedContents.Entries seen;
   private final ArrayDeque<Level> stack = new ArrayDeque<>();
 
-  TreeWriter(ObjectSource objects, TreeTarget target) {
+  /** Passes each entry to {@code seen} before the target gets it. */
+  TreeWriter(ObjectSource objects, TreeTarget target, PlannedContents.Entries seen) {
+    this.seen = seen;
     this.objects = objects;
     this.target = target;
   }
@@ -61,6 +64,7 @@ final class TreeWriter {
   }
 
   private void enter(MountedPath directory) throws IOException {
+    seen.add(directory.entry());
     if (target.enter(directory.entry())) {
       stack.push(new Level(directory, writeFiles(directory)));
     }
@@ -87,6 +91,7 @@ final class TreeWriter {
   }
 
   private void writeFile(DirectoryEntry entry) throws IOException {
+    seen.add(entry);
     try {
       target.write(entry);
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {

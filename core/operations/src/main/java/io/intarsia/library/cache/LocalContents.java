@@ -164,8 +164,7 @@ public record LocalContents(Workspaces workspaces) implements Contents {
     if (!items.isEmpty()) {
       groups.add(new Group(kind, List.of(), items));
     }
-    Sending.send(
-        name -> verified(reader, name), name -> reader.readObject(name).encode(), groups, out);
+    Sending.send(reader, name -> verified(reader, name), groups, out);
   }
 
   /** A client has no key with which to verify the chunks of an encrypted store. */

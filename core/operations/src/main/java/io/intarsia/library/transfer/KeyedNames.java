@@ -67,6 +67,11 @@ final class KeyedNames implements SharedNames {
   }
 
   @Override
+  public ChunkReader reader() {
+    return reader;
+  }
+
+  @Override
   public byte[] chunk(Fingerprint name) throws IOException {
     return reader.readChunk(localChunk(name));
   }
@@ -187,6 +192,7 @@ final class KeyedNames implements SharedNames {
   /** Reads chunks in batches, and returns their shared names by local name. */
   private Map<Fingerprint, Fingerprint> hashChunks(List<Fingerprint> chunks) throws IOException {
     Map<Fingerprint, Fingerprint> names = new HashMap<>();
+    reader.preload(chunks, () -> true);
     int next = 0;
     while (next < chunks.size()) {
       List<byte[]> read = new ArrayList<>();

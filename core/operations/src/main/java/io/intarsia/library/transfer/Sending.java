@@ -2,7 +2,10 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.library.workspace.OrderedWork;
+import io.intarsia.store.ChunkReader;
+import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.FrameCodec;
+import io.intarsia.store.read.ReadPlan;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -20,15 +23,40 @@ public final class Sending {
   }
 
   static void send(SharedNames names, List<Group> groups, DataOutputStream out) throws IOException {
-    send(names::chunk, name -> names.get(name).encode(), groups, out);
+    send(names, names::chunk, groups, out);
   }
 
-  /** Sends from any source of bytes. */
-  public static void send(
-      Parcel.Bytes chunks, Parcel.Bytes objects, List<Group> groups, DataOutputStream out)
+  /** Leaves out objects, which were read when the groups were formed. */
+  private static void list(SharedNames names, List<Group> groups, ReadPlan.Reads reads)
       throws IOException {
+    for (int i = 0; i < groups.size(); i++) {
+      Group group = groups.get(i);
+      reads.at(i);
+      if (group.kind() != Group.Kind.OBJECTS) {
+        for (Fingerprint base : group.bases()) {
+          reads.chunk(names.localChunk(base));
+        }
+        for (Group.Item item : group.items()) {
+          reads.chunk(names.localChunk(item.name()));
+        }
+      }
+    }
+  }
 
-    try (FrameCodec codec = new FrameCodec(LEVEL);
+  /** Sends data by its names in a store. {@code chunks} reads from that store. */
+  public static void send(
+      ChunkReader reader, Parcel.Bytes chunks, List<Group> groups, DataOutputStream out)
+      throws IOException {
+    send(new PlainNames(reader), chunks, groups, out);
+  }
+
+  private static void send(
+      SharedNames names, Parcel.Bytes chunks, List<Group> groups, DataOutputStream out)
+      throws IOException {
+    Parcel.Bytes objects = name -> names.get(name).encode();
+
+    try (ReadPlan plan = names.reader().plan(reads -> list(names, groups, reads));
+        FrameCodec codec = new FrameCodec(LEVEL);
         OrderedWork<Parcel> work =
             new OrderedWork<>(
                 "send",
@@ -36,7 +64,9 @@ public final class Sending {
                 Sending::groupsInFlight,
                 parcel -> parcel.write(out))) {
       Parcel.Packer packer = new Parcel.Packer(codec);
-      for (Group group : groups) {
+      for (int i = 0; i < groups.size(); i++) {
+        Group group = groups.get(i);
+        plan.reach(i);
         Parcel.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
         work.submit(() -> packer.pack(group, bytes));
       }

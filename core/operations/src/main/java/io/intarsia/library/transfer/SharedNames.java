@@ -1,6 +1,7 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
@@ -14,6 +15,9 @@ interface SharedNames extends ObjectSource {
   /** An object whose references are shared names too. */
   @Override
   StoredObject get(Fingerprint name) throws IOException;
+
+  /** Reads by the names of this store. */
+  ChunkReader reader();
 
   byte[] chunk(Fingerprint name) throws IOException;
 

@@ -1,5 +1,6 @@
 package io.intarsia.store.blob;
 
+import io.intarsia.bytes.RangeList;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,14 @@ public interface Blob extends Closeable {
 
   /** Starts to download a range that will be read soon. Errors are left to that read. */
   default void prefetch(long position, long length) {}
+
+  /** Whether {@link #willNeed} has an effect. */
+  default boolean usesPageCache() {
+    return false;
+  }
+
+  /** Starts to read ranges of a local file into the kernel's page cache. */
+  default void willNeed(RangeList ranges) {}
 
   /** Whether {@link #map} can return large ranges without allocating memory. */
   default boolean isMappable() {

@@ -93,7 +93,8 @@ public final class DirectoryBlobs implements BlobStore {
 
   @Override
   public Blob open(String key) throws IOException {
-    return new FileBlob(key, FileChannel.open(root.resolve(key), StandardOpenOption.READ));
+    Path file = root.resolve(key);
+    return new FileBlob(key, file, FileChannel.open(file, StandardOpenOption.READ));
   }
 
   @Override

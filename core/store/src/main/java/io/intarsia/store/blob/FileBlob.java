@@ -1,14 +1,17 @@
 package io.intarsia.store.blob;
 
 import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.KernelReadAhead;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.store.error.UnreadableException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 
-record FileBlob(String key, FileChannel channel) implements Blob {
+record FileBlob(String key, Path file, FileChannel channel) implements Blob {
   /** A process's first mapping takes 50 ms; reading this many bytes takes 1 ms. */
   private static final int MAX_HEAP = 2 << 20;
 
@@ -39,6 +42,16 @@ record FileBlob(String key, FileChannel channel) implements Blob {
     } catch (IOException e) {
       throw new UnreadableException(key, e); // the system's message names no file
     }
+  }
+
+  @Override
+  public boolean usesPageCache() {
+    return true;
+  }
+
+  @Override
+  public void willNeed(RangeList ranges) {
+    KernelReadAhead.start(file, ranges);
   }
 
   @Override

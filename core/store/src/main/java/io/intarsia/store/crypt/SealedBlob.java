@@ -1,5 +1,6 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.bytes.RangeList;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.DamagedException;
 import java.io.EOFException;
@@ -66,6 +67,25 @@ final class SealedBlob implements Blob {
     raw.prefetch(
         SealedLayout.HEADER_LENGTH + first * SealedLayout.SEALED_UNIT,
         count * SealedLayout.SEALED_UNIT);
+  }
+
+  @Override
+  public boolean usesPageCache() {
+    return raw.usesPageCache();
+  }
+
+  @Override
+  public void willNeed(RangeList ranges) {
+    RangeList whole = ranges.widened(SealedLayout.UNIT);
+    RangeList sealed = new RangeList();
+    for (int i = 0; i < whole.count(); i++) {
+      sealed.add(sealedOffset(whole.from(i)), sealedOffset(whole.to(i)));
+    }
+    raw.willNeed(sealed);
+  }
+
+  private static long sealedOffset(long unitStart) {
+    return SealedLayout.HEADER_LENGTH + unitStart / SealedLayout.UNIT * SealedLayout.SEALED_UNIT;
   }
 
   @Override

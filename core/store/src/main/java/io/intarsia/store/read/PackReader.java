@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,12 +64,21 @@ public final class PackReader implements AutoCloseable {
     return withRecovery(frame.pack(), () -> readOnce(frame, into));
   }
 
-  /** Null unless the packs that were opened so far can be downloaded ahead. */
-  @Nullable FramePrefetch prefetch(Collection<FrameId> frames) {
+  /** Null if this pack, and so its store, cannot be fetched ahead. */
+  @Nullable ReadPlanner planner(PackId sample) throws IOException {
+    blob(sample);
+    return planner();
+  }
+
+  /** Null unless the packs that were opened so far can be fetched ahead. */
+  @Nullable ReadPlanner planner() {
     synchronized (open) {
-      return open.values().stream().anyMatch(Blob::canPrefetch)
-          ? new FramePrefetch(this, bases, frames)
-          : null;
+      for (Blob pack : open.values()) {
+        if (pack.canPrefetch() || pack.usesPageCache()) {
+          return new ReadPlanner(this, bases, pack.canPrefetch());
+        }
+      }
+      return null;
     }
   }
 

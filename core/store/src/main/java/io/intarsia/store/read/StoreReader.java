@@ -17,9 +17,13 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +49,6 @@ public final class StoreReader implements ChunkReader {
   private final FrameCache cache;
   private final Fingerprints fingerprints;
   private final @Nullable PackTables tables;
-  private volatile @Nullable FramePrefetch prefetch;
 
   public StoreReader(IndexPlaces places, PackReader packs, Fingerprints fingerprints) {
     this(
@@ -104,8 +107,26 @@ public final class StoreReader implements ChunkReader {
   }
 
   @Override
-  public void expectFrames(Collection<FrameId> frames) {
-    prefetch = packs.prefetch(frames);
+  public ReadPlan plan(ReadPlan.Script script) {
+    ReadPlanner planner = packs.planner();
+    return planner == null ? ReadPlan.none() : ReadPlan.start(planner, this, script);
+  }
+
+  @Override
+  public void preload(Collection<Fingerprint> chunks, BooleanSupplier proceed) {
+    try {
+      Set<FrameId> frames = new HashSet<>();
+      for (Fingerprint chunk : chunks) {
+        frames.add(require(chunk).frame());
+      }
+      ReadPlanner planner =
+          frames.isEmpty() ? null : packs.planner(frames.iterator().next().pack());
+      if (planner != null) {
+        planner.fetch(frames, proceed);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      DebugLog.ignored("cannot preload chunks", e);
+    }
   }
 
   @Override
@@ -117,10 +138,7 @@ public final class StoreReader implements ChunkReader {
 
   @Override
   public int readFrame(FrameId frame, byte[] into) throws IOException {
-    FramePrefetch ahead = prefetch;
-    if (ahead != null) {
-      ahead.reached(frame);
-    }
+
     return packs.read(frame, into);
   }
 

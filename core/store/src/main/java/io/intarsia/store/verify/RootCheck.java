@@ -18,13 +18,16 @@ import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.IndexPlaces;
 import io.intarsia.store.read.PackReader;
+import io.intarsia.store.read.ReadPlan;
 import io.intarsia.store.read.StoreReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,10 +40,15 @@ public final class RootCheck {
 
   private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
   private final TreeMap<FrameId, Map<Fingerprint, Place>> window = new TreeMap<>();
+
+  /** Frames of one chunk keep the order of their file, which is also that of their bases. */
+  private final SequencedMap<FrameId, Map<Fingerprint, Place>> smallFrames = new LinkedHashMap<>();
+
   private final ThreadBuffer plainBuffers = new ThreadBuffer();
   private final ThreadBuffer batchBuffers = new ThreadBuffer();
   private volatile @Nullable IOException failure;
   private long pieces;
+  private long submittedBytes;
   private double storedBytes;
 
   private RootCheck() {}
@@ -68,25 +76,37 @@ public final class RootCheck {
       StoreReader reader = new StoreReader(places, packs, parts.keys().fingerprints());
       FingerprintSet visited = new FingerprintSet();
       ArrayDeque<Fingerprint> todo = new ArrayDeque<>(List.of(root));
-      long done = 0;
+
       while (!todo.isEmpty()) {
         long end = check.pieces + WINDOW_CHUNKS;
         while (!todo.isEmpty() && check.pieces < end) {
-          check.visit(reader, todo.pop()).stream().filter(visited::add).forEach(todo::push);
+          check.visit(reader, todo.pop()).reversed().stream()
+              .filter(visited::add)
+              .forEach(todo::push);
         }
-        reader.expectFrames(check.window.keySet());
-        while (!check.window.isEmpty()) {
-          List<Needed> batch = check.takeBatch();
-          queue.submit(() -> check.read(reader, batch));
-          for (Needed needed : batch) {
-            done += needed.chunks.stream().mapToLong(ChunkVerifier.Chunk::length).sum();
-          }
-          progress.reached(Math.min(done, dataBytes), dataBytes);
-        }
+        check.submitWindow(reader, queue, dataBytes, progress);
       }
       queue.await();
     }
     return new Findings(check.pieces, (long) check.storedBytes, check.suspects, check.failure);
+  }
+
+  private void submitWindow(StoreReader reader, CheckQueue queue, long dataBytes, Progress progress)
+      throws IOException {
+    List<FrameId> order = new ArrayList<>(window.keySet());
+    order.addAll(smallFrames.keySet());
+    try (ReadPlan plan = reader.plan(ReadPlan.Script.of(order))) {
+      for (int taken = 0; taken < order.size(); ) {
+        List<Needed> batch = takeBatch(window.isEmpty() ? smallFrames : window);
+        taken += batch.size();
+        plan.reach(taken - 1L);
+        queue.submit(() -> read(reader, batch));
+        for (Needed needed : batch) {
+          submittedBytes += needed.chunks.stream().mapToLong(ChunkVerifier.Chunk::length).sum();
+        }
+        progress.reached(Math.min(submittedBytes, dataBytes), dataBytes);
+      }
+    }
   }
 
   /** Checks an object, adds its chunks to the window, and returns the objects below it. */
@@ -96,7 +116,8 @@ public final class RootCheck {
       count(reader.require(fingerprint));
       for (Fingerprint chunk : object.chunkRefs()) {
         Place place = reader.require(chunk);
-        if (window.computeIfAbsent(place.frame(), _ -> new HashMap<>()).put(chunk, place) == null) {
+        var frames = place.length() == place.frame().plainLength() ? smallFrames : window;
+        if (frames.computeIfAbsent(place.frame(), _ -> new HashMap<>()).put(chunk, place) == null) {
           count(place);
         }
       }
@@ -115,7 +136,7 @@ public final class RootCheck {
   private record Needed(FrameId frame, List<ChunkVerifier.Chunk> chunks) {}
 
   /** Removes enough frames from the window to fill the SHA-256 lanes. */
-  private List<Needed> takeBatch() {
+  private static List<Needed> takeBatch(SequencedMap<FrameId, Map<Fingerprint, Place>> window) {
     List<Needed> batch = new ArrayList<>();
     long bytes = 0;
     while (bytes < ChunkVerifier.BATCH_BYTES && !window.isEmpty()) {

@@ -67,23 +67,24 @@ public final class ContentBytes {
 
   public static void copy(ChunkReader reader, ContentId content, OutputStream out)
       throws IOException {
-    visit(
-        reader,
-        content,
-        new Visitor() {
-          @Override
-          public void bytes(byte[] bytes) throws IOException {
-            out.write(bytes);
-          }
+    visit(reader, content, writingTo(out));
+  }
 
-          @Override
-          public void zeros(long length) throws IOException {
-            byte[] zeros = new byte[(int) Math.min(STEP_BYTES, length)];
-            for (long left = length; left > 0; left -= zeros.length) {
-              out.write(zeros, 0, (int) Math.min(zeros.length, left));
-            }
-          }
-        });
+  public static Visitor writingTo(OutputStream out) {
+    return new Visitor() {
+      @Override
+      public void bytes(byte[] bytes) throws IOException {
+        out.write(bytes);
+      }
+
+      @Override
+      public void zeros(long length) throws IOException {
+        byte[] zeros = new byte[(int) Math.min(STEP_BYTES, length)];
+        for (long left = length; left > 0; left -= zeros.length) {
+          out.write(zeros, 0, (int) Math.min(zeros.length, left));
+        }
+      }
+    };
   }
 
   /** Reads a small regular file as UTF-8, or throws {@link LibraryException}. */

@@ -13,6 +13,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.read.ReadPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -185,6 +186,11 @@ final class MergedTree implements ChunkReader {
   @Override
   public void expect(Fingerprint fingerprint) throws IOException {
     store.expect(fingerprint);
+  }
+
+  @Override
+  public ReadPlan plan(ReadPlan.Script script) {
+    return store.plan(script);
   }
 
   @Override

@@ -16,8 +16,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +168,14 @@ final class RenewedReader implements ChunkReader {
   public void expect(Fingerprint fingerprint) throws IOException {
     read(reader -> {
       reader.expect(fingerprint);
+      return true;
+    });
+  }
+
+  @Override
+  public void preload(Collection<Fingerprint> chunks, BooleanSupplier proceed) throws IOException {
+    read(reader -> {
+      reader.preload(chunks, proceed);
       return true;
     });
   }

@@ -6,7 +6,6 @@ import io.intarsia.library.checkin.plan.RemappedRanges;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
-import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
@@ -35,7 +34,7 @@ public final class BaseDisk {
   private final BaseContents contents;
   private final BaseChunks chunks;
   private final Known known;
-  private final ObjectSource objects;
+  private final ChunkReader reader;
   private final boolean rereads;
 
   /** Takes the maps of the stored disks and the files of their version. */
@@ -55,7 +54,7 @@ public final class BaseDisk {
     this.contents = new BaseContents(plan.contents(), ranges, pieces, reader, files);
     this.chunks = new BaseChunks(plan, files, ranges, pieces, reader, known, chunkSize, rereads);
     this.known = known;
-    this.objects = reader::readObject;
+    this.reader = reader;
     this.rereads = rereads;
   }
 
@@ -65,6 +64,10 @@ public final class BaseDisk {
    */
   public boolean rereads() {
     return rereads;
+  }
+
+  public ChunkReader reader() {
+    return reader;
   }
 
   /** The unchanged ranges. */
@@ -90,7 +93,7 @@ public final class BaseDisk {
   /** The chunks of a stored content; null if it has no list, or may not be reused. */
   public @Nullable ContentList list(ContentId id) throws IOException {
     return id.kind() == ContentId.Kind.LIST && known.isKnown(id.requireFingerprint())
-        ? ContentList.open(objects, id.requireFingerprint())
+        ? ContentList.open(reader::readObject, id.requireFingerprint())
         : null;
   }
 
