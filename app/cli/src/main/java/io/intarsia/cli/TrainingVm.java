@@ -39,8 +39,10 @@ final class TrainingVm {
                 false);
         ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
         NbdServer _ = NbdServer.start(listener, exports, null, _ -> {});
+        // Without a query of the block status, which would make these the reads of a copy.
         RemoteDisk disk =
-            RemoteDisk.open(new NbdAddress(null, 0, socket, "live/" + liveImage, false, null))) {
+            RemoteDisk.openUnchanged(
+                new NbdAddress(null, 0, socket, "live/" + liveImage, false, null), () -> {})) {
       ByteSource uncached = disk.direct(() -> 0);
       byte[] block = new byte[BLOCK_BYTES];
       for (int i = 0; i < READS; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.FileTrees;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.CacheDirectory;
@@ -26,11 +27,13 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -167,6 +170,45 @@ class ReadCacheTest {
     assertThatThrownBy(() -> store.reader().readChunk(chunks.keySet().iterator().next()))
         .as("readers that do not serve disks examine the packs")
         .isInstanceOf(DamagedException.class);
+  }
+
+  private void copyAll(ChunkReader reader, DiskCopy copy) throws IOException {
+    for (Map.Entry<Fingerprint, byte[]> chunk : chunks.entrySet()) {
+      ByteBuffer bytes = ByteBuffer.allocate(chunk.getValue().length);
+      DiskCopy.run(copy, () -> reader.readChunk(chunk.getKey(), 0, bytes));
+      assertThat(bytes.array()).isEqualTo(chunk.getValue());
+    }
+  }
+
+  @Test
+  void copiesWriteOnlyFramesToWhichTheyKeepReturning() throws IOException {
+    create(false);
+    ChunkReader reader = reader(store, true);
+    for (int i = 0; i < 8; i++) {
+      copyAll(reader, new DiskCopy());
+    }
+    assertThat(files(CacheDirectory.NAME)).isEmpty();
+    DiskCopy scattered = new DiskCopy();
+    for (int i = 0; i < 8; i++) {
+      copyAll(reader, scattered);
+    }
+    assertThat(files(CacheDirectory.NAME)).isNotEmpty();
+  }
+
+  @Test
+  void aCopyLoadsEachFrameOnceAndEvictsNoneFromTheHeap() throws IOException {
+    create(false);
+    ChunkReader reader = reader(store, false);
+    Set<FrameId> frames = new HashSet<>();
+    for (Fingerprint name : chunks.keySet()) {
+      frames.add(reader.require(name).frame());
+    }
+    Fingerprint inUse = chunks.keySet().iterator().next();
+    long misses = CacheCounter.MISSES.total();
+    read(reader, inUse);
+    copyAll(reader, new DiskCopy());
+    read(reader, inUse);
+    assertThat(CacheCounter.MISSES.total() - misses).isEqualTo(frames.size());
   }
 
   @Test

@@ -16,12 +16,20 @@ final class RequestHandler {
   /** The smallest piece, in bytes, for which checking for a hole pays off. */
   private static final int MIN_HOLE = 64 << 10;
 
+  /**
+   * Shorter holes between data are reported as data. Most files end in one, and a client would need
+   * several requests for each.
+   */
+  private static final int MIN_REPORTED_HOLE = 4096;
+
   private final Export export;
   private final boolean structured;
   private final ClientChannel wire;
   private final Replies replies;
+  private final CopiedRanges copied;
 
-  RequestHandler(Session session, ClientChannel wire) {
+  RequestHandler(Session session, ClientChannel wire, CopiedRanges copied) {
+    this.copied = copied;
     this.export = session.export();
     this.structured = session.structured();
     this.wire = wire;
@@ -158,14 +166,30 @@ final class RequestHandler {
     int maxExtents = request.has(Protocol.CMD_FLAG_REQ_ONE) ? 1 : MAX_EXTENTS;
     ByteBuffer extents = buffer.slice(Buffers.HEAD, maxExtents * 2 * Integer.BYTES);
     long end = request.offset() + request.length();
-    for (long at = request.offset(); at < end && extents.hasRemaining(); ) {
+    long at = request.offset();
+    while (at < end && extents.hasRemaining()) {
       long data = export.seek(true, at, end);
-      long next = data > at ? data : export.seek(false, at, end);
+      long next = data > at ? data : endOfData(at, end);
       if (next > at) { // otherwise a concurrent write changed the range between the two queries
         extents.putInt((int) (next - at)).putInt(data > at ? Protocol.STATE_HOLE_ZERO : 0);
         at = next;
       }
     }
+    copied.answered(request, at);
     replies.status(request, ALLOCATION, buffer, extents.position());
+  }
+
+  private long endOfData(long from, long end) throws RequestException {
+    long at = from;
+    while (at < end) {
+      // Short steps, because a live image searches its bitmap up to the limit each time.
+      long hole = export.seek(false, at, Math.min(end, at + Protocol.MAX_DATA));
+      long limit = Math.min(end, hole + MIN_REPORTED_HOLE);
+      at = hole == end ? end : export.seek(true, hole, limit);
+      if (at == limit) {
+        return hole;
+      }
+    }
+    return end;
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.DiskCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class Transmission {
   private final Session session;
   private final RequestHandler handler;
   private final Buffers buffers;
+  private final CopiedRanges copied = new CopiedRanges();
   private final LeaderFollowers leadership = new LeaderFollowers();
   private final AtomicInteger inFlight = new AtomicInteger();
 
@@ -53,7 +55,7 @@ final class Transmission {
     this.wire = wire;
     this.session = session;
     this.buffers = buffers;
-    this.handler = new RequestHandler(session, wire);
+    this.handler = new RequestHandler(session, wire, copied);
   }
 
   /** Returns once the client has disconnected and all its requests are answered. */
@@ -131,12 +133,13 @@ final class Transmission {
     if (request.command() == Protocol.CMD_WRITE) {
       return write(request);
     }
+    DiskCopy copy = copied.copyOf(request);
     boolean isRead = request.command() == Protocol.CMD_READ;
     long offered = offerLeadership(request, !isRead || wasSlow);
     ByteBuffer buffer = buffers.take();
     try {
       long started = System.nanoTime();
-      handler.execute(request, buffer);
+      DiskCopy.run(copy, () -> handler.execute(request, buffer));
       if (isRead) {
         wasSlow = System.nanoTime() - started > SLOW_NANOS;
       }

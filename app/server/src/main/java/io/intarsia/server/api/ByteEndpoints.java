@@ -1,6 +1,7 @@
 package io.intarsia.server.api;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
@@ -48,7 +49,7 @@ final class ByteEndpoints {
     }
     VersionDetails version = details(request, library);
     String id = version.summary().id();
-    try (ByteSource disk = library.openDisk(id, version.diskNumber(name))) {
+    try (ByteSource disk = DiskCopy.of(library.openDisk(id, version.diskNumber(name)))) {
       ByteResponse.send(request.response(), disk, new Validators(id), ByteResponse.BINARY);
     }
   }

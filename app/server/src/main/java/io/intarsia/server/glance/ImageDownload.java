@@ -1,6 +1,7 @@
 package io.intarsia.server.glance;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.server.api.ByteRange;
 import io.intarsia.server.api.ByteResponse;
@@ -42,7 +43,7 @@ final class ImageDownload {
               + disks
               + " disks and cannot be downloaded as one file: use 'intarsia checkout'");
     }
-    return call.library().openDisk(version, 0);
+    return DiskCopy.of(call.library().openDisk(version, 0));
   }
 
   private static void send(GlanceCall call, GlanceImage image, ByteSource file, String identity)

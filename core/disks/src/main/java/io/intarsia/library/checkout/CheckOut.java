@@ -1,6 +1,7 @@
 package io.intarsia.library.checkout;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
@@ -126,7 +127,7 @@ public final class CheckOut {
 
     @Override
     public ByteSource open() throws IOException {
-      return disk.open("disk", reader());
+      return DiskCopy.of(disk.open("disk", reader()));
     }
 
     @Override

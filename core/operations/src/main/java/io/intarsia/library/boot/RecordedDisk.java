@@ -38,6 +38,7 @@ public class RecordedDisk extends ForwardingSource {
 
   @Override
   public long seek(boolean data, long offset, long end) throws IOException {
+    recorder.noteCopy();
     return disk.seek(data, offset, end);
   }
 

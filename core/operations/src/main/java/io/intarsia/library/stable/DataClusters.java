@@ -1,6 +1,7 @@
 package io.intarsia.library.stable;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.formats.image.qcow2.Qcow2File;
@@ -19,7 +20,7 @@ final class DataClusters {
 
   static Qcow2File plan(CachedValues values, String key, ByteSource disk) throws IOException {
     DataBlocks data = new DataBlocks(disk.size(), CLUSTER);
-    StringTokenizer numbers = new StringTokenizer(values.get(key, () -> find(disk)));
+    StringTokenizer numbers = new StringTokenizer(values.get(key, () -> find(DiskCopy.of(disk))));
     for (long end = 0; numbers.hasMoreTokens(); ) {
       long start = end + Long.parseLong(numbers.nextToken()) * CLUSTER;
       end = start + Long.parseLong(numbers.nextToken()) * CLUSTER;

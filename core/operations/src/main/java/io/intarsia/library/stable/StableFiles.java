@@ -1,6 +1,7 @@
 package io.intarsia.library.stable;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RecentlyUsed;
@@ -71,7 +72,7 @@ public final class StableFiles {
     List<ByteSource> disks = new ArrayList<>();
     try {
       workspaces.run(session::linger);
-      ByteSource file = compose(id, kind, disk, disks);
+      ByteSource file = DiskCopy.of(compose(id, kind, disk, disks));
       return new ForwardingSource(file) {
         @Override
         public void read(long offset, byte[] target, int at, int length) throws IOException {

@@ -48,7 +48,9 @@ public final class FrameFiles {
     /** A VM has asked for it. It evicts only idle frames. */
     REQUESTED,
     /** A VM may ask for it. It evicts only idle frames, and nothing waits for it. */
-    PREFETCHED
+    PREFETCHED,
+    /** A copy of a disk keeps returning to it. It evicts nothing. */
+    COPIED
   }
 
   public FrameFiles(CacheDirectory directory, StoreKeys keys, boolean isWritable) {
@@ -195,7 +197,7 @@ public final class FrameFiles {
     long evictBefore =
         reason == Reason.REPEATED ? Long.MAX_VALUE : System.currentTimeMillis() - IDLE_MILLIS;
     CacheDirectory.Reservation first = directory.reserve(fileBytes, evictBefore);
-    if (first != CacheDirectory.Reservation.NEEDS_ROOM) {
+    if (first != CacheDirectory.Reservation.NEEDS_ROOM || reason == Reason.COPIED) {
       return first == CacheDirectory.Reservation.GRANTED;
     }
     if (reason == Reason.PREFETCHED) {

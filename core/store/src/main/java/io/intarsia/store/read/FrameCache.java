@@ -1,12 +1,14 @@
 package io.intarsia.store.read;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.FrameFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's access to decompressed frames. They come from the store's read cache if it is in use,
  * and those that it does not take are kept on the heap. Concurrent requests for a frame share one
- * load. Frames are immutable, so this may outlive sessions and serve several stores. Thread-safe.
+ * load. A {@link DiskCopy} reads from both, but keeps what it loads apart. Frames are immutable, so
+ * this may outlive sessions and serve several stores. Thread-safe.
  */
 public final class FrameCache {
   /** Concurrent loads, each of which needs memory outside the cache. */
@@ -27,11 +30,20 @@ public final class FrameCache {
 
   private static final long COLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** About one seek. */
+  private static final Duration COPY_PAUSE = Duration.ofMillis(10);
+
+  /** A frame that one copy loads more often has its chunks all over the disk, and gets a file. */
+  private static final int MAX_COPY_LOADS = 3;
+
+  private final UrgentLoads urgent = new UrgentLoads();
+  private final Semaphore copyPermits = new Semaphore(MAX_LOADING);
   private final Semaphore loadPermits = new Semaphore(MAX_LOADING);
   private final Map<FrameId, CompletableFuture<Boolean>> loading = new ConcurrentHashMap<>();
   private final ScratchBuffers buffers = new ScratchBuffers();
   private final Admission admission;
   private final HeapFrames heap;
+  private final CopyFrames copied;
   private volatile boolean usesFiles;
   private volatile long loadedNanos = System.nanoTime() - COLD_NANOS;
 
@@ -47,6 +59,7 @@ public final class FrameCache {
   public FrameCache(long maxBytes, int expectedPasses) {
     this.admission = new Admission(expectedPasses);
     this.heap = new HeapFrames(maxBytes);
+    this.copied = new CopyFrames(maxBytes / 2);
   }
 
   /** Uses the read cache of each store until {@link #clear}. */
@@ -64,10 +77,12 @@ public final class FrameCache {
   }
 
   /** Fills the rest of a buffer from an offset in a frame. The position stays. */
-  void read(FrameId frame, Source source, int from, ByteBuffer into) throws IOException {
+  void read(FrameId frame, Source source, int from, ByteBuffer into, @Nullable DiskCopy copy)
+      throws IOException {
     FrameFiles files = files(source);
     while (!(files != null && files.readIfOpen(frame, from, into))
         && !readHeap(frame, from, into)) {
+      giveWay(copy);
       CompletableFuture<Boolean> own = new CompletableFuture<>();
       CompletableFuture<Boolean> other = loading.putIfAbsent(frame, own);
       if (other != null) {
@@ -79,7 +94,11 @@ public final class FrameCache {
           own,
           () -> {
             if (!readHeap(frame, from, into) && !(files != null && files.read(frame, from, into))) {
-              load(frame, source, false, plain -> copy(plain, from, into));
+              if (copy == null) {
+                loadUrgently(frame, source, from, into);
+              } else {
+                loadForCopy(frame, source, from, into, copy);
+              }
             }
           });
       return;
@@ -95,7 +114,7 @@ public final class FrameCache {
     if (plain != null) {
       copy(plain, from, into);
     }
-    return plain != null;
+    return plain != null || copied.read(frame, from, into);
   }
 
   private static void copy(byte[] plain, int from, ByteBuffer into) {
@@ -103,23 +122,53 @@ public final class FrameCache {
   }
 
   /** Loads a frame that will be requested soon, unless it is cached or already being loaded. */
-  void expect(FrameId frame, Source source) throws IOException {
+  void expect(FrameId frame, Source source, @Nullable DiskCopy copy) throws IOException {
     FrameFiles files = files(source);
+    if (loading.containsKey(frame) || isCached(frame, files)) {
+      return;
+    }
+    giveWay(copy);
     CompletableFuture<Boolean> own = new CompletableFuture<>();
-    if (!isCached(frame, files) && loading.putIfAbsent(frame, own) == null) {
+    if (loading.putIfAbsent(frame, own) == null) {
       share(
           frame,
           own,
           () -> {
             if (!isCached(frame, files) && !(files != null && files.isClaimed(frame))) {
-              load(frame, source, true, _ -> {});
+              if (copy == null) {
+                load(frame, source, true, _ -> {});
+              } else {
+                loadForCopy(frame, source, 0, ByteBuffer.allocate(0), copy);
+              }
             }
           });
     }
   }
 
   private boolean isCached(FrameId frame, @Nullable FrameFiles files) {
-    return heap.find(frame) != null || (files != null && files.readAhead(frame));
+    return heap.find(frame) != null
+        || copied.has(frame)
+        || (files != null && files.readAhead(frame));
+  }
+
+  /** Whether the read cache has answered all recent requests. */
+  boolean isWarm(Source source) {
+    return files(source) != null && loading.isEmpty() && !isCold();
+  }
+
+  /** Whether a frame can be read without its pack. */
+  boolean hasFile(FrameId frame, Source source) {
+    FrameFiles files = files(source);
+    return files != null && files.has(frame);
+  }
+
+  /**
+   * Pauses a copy while other readers wait for frames. It must hold no load that they could need.
+   */
+  void giveWay(@Nullable DiskCopy copy) {
+    if (copy != null) {
+      urgent.await(COPY_PAUSE);
+    }
   }
 
   /** Whether requests keep all processors busy with loads. */
@@ -177,6 +226,39 @@ public final class FrameCache {
     }
   }
 
+  private void loadUrgently(FrameId frame, Source source, int from, ByteBuffer into)
+      throws IOException {
+    urgent.begin();
+    try {
+      load(frame, source, false, plain -> copy(plain, from, into));
+    } finally {
+      urgent.end();
+    }
+  }
+
+  private void loadForCopy(FrameId frame, Source source, int from, ByteBuffer into, DiskCopy copy)
+      throws IOException {
+    FrameFiles files = files(source);
+    if (files != null) {
+      CacheCounter.MISSES.increment();
+    }
+    copyPermits.acquireUninterruptibly();
+    try (FrameFiles.Claim claim =
+        files != null && copy.countLoad(frame) > MAX_COPY_LOADS
+            ? files.claim(frame, FrameFiles.Reason.COPIED)
+            : null) {
+      byte[] plain = buffers.take(frame.plainLength());
+      source.packs.read(frame, plain);
+      copy(plain, from, into);
+      if (claim == null || !claim.write(plain)) {
+        copied.put(frame, plain, into.remaining());
+      }
+      buffers.give(plain);
+    } finally {
+      copyPermits.release();
+    }
+  }
+
   private void load(FrameId frame, Source source, boolean isAhead, Consumer<byte[]> user)
       throws IOException {
     loadedNanos = System.nanoTime();
@@ -224,6 +306,7 @@ public final class FrameCache {
   public void clear() {
     usesFiles = false;
     heap.clear();
+    copied.clear();
     admission.forget();
     buffers.clear();
   }

@@ -2,6 +2,7 @@ package io.intarsia.store.read;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.bytes.WorkCounter;
 import io.intarsia.store.ChunkReader;
@@ -114,15 +115,25 @@ public final class StoreReader implements ChunkReader {
 
   @Override
   public void preload(Collection<Fingerprint> chunks, BooleanSupplier proceed) {
+    DiskCopy copy = DiskCopy.current();
+    if (copy == null && cache.isWarm(source)) {
+      return;
+    }
     try {
       Set<FrameId> frames = new HashSet<>();
       for (Fingerprint chunk : chunks) {
         frames.add(require(chunk).frame());
       }
+      frames.removeIf(frame -> cache.hasFile(frame, source));
       ReadPlanner planner =
           frames.isEmpty() ? null : packs.planner(frames.iterator().next().pack());
       if (planner != null) {
-        planner.fetch(frames, proceed);
+        planner.fetch(
+            frames,
+            () -> {
+              cache.giveWay(copy);
+              return proceed.getAsBoolean();
+            });
       }
     } catch (IOException | UncheckedIOException e) {
       DebugLog.ignored("cannot preload chunks", e);
@@ -180,11 +191,11 @@ public final class StoreReader implements ChunkReader {
     Objects.checkFromIndexSize(from, into.remaining(), place.length());
     WorkCounter.STORE_BYTES.add(into.remaining());
     try {
-      cache.read(place.frame(), source, place.offset() + from, into);
+      cache.read(place.frame(), source, place.offset() + from, into, DiskCopy.current());
     } catch (DamagedException e) {
       DebugLog.retry("a frame is damaged", e);
       place = findIntactCopy(fingerprint, place.frame(), e);
-      cache.read(place.frame(), source, place.offset() + from, into);
+      cache.read(place.frame(), source, place.offset() + from, into, DiskCopy.current());
     }
   }
 
@@ -192,7 +203,7 @@ public final class StoreReader implements ChunkReader {
   public void expect(Fingerprint fingerprint) throws IOException {
     Place place = locate(fingerprint);
     if (place != null) {
-      cache.expect(place.frame(), source);
+      cache.expect(place.frame(), source, DiskCopy.current());
     }
   }
 
@@ -237,7 +248,7 @@ public final class StoreReader implements ChunkReader {
 
   private byte[] extract(Place place) throws IOException {
     byte[] bytes = new byte[place.length()];
-    cache.read(place.frame(), source, place.offset(), ByteBuffer.wrap(bytes));
+    cache.read(place.frame(), source, place.offset(), ByteBuffer.wrap(bytes), null);
     return bytes;
   }
 

@@ -5,8 +5,10 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -24,6 +26,7 @@ public final class ImageView extends AbstractSource {
   private final BlockMap map;
   private final SegmentCache segments;
   private final ReadAhead ahead;
+  private volatile boolean isOpen = true;
 
   /** The most recently found range without holes, which may span gigabytes. */
   private volatile Run run = new Run(0, 0);
@@ -41,7 +44,9 @@ public final class ImageView extends AbstractSource {
     this.map = map;
     this.segments = new SegmentCache(map);
     this.ahead =
-        new ReadAhead(map.diskSize(), SEQUENTIAL_STEPS, prefetches ? this::load : (_, _) -> {});
+        prefetches
+            ? new ReadAhead(map.diskSize(), SEQUENTIAL_STEPS, this::load, this::preload)
+            : new ReadAhead(map.diskSize(), SEQUENTIAL_STEPS, (_, _) -> {});
   }
 
   @Override
@@ -93,6 +98,16 @@ public final class ImageView extends AbstractSource {
     visit(start, end, (_, chunk, _, _) -> reader.expect(chunk));
   }
 
+  private void preload(long start, long end) throws IOException {
+    List<Fingerprint> chunks = new ArrayList<>();
+    for (long at = start; at < end && isOpen; at += BlockMap.SEGMENT_BYTES) {
+      visit(at, Math.min(end, at + BlockMap.SEGMENT_BYTES), (_, chunk, _, _) -> chunks.add(chunk));
+    }
+    if (isOpen) {
+      reader.preload(chunks, () -> isOpen);
+    }
+  }
+
   @Override
   public long nextData(long offset) throws IOException {
     long pos = offset;
@@ -138,6 +153,7 @@ public final class ImageView extends AbstractSource {
   /** Waits for running prefetches. */
   @Override
   public void close() {
+    isOpen = false;
     ahead.close();
   }
 }

@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes the disk of a running VM to the read cache, and pauses whenever the VM needs the
- * processors or the host's disk. It does nothing if the data does not fit, or would have to be
- * downloaded.
+ * processors or the host's disk, or the disk is being copied. It does nothing if the data does not
+ * fit, or would have to be downloaded.
  */
 public final class Prefetch {
-  private static final long STEP_BYTES = 1L << 30;
+  private static final long STEP_BYTES = 64L << 20;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** A full cache refuses every frame, a busy one only a few. */
@@ -33,6 +33,9 @@ public final class Prefetch {
 
     /** Whether it is waiting for syncs, which writes to the cache would delay. */
     boolean isFlushing();
+
+    /** Whether its disk is being copied, or no read has yet shown what the client is. */
+    boolean mayBeCopied();
   }
 
   Prefetch(DiskSession.Use use, BlockMap map, Vm vm) {
@@ -64,10 +67,20 @@ public final class Prefetch {
   /** Leaves a tenth for the other chunks in the same frames. */
   private boolean fits() throws IOException {
     long room = use.prefetchableBytes() / 10 * 9;
-    for (long at = 0; at < map.diskSize() && room > 0 && vm.isRunning(); at += STEP_BYTES) {
+    for (long at = 0;
+        at < map.diskSize() && room > 0 && awaitCopy();
+        at = map.nextStored(at + STEP_BYTES)) {
       room -= map.mappedBytes(at, Math.min(at + STEP_BYTES, map.diskSize()));
     }
     return room > 0;
+  }
+
+  /** Waits until the disk is not being copied; returns whether the VM is still running. */
+  private boolean awaitCopy() {
+    while (vm.isRunning() && vm.mayBeCopied()) {
+      LockSupport.parkNanos(4 * PAUSE_NANOS);
+    }
+    return vm.isRunning();
   }
 
   private boolean isWanted() {
@@ -80,7 +93,7 @@ public final class Prefetch {
   }
 
   private void fetch(Fingerprint chunk) throws IOException {
-    while (isWanted() && wouldDelayVm()) {
+    while (awaitCopy() && isWanted() && wouldDelayVm()) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
     if (!isWanted()) {

@@ -1,17 +1,21 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.WorkerPool;
+import io.intarsia.store.read.ReadPlanner;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.StampedLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects sequential reads and prefetches the following data. It tolerates several concurrent
- * streams and slightly reordered requests. Thread-safe.
+ * streams and slightly reordered requests. The reads of a {@link DiskCopy} always count as
+ * sequential. Thread-safe.
  */
 final class ReadAhead implements AutoCloseable {
   static final int STEP_BYTES = 1 << 20;
@@ -27,6 +31,9 @@ final class ReadAhead implements AutoCloseable {
   /** A step counts as recent until this many others have been read. */
   private static final int RECENT_STEPS = 64;
 
+  /** A shorter read within a copied range may be a guest's, and does not wait for the planner. */
+  private static final int MIN_WAITING_BYTES = 64 << 10;
+
   private static final int SLOTS = 256;
   private static final int MAX_WAITING = 64;
 
@@ -36,6 +43,7 @@ final class ReadAhead implements AutoCloseable {
   private final long size;
   private final int minSequentialSteps;
   private final Loader loader;
+  private final @Nullable PreloadWindows windows;
   private final AtomicInteger clock = new AtomicInteger(RECENT_STEPS);
 
   /** The bytes read of each step, direct-mapped by step number. */
@@ -59,6 +67,16 @@ final class ReadAhead implements AutoCloseable {
    * steps.
    */
   ReadAhead(long size, int minSequentialSteps, Loader loader) {
+    this(size, minSequentialSteps, loader, null);
+  }
+
+  /** The {@code planner} gets much larger ranges than the {@code loader}, and gets them first. */
+  ReadAhead(long size, int minSequentialSteps, Loader loader, @Nullable Loader planner) {
+    this.windows =
+        planner == null
+            ? null
+            : new PreloadWindows(
+                size, ReadPlanner::batchBytes, (from, to, copy) -> load(planner, from, to, copy));
     this.size = size;
     this.minSequentialSteps = minSequentialSteps;
     this.loader = loader;
@@ -85,13 +103,23 @@ final class ReadAhead implements AutoCloseable {
         newest = step;
       }
     }
-    prefetch(first + 1, to / STEP_BYTES - 1, clock.getOpaque()); // those that are wholly needed
+    DiskCopy copy = DiskCopy.current();
+    if (copy != null && windows != null) {
+      windows.copies(from, to - from, copy);
+      if (to - from >= MIN_WAITING_BYTES) {
+        windows.await(from);
+      }
+    }
+    prefetch(first + 1, to / STEP_BYTES - 1, copy); // those that are wholly needed
     int run = 1;
     while (run < minSequentialSteps && run <= newest && isRecent(read, newest - run)) {
       run++;
     }
-    if (run == minSequentialSteps) {
-      prefetch(last + 1, Math.min(last + MAX_STEPS, (size - 1) / STEP_BYTES), clock.getOpaque());
+    if (run == minSequentialSteps && copy == null && windows != null) {
+      windows.streams(from, Math.max(STEP_BYTES, to - from));
+    }
+    if (run == minSequentialSteps || copy != null) {
+      prefetch(last + 1, Math.min(last + MAX_STEPS, (size - 1) / STEP_BYTES), copy);
     }
   }
 
@@ -106,23 +134,26 @@ final class ReadAhead implements AutoCloseable {
     return before < MIN_READ_BYTES && now >= MIN_READ_BYTES;
   }
 
-  private void prefetch(long first, long last, int now) {
+  private void prefetch(long first, long last, @Nullable DiskCopy copy) {
     for (long step = first; step <= last; step++) {
       if (!isRecent(requested, step)) {
-        mark(requested, step, now);
         long from = step * STEP_BYTES;
-        THREADS.execute(() -> load(from, Math.min(size, from + STEP_BYTES)));
+        if (copy != null && windows != null && windows.isPending(from)) {
+          return;
+        }
+        mark(requested, step, clock.getOpaque());
+        THREADS.execute(() -> load(loader, from, Math.min(size, from + STEP_BYTES), copy));
       }
     }
   }
 
-  private void load(long from, long to) {
+  private void load(Loader with, long from, long to, @Nullable DiskCopy copy) {
     long stamp = loading.tryReadLock();
     if (stamp == 0) {
       return;
     }
     try {
-      loader.load(from, to);
+      DiskCopy.run(copy, () -> with.load(from, to));
     } catch (IOException e) {
       DebugLog.ignored("cannot read ahead", e); // a read of this range will report the error
     } finally {

@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.progress.Progress;
@@ -39,7 +40,7 @@ public record VersionDigest(Workspace workspace) {
     }
     progress.begin("computing the digest", disk.manifest().size());
     byte[] sha256;
-    try (ByteSource bytes = disk.open(disk.name(), workspace.store().reader())) {
+    try (ByteSource bytes = DiskCopy.of(disk.open(disk.name(), workspace.store().reader()))) {
       sha256 = Digester.sha256(bytes, progress);
     }
     progress.end();

@@ -23,6 +23,12 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
+  /**
+   * QEMU has at most 16 requests in flight on an NBD connection. With its default buffer, the copy
+   * would take all of them, at 1 MiB each, and the guest's requests would queue behind it.
+   */
+  private static final int BUFFER_BYTES = 4 << 20;
+
   /** Returns once the VM and its persistent definition use the files. A failure deletes nothing. */
   void run(Map<String, DiskSource> files, Restored.Server server) throws IOException {
     for (Map.Entry<String, DiskSource> each : files.entrySet()) {
@@ -31,6 +37,7 @@ record DiskMove(Virsh virsh, String uuid, Progress progress) {
       // Without --transient-job, libvirt refuses to copy the disk of a persistent VM.
       words.addAll(List.of("blockcopy", uuid, each.getKey(), "--dest", file.toString()));
       words.addAll(List.of("--format", "qcow2", "--transient-job", "--wait", "--pivot"));
+      words.addAll(List.of("--buf-size", Integer.toString(BUFFER_BYTES)));
       progress.begin("the VM is running; moving " + each.getKey() + " to " + file, -1);
       String failure = await(Virsh.start(words), () -> position(each.getKey()), CHECK_INTERVAL);
       progress.end();
