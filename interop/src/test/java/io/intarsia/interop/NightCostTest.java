@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.ForwardingSource;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.WorkCounter;
 import io.intarsia.formats.filesystem.FileSystems;
+import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -31,12 +34,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A night costs what has changed. Each kind of guest gets the same change, once with N and once
  * with 10 N unchanged files, snapshots or snaps. No count of the work may more than double.
  *
- * <p>The exception is {@link State#IN_JOURNAL}, where replaying the journal reads the files'
- * metadata.
+ * <p>There are two exceptions. With {@link State#IN_JOURNAL}, replaying the journal reads the
+ * files' metadata. An additional snapshot has its files counted in the stored listing, once.
  */
 @Tag("root")
 class NightCostTest {
   private static final int BLOCK = 4096;
+  private static final int FILES = 600;
   private static final String JOURNAL = "JOURNAL_BYTES";
 
   /**
@@ -89,7 +93,7 @@ class NightCostTest {
   }
 
   static List<Guest> guests() {
-    String files = "many plain 600; ";
+    String files = "many plain " + FILES + "; ";
     String snaps = files + "many snap 2; ";
     String windows = "many placeholder 500; many stream 5; many efs 50; many compressed 20; ";
     String streams = ",compression,efs_raw,streams_interface=windows";
@@ -116,7 +120,7 @@ class NightCostTest {
         new Guest("a sparse file on btrfs", BTRFS, "", State.CLEAN, sparse, pages),
         new Guest("ext3", EXT4.replace("ext4", "ext3"), files),
         new Guest("ext4 with inline data", EXT4 + " -O inline_data,ea_inode", files),
-        new Guest("ext4 with a journal", EXT4 + " -J size=32", "", State.MOUNTED, files, ""),
+        new Guest("ext4 with a journal", EXT4 + " -J size=32", "", State.MOUNTED, snaps, ""),
         new Guest(
             "ext4 with a long journal", EXT4 + " -J size=32", "", State.IN_JOURNAL, files, ""),
         new Guest("encrypted files", EXT4 + " -O encrypt", files + "many fscrypt 10"),
@@ -170,6 +174,11 @@ class NightCostTest {
       small.remove(JOURNAL);
       large.merge(WorkCounter.STORE_BYTES.name(), -growth, Long::sum);
     }
+    // The changed directories are read, and some of them have more entries at 10 N.
+    boolean addsSnapshot = guest.night.contains("snapshot") && !guest.night.contains("delete");
+    assertThat(large.get(WorkCounter.STORED_ENTRIES.name()))
+        .isLessThan(FILES + (addsSnapshot ? 10L * FILES : 0));
+    small.remove(WorkCounter.STORED_ENTRIES.name());
     small.forEach((name, count) ->
         assertThat(large.get(name)).as("%s of %s", name, guest).isLessThanOrEqualTo(2 * count));
   }
@@ -197,8 +206,27 @@ class NightCostTest {
       }
       assertThat(result.fullListings()).isEmpty();
       assertThat(result.understood()).allMatch(place -> place.problem() == null);
+      if (guest.state != State.CLEAN && !guest.format.equals(BTRFS)) {
+        assertIdleNightReadsNothing(library, disk, result, request);
+      }
       return counts;
     }
+  }
+
+  private static void assertIdleNightReadsNothing(
+      Library library, CountingDisk disk, CheckInResult base, CheckInRequest request)
+      throws IOException {
+    var none = new GivenMachine.Changes(0, ChangedRanges.of(new RangeList(), disk.size()));
+    var files = List.of(new Attachment("domain.xml", new byte[] {1}));
+    var idle = new GivenMachine(List.of(new GivenMachine.Disk(disk, 0, none)), files, base.id());
+    Map<String, Long> start = counts(disk);
+    CheckInResult result = library.checkIn(idle, request, Progress.none());
+    assertThat(counts(disk)).isEqualTo(start);
+    assertThat(result.understood()).isEqualTo(base.understood());
+
+    // Without attachments, the disks are planned as usual.
+    var planned = new GivenMachine(idle.disks(), List.of(), result.id());
+    assertThat(library.checkIn(planned, request, Progress.none()).id()).isEqualTo(base.id());
   }
 
   private static long bytesToOpen(Library library, String version) throws IOException {

@@ -14,7 +14,9 @@ public enum WorkCounter {
   /** Bytes of compressed or inline files that were read through a guest's file system. */
   UNPACKED_BYTES,
   /** Bytes that were taken from decompressed chunks of a store. */
-  STORE_BYTES;
+  STORE_BYTES,
+  /** Entries that were read from stored listings. */
+  STORED_ENTRIES;
 
   @SuppressWarnings("ImmutableEnumChecker") // the totals belong to the process
   private final LongAdder total = new LongAdder();

@@ -36,6 +36,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -175,6 +176,30 @@ final class ChangedBase {
       }
     }
     return found == null ? null : found.id();
+  }
+
+  /** The base version if it has exactly these disks, in this order; otherwise null. */
+  @Nullable SameVersion ifUnchanged() throws IOException {
+    if (changes.nextChanged(0) < disks.stream().mapToLong(disk -> disk.bytes().size()).sum()) {
+      return null;
+    }
+    StoredImage image = image();
+    List<BaseLayout.Disk> placed = placed(image);
+    boolean isSame = placed.size() == image.disks().size();
+    for (int i = 0; isSame && i < placed.size(); i++) {
+      StoredDisk stored = image.disks().get(i);
+      int sectorBytes = disks.get(i).sectorBytes();
+      isSame =
+          hasBaseOfSameSize(placed.get(i))
+              && Objects.requireNonNull(placed.get(i).base()).number() == i
+              && (sectorBytes == 0
+                  || sectorBytes == Math.max(512, stored.manifest().sectorBytes()));
+    }
+    VersionId id = isSame ? version(workspace.catalog()) : null;
+    Version found = id == null ? null : workspace.catalog().version(id);
+    return found != null && found.present() && Arrays.equals(found.manifest(), manifest.toBytes())
+        ? new SameVersion(found, image)
+        : null;
   }
 
   /** The base version as a chunking guide. */

@@ -29,7 +29,11 @@ record ImageCheckIn(CheckInContext context) {
 
   private CheckInResult run(CheckInStrategy strategy) throws IOException {
     return switch (strategy) {
-      case FULL, FULL_UNLESS_IDENTICAL, INCREMENTAL, INHERIT_DAMAGE ->
+      case INCREMENTAL -> {
+        CheckInResult idle = new IdleCheckIn(context, Objects.requireNonNull(context.base())).run();
+        yield idle != null ? idle : new PlannedCheckIn(context, strategy).run();
+      }
+      case FULL, FULL_UNLESS_IDENTICAL, INHERIT_DAMAGE ->
           new PlannedCheckIn(context, strategy).run();
       case PATCH_BLOCKS -> {
         BlockCheckIn blocks = new BlockCheckIn(context, Objects.requireNonNull(context.base()));

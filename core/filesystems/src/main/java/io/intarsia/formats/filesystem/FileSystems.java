@@ -57,6 +57,11 @@ public final class FileSystems {
     return TYPES.contains(type);
   }
 
+  /** Whether a reader has this version, such as {@code ext4/1}. */
+  public static boolean isCurrent(String readerVersion) {
+    return READERS.stream().anyMatch(reader -> reader.version().equals(readerVersion));
+  }
+
   /** The reader whose signature the source has. {@code Signatures} can name other types. */
   public static Optional<FileSystemReader> recognise(ByteSource source) throws IOException {
     for (FileSystemReader reader : READERS) {

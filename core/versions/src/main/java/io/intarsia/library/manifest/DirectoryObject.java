@@ -1,5 +1,6 @@
 package io.intarsia.library.manifest;
 
+import io.intarsia.bytes.WorkCounter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.StoredObject;
@@ -54,6 +55,7 @@ public final class DirectoryObject {
   public static void readPart(StoredObject object, EntryVisitor visitor) throws IOException {
     BodyReader body = References.open(object, Kinds.DIRECTORY);
     while (body.remaining() > 0) {
+      WorkCounter.STORED_ENTRIES.add(1);
       visitor.entry(DirectoryEntry.read(body, object));
     }
   }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Stores an image's attachments as a separate file system. */
-final class AttachmentTree {
+public final class AttachmentTree {
   private static final int FILE_MODE = 0644;
   private static final int DIRECTORY_MODE = 0755;
 
@@ -29,7 +29,7 @@ final class AttachmentTree {
   private final TreeMap<byte[], DirectoryEntry> files = new TreeMap<>(Arrays::compareUnsigned);
   private long newBytes;
 
-  AttachmentTree(Inserter inserter, int chunkSize) {
+  public AttachmentTree(Inserter inserter, int chunkSize) {
     this.inserter = inserter;
     this.chunkSize = chunkSize;
   }
@@ -40,7 +40,7 @@ final class AttachmentTree {
   }
 
   /** Stores files; of several with the same name, the last wins. */
-  void add(List<Attachment> attachments) throws IOException {
+  public void add(List<Attachment> attachments) throws IOException {
     for (Attachment attachment : attachments) {
       byte[] name = attachment.name().getBytes(StandardCharsets.UTF_8);
       ContentId content = content(attachment.bytes());
@@ -78,7 +78,7 @@ final class AttachmentTree {
   }
 
   /** Writes the tree; null when there are no files. */
-  @Nullable Fingerprint finish() throws IOException {
+  public @Nullable Fingerprint finish() throws IOException {
     if (files.isEmpty()) {
       return null;
     }

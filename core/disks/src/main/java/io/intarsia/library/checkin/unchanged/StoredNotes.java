@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Recovers the {@link FileNotes} of a stored listing. */
-final class StoredNotes {
+public final class StoredNotes {
   private StoredNotes() {}
 
   /**
@@ -55,7 +55,7 @@ final class StoredNotes {
    * The regular files that have a content, each counted once. It is too low if other files have
    * hard links, which only the catalog accounts for.
    */
-  static long contents(ObjectSource objects, FileSystemManifest stored) throws IOException {
+  public static long contents(ObjectSource objects, FileSystemManifest stored) throws IOException {
     FileNotes counts = new FileNotes();
     stored.notes().forEach(counts::read);
     long[] contents = {stored.files() - counts.absentFiles()};

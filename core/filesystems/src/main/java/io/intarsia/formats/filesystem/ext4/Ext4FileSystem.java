@@ -259,7 +259,29 @@ public final class Ext4FileSystem extends AbstractFileSystem {
       addReplayed(all);
       before.addReplayed(all);
     }
-    return new Ext4InodeTable(volume, before.volume, all.list());
+    RangeCollector current = new RangeCollector();
+    current.add(changed);
+    addReplayed(current);
+    RangeList ranges = all.list();
+    RangeList same = before.writtenBack(ranges.without(current.list()));
+    return new Ext4InodeTable(volume, before.volume, ranges.without(same));
+  }
+
+  /** Those of these replayed ranges that were on the disk already, as most of a journal is. */
+  private RangeList writtenBack(RangeList replayed) throws IOException {
+    RangeList same = new RangeList();
+    replayed.visit(
+        0,
+        stored.source().size(),
+        (from, to) -> {
+          for (long at = from; at < to; at += blockSize()) {
+            int length = (int) Math.min(blockSize(), to - at);
+            if (Arrays.equals(volume.source().read(at, length), stored.source().read(at, length))) {
+              same.add(at, at + length);
+            }
+          }
+        });
+    return same;
   }
 
   private List<Extent> journalExtents() throws IOException {

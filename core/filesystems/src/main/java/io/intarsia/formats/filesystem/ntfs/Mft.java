@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PageCache;
@@ -10,6 +11,8 @@ import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The records of the master file table, which is a file that its own first record describes. */
@@ -18,6 +21,7 @@ final class Mft {
   private static final int GROUP_BYTES = 16 << 10;
 
   private static final int MAX_CACHE_BYTES = 16 << 20;
+  private static final int MAX_PINNED_BYTES = Budget.scaled(16 << 20);
 
   /** $MFTMirr holds the first records a second time. */
   private static final int MIRRORED = 4;
@@ -26,6 +30,10 @@ final class Mft {
   private final int recordSize;
   private final Runs runs;
   private final PageCache groups;
+
+  /** Records that a comparison needs many times. Their groups would not fit into the cache. */
+  private final Map<Long, byte[]> pinned = new ConcurrentHashMap<>();
+
   private final int groupBytes;
   private ByteSource content;
   private boolean mirrorUsed;
@@ -191,8 +199,23 @@ final class Mft {
     return content.read(first * recordSize, count * recordSize);
   }
 
+  /** Keeps a record, if it exists and there is room, without reading the rest of its group. */
+  void pin(long number) throws IOException {
+    if (number < count() && pinned.size() < MAX_PINNED_BYTES / recordSize && !isPinned(number)) {
+      pinned.put(number, raw(number, 1));
+    }
+  }
+
+  boolean isPinned(long number) {
+    return !pinned.isEmpty() && pinned.containsKey(number);
+  }
+
   /** A record that exists, as it is on disk, in a new array. */
   byte[] raw(long number) throws IOException {
+    byte[] known = pinned.isEmpty() ? null : pinned.get(number);
+    if (known != null) {
+      return known.clone();
+    }
     long offset = number * recordSize;
     long group = offset / groupBytes;
     long start = group * groupBytes;

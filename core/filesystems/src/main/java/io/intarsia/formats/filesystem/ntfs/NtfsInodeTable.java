@@ -20,14 +20,33 @@ import java.util.TreeSet;
  *
  * <p>On a dirty volume, records, indexes and the bitmap may each lag behind the others. Windows
  * writes them within seconds, so that the same two do not disagree in both states.
- *
- * @param isConsistent false if either volume is dirty, since the log is not replayed
  */
-record NtfsInodeTable(
-    Mft now, Mft before, RangeList changed, ChangedLinks links, boolean isConsistent)
-    implements InodeTable {
+final class NtfsInodeTable implements InodeTable {
   private static final int RECORDS_PER_GROUP = 64;
   private static final long UNUSED = -1;
+
+  private final Mft now;
+  private final Mft before;
+  private final RangeList changed;
+  private final ChangedLinks links;
+  private final boolean isConsistent;
+
+  /** The files whose records differ, once {@link #differing} has run. */
+  private final Set<Long> differing = new TreeSet<>();
+
+  /** A dirty volume is not consistent, since the log is not replayed. */
+  NtfsInodeTable(Mft now, Mft before, RangeList changed, ChangedLinks links, boolean isConsistent) {
+    this.now = now;
+    this.before = before;
+    this.changed = changed;
+    this.links = links;
+    this.isConsistent = isConsistent;
+  }
+
+  @Override
+  public boolean isConsistent() {
+    return isConsistent;
+  }
 
   @Override
   public RangeList ranges() {
@@ -52,9 +71,41 @@ record NtfsInodeTable(
   @Override
   public void differing(InodeVisitor visitor) throws IOException {
     differingRecords(visitor);
+    likelyOwners(visitor);
     links.visitIndexed(now, visitor);
     if (!isConsistent) {
       links.visitIndexed(before, visitor);
+    }
+  }
+
+  /**
+   * Visits the system files and parent directories that had a changed range, which saves a scan. An
+   * index repeats the sizes and times of its files, and so changes without its own record.
+   */
+  private void likelyOwners(InodeVisitor visitor) throws IOException {
+    Set<Long> candidates = new TreeSet<>();
+    for (long number = 0; number < FIRST_USER_RECORD; number++) {
+      candidates.add(number);
+    }
+    for (long inode : differing) {
+      parents(
+          inode,
+          parent -> {
+            if (candidates.size() < MAX_CHANGED && !differing.contains(parent)) {
+              candidates.add(parent);
+            }
+          });
+    }
+    for (long number : candidates) {
+      now.pin(number);
+      before.pin(number);
+      RangeList owned = ranges(before, number);
+      for (int i = 0; i < owned.count(); i++) {
+        if (changed.overlaps(owned.from(i), owned.to(i))) {
+          visitor.inode(number);
+          break;
+        }
+      }
     }
   }
 
@@ -77,12 +128,15 @@ record NtfsInodeTable(
   }
 
   private void compare(long number, InodeVisitor visitor) throws IOException {
-    byte[] record = now.raw(number);
-    byte[] old = number < before.count() ? before.raw(number) : new byte[record.length];
+    byte[] record = now.raw(number, 1);
+    byte[] old = number < before.count() ? before.raw(number, 1) : new byte[record.length];
     if (!Arrays.equals(record, old)) {
+      now.pin(number);
+      before.pin(number);
       for (long owner : new long[] {owner(number, record), owner(number, old)}) {
         if (owner != UNUSED) {
           visitor.inode(owner);
+          differing.add(owner);
         }
       }
     }
@@ -144,8 +198,6 @@ record NtfsInodeTable(
     if (isConsistent) {
       return withoutFree(now, ranges);
     }
-    Set<Long> differing = new TreeSet<>();
-    differingRecords(differing::add);
     RangeCollector unexplained = new RangeCollector();
     for (Mft mft : List.of(now, before)) {
       RangeCollector owned = new RangeCollector();

@@ -42,6 +42,9 @@ final class RecordHeaders {
   }
 
   private int header(long number) throws IOException {
+    if (mft.isPinned(number)) {
+      return read(number);
+    }
     long page = number / RECORDS_PER_PAGE;
     int index = (int) (number % RECORDS_PER_PAGE);
     return number < mft.count()

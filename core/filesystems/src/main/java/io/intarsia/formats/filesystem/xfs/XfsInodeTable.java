@@ -10,6 +10,7 @@ import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.OverlaySource;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class XfsInodeTable implements InodeTable {
   /** The superblock fields with the realtime bitmap, the realtime summary and the quota files. */
   private static final int[] SB_INTERNAL_INODES = {64, 72, 160, 168, 232};
+
+  private static final List<BlockHeader> OWNED_BLOCKS =
+      List.of(BlockHeader.DIRECTORY, BlockHeader.ATTRIBUTES, BlockHeader.LONG_TREE);
 
   private final Volume now;
   private final Volume before;
@@ -52,6 +56,29 @@ final class XfsInodeTable implements InodeTable {
     Arrays.stream(SB_INTERNAL_INODES).forEach(at -> nameless.add(BigEndian.i64(superblock, at)));
     nameless.add(now.superblock().rootInode());
     compare();
+    if (before.source() instanceof OverlaySource replayed && now.superblock().isVersion5()) {
+      RangeCollector collector = new RangeCollector();
+      replayed.addReplaced(collector);
+      RangeList logged = collector.list();
+      logged.without(logged.without(changed)).visit(0, replayed.size(), this::addNamedOwners);
+    }
+  }
+
+  /**
+   * A block that was in the earlier log changes when Linux writes it back, although its inode does
+   * not. Its header names that inode, which saves a scan. A wrong name only costs time.
+   */
+  private void addNamedOwners(long from, long to) throws IOException {
+    int size = before.blockSize();
+    for (long at = from - from % size; at + size <= to; at += size) {
+      byte[] head = before.source().read(at, XfsLayout.BASIC_BLOCK);
+      for (BlockHeader header : OWNED_BLOCKS) {
+        long owner = BigEndian.i64(head, header.owner());
+        if (before.hasUuid(head, header.uuid()) && isUsed(oldChunks, owner)) {
+          differing.put(owner, 0);
+        }
+      }
+    }
   }
 
   /**
@@ -140,16 +167,19 @@ final class XfsInodeTable implements InodeTable {
     if (common == 0 || !changed.overlaps(start, start + (long) INODES_PER_CHUNK * inodeSize)) {
       return 0;
     }
-    byte[] bytes = chunk.read(now);
-    byte[] oldBytes = old.read(before);
     long rewritten = 0;
     for (; common != 0; common &= common - 1) {
-      int at = Long.numberOfTrailingZeros(common) * inodeSize;
-      if (!Arrays.equals(bytes, at, at + inodeSize, oldBytes, at, at + inodeSize)) {
+      long number = chunk.first() + Long.numberOfTrailingZeros(common);
+      long offset = now.inodeOffset(number);
+      if (!changed.overlaps(offset, offset + inodeSize)) {
+        continue;
+      }
+      byte[] bytes = now.inodeBytes(number);
+      byte[] oldBytes = before.inodeBytes(number);
+      if (!Arrays.equals(bytes, oldBytes)) {
         rewritten |= Long.lowestOneBit(common);
-        long number = chunk.first() + at / inodeSize;
-        now.pin(number, Arrays.copyOfRange(bytes, at, at + inodeSize), MAX_PINNED_BYTES);
-        before.pin(number, Arrays.copyOfRange(oldBytes, at, at + inodeSize), MAX_PINNED_BYTES);
+        now.pin(number, bytes, MAX_PINNED_BYTES);
+        before.pin(number, oldBytes, MAX_PINNED_BYTES);
       }
     }
     return rewritten;

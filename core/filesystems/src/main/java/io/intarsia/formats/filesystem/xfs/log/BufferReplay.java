@@ -36,11 +36,16 @@ final class BufferReplay {
     return (LittleEndian.u16(item.format(BLF_DATA_MAP), BLF_FLAGS) & BLF_CANCEL) != 0;
   }
 
-  /** First pass: records the buffer if the item cancels it. */
-  void findCancelled(LogItem item) throws IOException {
-    if (isCancel(item)) {
-      byte[] format = item.region(0);
-      cancelled.add(address(format), LittleEndian.u16(format, BLF_LEN));
+  /** First pass: records the buffer as cancelled or as needed. */
+  void prepare(LogItem item) throws IOException {
+    byte[] format = item.format(BLF_DATA_MAP);
+    int flags = LittleEndian.u16(format, BLF_FLAGS);
+    int blocks = LittleEndian.u16(format, BLF_LEN);
+    if ((flags & BLF_CANCEL) != 0) {
+      cancelled.add(address(format), blocks);
+      overlay.forget(address(format) * BASIC_BLOCK, (long) blocks * BASIC_BLOCK);
+    } else if ((flags & (BLF_INODE_BUF | BLF_DQUOT_BUFS)) == 0) {
+      overlay.expect(address(format) * BASIC_BLOCK, blocks * BASIC_BLOCK);
     }
   }
 

@@ -26,17 +26,32 @@ final class InodeReplay {
     this.coreSize = geometry.isVersion5() ? CORE_V3 : CORE_V2;
   }
 
+  /** First pass: records the inode as needed. */
+  void prepare(LogItem item) throws IOException {
+    overlay.expect(diskOffset(item.format(ILF_SIZE_UNPADDED)), geometry.inodeSize());
+  }
+
+  private static int missingPadding(byte[] format) {
+    return format.length < ILF_SIZE ? ILF_SIZE - ILF_SIZE_UNPADDED : 0;
+  }
+
+  private static long diskOffset(byte[] format) {
+    int shift = missingPadding(format);
+    return LittleEndian.i64(format, ILF_BLKNO - shift) * BASIC_BLOCK
+        + LittleEndian.u32(format, ILF_BOFFSET - shift);
+  }
+
   /** Returns false if blocks taken over from another inode still name the old owner. */
   boolean replay(LogItem item, long lsn) throws IOException {
     byte[] format = item.format(ILF_SIZE_UNPADDED);
-    int shift = format.length < ILF_SIZE ? ILF_SIZE - ILF_SIZE_UNPADDED : 0;
+    int shift = missingPadding(format);
     int fields = LittleEndian.i32(format, ILF_FIELDS);
     long address = LittleEndian.i64(format, ILF_BLKNO - shift);
     if (cancelled.contains(address, LittleEndian.u32(format, ILF_LEN - shift))) {
       return true;
     }
     check(address >= 0 && address <= Long.MAX_VALUE / BASIC_BLOCK - 1, "place");
-    long start = address * BASIC_BLOCK + LittleEndian.u32(format, ILF_BOFFSET - shift);
+    long start = diskOffset(format);
     overlay.require(start, geometry.inodeSize());
     byte[] inode = overlay.read(start, geometry.inodeSize());
     check(item.regions() > 1, "number of regions");

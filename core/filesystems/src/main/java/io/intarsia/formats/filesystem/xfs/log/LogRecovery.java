@@ -8,7 +8,7 @@ import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Replays the log from tail to head, after a first pass that collects cancelled buffers. */
+/** Replays the log from tail to head, after a first pass that finds cancelled and needed blocks. */
 public final class LogRecovery {
   private final LogRing ring;
   private final LogBytes log;
@@ -54,7 +54,8 @@ public final class LogRecovery {
 
   private LogReplay replay() throws IOException {
     try (overlay) {
-      limits.allow(pass(this::findCancelled));
+      limits.allow(pass(this::prepare));
+      overlay.readAhead();
       pass(this::replay);
       buffers.finish();
       return new LogReplay(
@@ -105,13 +106,15 @@ public final class LogRecovery {
     return new MalformedException(ring.description(), "bad " + what + " at block " + block);
   }
 
-  private void findCancelled(Transaction transaction) throws IOException {
+  private void prepare(Transaction transaction) throws IOException {
     for (LogItem item : transaction.items()) {
       if (!item.isComplete()) {
         throw new MalformedException(ring.description(), "bad number of regions");
       }
       if (item.type() == LI_BUF) {
-        buffers.findCancelled(item);
+        buffers.prepare(item);
+      } else if (item.type() == LI_INODE) {
+        inodes.prepare(item);
       }
     }
   }

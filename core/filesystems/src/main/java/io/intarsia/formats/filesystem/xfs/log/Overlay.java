@@ -7,9 +7,12 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.zip.Deflater;
 
 /** A file system during replay. Only its recently used pages are uncompressed. Not thread-safe. */
@@ -25,6 +28,11 @@ final class Overlay implements AutoCloseable {
   /** Changed pages by number, least recently used first. They supersede the packed ones. */
   private final SequencedMap<Long, byte[]> recent = new LinkedHashMap<>(16, 0.75f, true);
 
+  private final SortedSet<Long> expected = new TreeSet<>();
+
+  /** Pages of the base that were read ahead and have not been changed yet. */
+  private final Map<Long, byte[]> originals = new HashMap<>();
+
   Overlay(ByteSource base, ReplayLimits limits) {
     this.base = base;
     this.limits = limits;
@@ -38,6 +46,34 @@ final class Overlay implements AutoCloseable {
     return base.description();
   }
 
+  /** Announces a read of at most one buffer. An invalid range is ignored. */
+  void expect(long offset, int length) {
+    if (length <= LogLayout.MAX_BUFFER && Ranges.fits(offset, length, size())) {
+      for (long number = offset / PAGE_BYTES;
+          number * PAGE_BYTES < offset + length && expected.size() < RECENT_PAGES / 2;
+          number++) {
+        expected.add(number);
+      }
+    }
+  }
+
+  /**
+   * Reads the expected pages in disk order. In the order of the log, each page of a stored disk
+   * would cost the decompression of a frame.
+   */
+  void readAhead() throws IOException {
+    for (long number : expected) {
+      originals.put(number, original(number));
+    }
+  }
+
+  /** Withdraws the announcements for a buffer that was freed, and may now hold file data. */
+  void forget(long offset, long length) {
+    if (Ranges.fits(offset, length, size())) {
+      expected.subSet(offset / PAGE_BYTES, Math.ceilDiv(offset + length, PAGE_BYTES)).clear();
+    }
+  }
+
   byte[] read(long offset, int length) throws IOException {
     require(offset, length);
     byte[] bytes = new byte[length];
@@ -47,6 +83,8 @@ final class Overlay implements AutoCloseable {
       int count = Math.min(length - done, PAGE_BYTES - inPage);
       if (recent.containsKey(number) || packed.contains(number)) {
         System.arraycopy(changed(number), inPage, bytes, done, count);
+      } else if (originals.containsKey(number)) {
+        System.arraycopy(originals.get(number), inPage, bytes, done, count);
       } else {
         base.read(offset + done, bytes, done, count);
       }
@@ -92,6 +130,10 @@ final class Overlay implements AutoCloseable {
   }
 
   private byte[] original(long number) throws IOException {
+    byte[] known = originals.remove(number);
+    if (known != null) {
+      return known;
+    }
     long start = number * PAGE_BYTES;
     byte[] page = new byte[PAGE_BYTES];
     base.read(start, page, 0, (int) Math.min(PAGE_BYTES, size() - start));

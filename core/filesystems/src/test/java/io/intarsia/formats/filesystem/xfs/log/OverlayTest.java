@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OverlaySource;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,8 @@ class OverlayTest {
 
   /** A large disk in which every byte is 1. */
   private static final class Ones implements ByteSource {
+    private final List<Long> reads = new ArrayList<>();
+
     @Override
     public long size() {
       return 1L << 40;
@@ -31,6 +35,7 @@ class OverlayTest {
 
     @Override
     public void read(long offset, byte[] target, int at, int length) {
+      reads.add(offset);
       Arrays.fill(target, at, at + length, (byte) 1);
     }
 
@@ -65,6 +70,23 @@ class OverlayTest {
       overlay.write(offset(0), bytes(0), 0, 512);
       assertThatThrownBy(() -> overlay.write(offset(1), bytes(1), 0, 512))
           .hasMessageContaining("far exceed the size of the log");
+    }
+  }
+
+  @Test
+  void readsExpectedPagesOnceAndInDiskOrder() throws IOException {
+    Ones disk = new Ones();
+    try (Overlay overlay = new Overlay(disk, limits)) {
+      for (long page : new long[] {7, 2, -1, 5, 7}) {
+        overlay.expect(page * PAGE, 512);
+      }
+      overlay.forget(5 * PAGE, PAGE);
+      overlay.readAhead();
+      overlay.write(7 * PAGE, new byte[] {9}, 0, 1);
+      assertThat(overlay.read(7 * PAGE, 2)).containsExactly(9, 1);
+      assertThat(overlay.read(2 * PAGE, 1)).containsExactly(1);
+      assertThat(overlay.finish().nextReplaced(0)).isEqualTo(7);
+      assertThat(disk.reads).containsExactly(2 * PAGE, 7 * PAGE);
     }
   }
 
