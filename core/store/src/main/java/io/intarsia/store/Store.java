@@ -27,7 +27,6 @@ import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.heal.ParityBlobs;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexLayout;
-import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.SegmentNames;
 import io.intarsia.store.pack.PackLayout;
@@ -358,12 +357,7 @@ public final class Store implements AutoCloseable {
    * packs' tables of contents (using up to 40 MB) instead of the index.
    */
   public ChunkReader bulkReader() {
-    // A mirror's small index is already downloaded, whereas each table takes several requests.
-    boolean hasIndex =
-        location.isMirror()
-            && parts.index().view().segments().stream().mapToLong(IndexSegment::length).sum()
-                <= IndexLayout.SMALL_BYTES;
-    return hasIndex ? reader : reader.withTables(parts.blobs());
+    return reader.withTables(parts.blobs());
   }
 
   /** Makes future inserters skip the matching chunks, which another store must then supply. */

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class DataFiles {
   private static final int MAX_FILES = 1024;
 
+  /** Includes a whole unit of encryption. */
+  private static final int SEGMENT_END_BYTES = 17 << 10;
+
   private final MirrorClient client;
   private final RangeCache cache;
   private final boolean usesEarlierDownloads;
@@ -37,12 +40,13 @@ final class DataFiles {
   /** With {@code afresh}, this and later opens ignore what was cached before. */
   RemoteFile open(String file, boolean afresh) throws IOException {
     long size = client.require(file).size();
-    // An update may replace a damaged file, and only packs are reopened after a bad read.
+    // An update may replace a damaged file. Packs and segments are reopened after a bad read.
+    boolean outlivesUpdates = StoreFile.PACK.matches(file) || StoreFile.SEGMENT.matches(file);
     String name =
         file.replace('/', '-')
             + "."
             + size
-            + (StoreFile.PACK.matches(file) ? "" : "." + client.listing().updateTime());
+            + (outlivesUpdates ? "" : "." + client.listing().updateTime());
     synchronized (this) {
       RemoteFile open = afresh ? null : files.known(name);
       if (open == null) {
@@ -56,15 +60,14 @@ final class DataFiles {
     }
   }
 
-  /** Starts to download a small index, or else the first and last block of each segment. */
+  /** Starts to download a small index, or else the header and footer of each segment. */
   void prefetchIndex() throws IOException {
     Map<String, MirrorSource.Listed> segments = client.list(IndexLayout.PREFIX);
     long bytes = segments.values().stream().mapToLong(MirrorSource.Listed::size).sum();
     for (String key : segments.keySet()) {
       RemoteFile segment = open(key, false);
       long length =
-          Math.min(
-              segment.size(), bytes <= IndexLayout.SMALL_BYTES ? bytes : RemoteFile.BLOCK_BYTES);
+          Math.min(segment.size(), bytes <= IndexLayout.SMALL_BYTES ? bytes : SEGMENT_END_BYTES);
       segment.prefetch(0, length);
       segment.prefetch(segment.size() - length, length);
     }

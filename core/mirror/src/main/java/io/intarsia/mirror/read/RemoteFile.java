@@ -26,16 +26,17 @@ final class RemoteFile implements Blob {
   private static final int MAX_READ_AHEAD_BYTES = 16 << 20;
   private static final int MIN_SEQUENTIAL_READS = 3;
 
-  /** Index lookups and parity read scattered pages, so those files are read in blocks. */
-  static final int BLOCK_BYTES = 256 << 10;
+  /** Parity is read in scattered pieces, so it is downloaded in blocks. */
+  private static final int BLOCK_BYTES = 256 << 10;
 
-  /** A pack up to this size takes one request, including its header. */
-  private static final int SMALL_PACK_BYTES = 128 << 10;
+  /** A file up to this size takes one request, including its header. */
+  private static final int SMALL_FILE_BYTES = 128 << 10;
 
   private final String file;
   private final long size;
   private final String object;
   private final boolean isPack;
+  private final boolean isReadInBlocks;
   private final MirrorClient client;
   private final DataFiles cache;
   private final NavigableMap<Long, Extent> extents = new TreeMap<>();
@@ -62,6 +63,7 @@ final class RemoteFile implements Blob {
     this.size = size;
     this.object = object;
     this.isPack = StoreFile.PACK.matches(file);
+    this.isReadInBlocks = size <= SMALL_FILE_BYTES || !(isPack || StoreFile.SEGMENT.matches(file));
     this.client = client;
     this.cache = cache;
     cached.forEach(range -> add(range, true));
@@ -84,7 +86,11 @@ final class RemoteFile implements Blob {
 
   @Override
   public void prefetch(long position, long length) {
-    request(position, position + length, true);
+    if (size <= SMALL_FILE_BYTES) {
+      request(0, size, true);
+    } else {
+      request(position, position + length, true);
+    }
   }
 
   @Override
@@ -134,10 +140,10 @@ final class RemoteFile implements Blob {
   }
 
   private synchronized List<Extent> extentsToRead(long from, long to) {
-    if (!isPack || size <= SMALL_PACK_BYTES) {
+    if (isReadInBlocks) {
       request(from - from % BLOCK_BYTES, Math.ceilDiv(to, BLOCK_BYTES) * BLOCK_BYTES, true);
     }
-    List<Extent> needed = request(from, to, false);
+    List<Extent> needed = request(from, to, !isPack);
     if (!needed.stream().allMatch(Extent::isPlanned)) {
       readAhead(from, to);
     }

@@ -43,9 +43,7 @@ record StoreRepairSource(String name, Store store) implements RepairSource {
   @Override
   public @Nullable StoredObject object(Fingerprint fingerprint) throws IOException {
     try {
-      return store.parts().index().view().locate(fingerprint) == null
-          ? null
-          : store.reader().readObject(fingerprint);
+      return lacks(fingerprint) ? null : store.reader().readObject(fingerprint);
     } catch (StoreException e) {
       return null;
     }
@@ -54,7 +52,7 @@ record StoreRepairSource(String name, Store store) implements RepairSource {
   @Override
   public byte @Nullable [] chunk(Fingerprint fingerprint) throws IOException {
     try {
-      if (store.parts().index().view().locate(fingerprint) == null) {
+      if (lacks(fingerprint)) {
         return null;
       }
       byte[] bytes = store.reader().readChunk(fingerprint);
@@ -64,6 +62,13 @@ record StoreRepairSource(String name, Store store) implements RepairSource {
     } catch (StoreException e) {
       return null;
     }
+  }
+
+  /** A miss is cheaper in the index, but only the reader avoids downloading a mirror's. */
+  private boolean lacks(Fingerprint fingerprint) throws IOException {
+    return store.location().isMirror()
+        ? store.reader().locate(fingerprint) == null
+        : store.parts().index().view().locate(fingerprint) == null;
   }
 
   /** Skips the versions that are unreadable because the other store is damaged too. */

@@ -2,8 +2,8 @@ package io.intarsia.store.index;
 
 /** Offsets, lengths and limits of docs/internals/formats/index.md. */
 public final class IndexLayout {
-  /** A mirror's index up to this size is downloaded whole, and fits in the cache of pages. */
-  public static final long SMALL_BYTES = 16 << 20;
+  /** A mirror's index up to this size is downloaded whole. */
+  public static final long SMALL_BYTES = 2 << 20;
 
   public static final int VERSION = 3;
   public static final int PAGE_LENGTH = 4096;

@@ -3,6 +3,7 @@ package io.intarsia.store.index;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
+import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -10,6 +11,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.pack.PackLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class IndexSegment {
 
   private final String key;
   private final SegmentPages pages;
+  private final @Nullable MirroredSegment mirrored;
   private final SegmentShape shape;
   private final long framesPage;
   private final long groupsPage;
@@ -33,9 +36,11 @@ public final class IndexSegment {
   private final LookupCounts counts;
   private volatile @Nullable List<SegmentPack> allPacks;
 
-  private IndexSegment(SegmentPages pages, LookupCounts counts) throws StoreException {
+  private IndexSegment(SegmentPages pages, @Nullable MirroredSegment mirrored, LookupCounts counts)
+      throws StoreException {
     this.key = pages.key();
     this.pages = pages;
+    this.mirrored = mirrored;
     this.shape = SegmentHeader.read(pages);
     this.framesPage = shape.framesPage();
     this.groupsPage = shape.groupsPage();
@@ -56,13 +61,42 @@ public final class IndexSegment {
   }
 
   static IndexSegment open(BlobStore blobs, String key, LookupCounts counts) throws IOException {
-    SegmentPages pages;
     try {
-      pages = SegmentPages.open(key, blobs.open(key));
+      try {
+        return open(blobs, key, blobs.open(key), counts);
+      } catch (DamagedException e) {
+        Blob fresh = blobs.openAnew(key); // a cache may be older than a repair of the file
+        if (fresh == null) {
+          throw e;
+        }
+        return open(blobs, key, fresh, counts);
+      }
     } catch (DamagedException e) {
-      throw damaged(key, e.what());
+      throw e.what().endsWith(IndexLayout.ADVICE) ? e : damaged(key, e.what());
     }
-    return new IndexSegment(pages, counts);
+  }
+
+  private static IndexSegment open(BlobStore blobs, String key, Blob blob, LookupCounts counts)
+      throws IOException {
+    if (!blob.isRemote() || !blob.canPrefetch()) {
+      return new IndexSegment(SegmentPages.open(key, blob), null, counts);
+    }
+    MirroredSegment mirrored = new MirroredSegment(blobs, key, blob);
+    try {
+      return new IndexSegment(SegmentPages.onDemand(key, mirrored), mirrored, counts);
+    } catch (UncheckedIOException e) {
+      throw e.getCause(); // such as the deletion of the file by an update
+    }
+  }
+
+  boolean isMirrored() {
+    return mirrored != null;
+  }
+
+  void expectFewReads() {
+    if (mirrored != null) {
+      mirrored.expectFewReads();
+    }
   }
 
   public String key() {

@@ -21,6 +21,7 @@ public final class IndexView {
   private final List<IndexSegment> segments;
   private final Condemned condemned;
   private final LookupCounts counts;
+  private final boolean isMirrored;
 
   /** For each pack of each segment, its state plus 1, or 0 until it is looked up. */
   private final byte[][] states;
@@ -34,6 +35,7 @@ public final class IndexView {
     this.segments = List.copyOf(segments);
     this.condemned = condemned;
     this.counts = counts;
+    this.isMirrored = segments.stream().anyMatch(IndexSegment::isMirrored);
     this.states = new byte[segments.size()][];
     for (int i = 0; i < states.length; i++) {
       states[i] = new byte[condemned.packs().isEmpty() ? 0 : segments.get(i).packCount()];
@@ -42,6 +44,20 @@ public final class IndexView {
 
   public List<IndexSegment> segments() {
     return segments;
+  }
+
+  /** Whether the segments are read from a mirror. */
+  public boolean isMirrored() {
+    return isMirrored;
+  }
+
+  /** The total size of the segments, in bytes. */
+  public long length() {
+    long length = 0;
+    for (IndexSegment segment : segments) {
+      length += segment.length();
+    }
+    return length;
   }
 
   /** The same segments, with other packs condemned. */

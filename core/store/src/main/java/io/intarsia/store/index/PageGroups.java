@@ -11,16 +11,15 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock-free, direct-mapped cache of four-page groups for segments that cannot be memory-mapped.
+ * A lock-free, direct-mapped cache of groups of pages for segments that cannot be memory-mapped.
  * All segments share it, so its size is independent of the store's. Thread-safe.
  */
 final class PageGroups {
-  private static final int PAGES = 4;
-  private static final int LENGTH = PAGES * IndexLayout.PAGE_LENGTH;
+  static final int MAX_PAGES = 4;
 
-  /** 16 MiB. */
+  /** Up to 16 MiB. */
   private static final AtomicReferenceArray<@Nullable Group> SLOTS =
-      new AtomicReferenceArray<>((16 << 20) / LENGTH);
+      new AtomicReferenceArray<>((16 << 20) / (MAX_PAGES * IndexLayout.PAGE_LENGTH));
 
   /** Segments begin far from each other, so that each may fill all slots. */
   private static final AtomicLong SEGMENTS = new AtomicLong();
@@ -28,26 +27,32 @@ final class PageGroups {
   private static final long DISTANCE = (1L << 32) + 683;
 
   private final Blob blob;
+  private final int pages;
   private final long length;
   private final long first = SEGMENTS.getAndAdd(DISTANCE);
 
   /** Consecutive pages; {@code number} is unique across all segments. */
   private record Group(long number, ByteBuffer bytes) {}
 
-  /** The blob stays open until this object is garbage-collected. */
-  PageGroups(Blob blob) throws IOException {
+  /**
+   * A group has a power of two of pages. The blob stays open until this object is
+   * garbage-collected.
+   */
+  PageGroups(Blob blob, int pages) throws IOException {
+    this.pages = pages;
     this.blob = blob;
     this.length = blob.size();
   }
 
   /** The buffer, little-endian, that has a page from {@link #start} on. */
   ByteBuffer of(long page) throws DamagedException {
-    long number = page / PAGES;
+    long number = page >>> Integer.numberOfTrailingZeros(pages);
     int slot = (int) ((first + number) % SLOTS.length());
     Group known = SLOTS.get(slot);
     if (known == null || known.number != first + number) {
-      byte[] bytes = new byte[(int) Math.min(LENGTH, length - number * LENGTH)];
-      read(number * LENGTH, bytes, bytes.length);
+      int full = pages * IndexLayout.PAGE_LENGTH;
+      byte[] bytes = new byte[(int) Math.min(full, length - number * full)];
+      read(number * full, bytes, bytes.length);
       known = new Group(first + number, ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
       SLOTS.set(slot, known);
     }
@@ -55,8 +60,8 @@ final class PageGroups {
   }
 
   /** Index of the first byte of a page in its buffer. */
-  static int start(long page) {
-    return (int) (page % PAGES) * IndexLayout.PAGE_LENGTH;
+  int start(long page) {
+    return (int) (page & (pages - 1)) * IndexLayout.PAGE_LENGTH;
   }
 
   void read(long position, byte[] into, int count) throws DamagedException {

@@ -78,4 +78,11 @@ final class PageWriter {
     Magic.put(footer, 8, IndexLayout.FOOTER_MAGIC);
     out.write(footer, 0, footer.length);
   }
+
+  /** Whether the page at an offset has the checksum that it was written with. */
+  static boolean isIntact(byte[] bytes, int offset) {
+    int length = IndexLayout.PAGE_LENGTH - IndexLayout.PAGE_ROWS;
+    return TwinCrc.of(bytes, offset + IndexLayout.PAGE_ROWS, length)
+        == LittleEndian.i64(bytes, offset);
+  }
 }

@@ -1,9 +1,7 @@
 package io.intarsia.store.index;
 
-import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -48,11 +46,16 @@ final class SegmentPages {
    */
   static SegmentPages open(String key, Blob blob) throws IOException {
     if (!blob.isMappable() && blob.size() > MAX_HEAP) {
-      return new SegmentPages(key, blob.size(), new PageGroups(blob));
+      return new SegmentPages(key, blob.size(), new PageGroups(blob, PageGroups.MAX_PAGES));
     }
     try (blob) {
       return map(key, blob);
     }
+  }
+
+  /** Reads one page at a time, however small the segment is. */
+  static SegmentPages onDemand(String key, Blob blob) throws IOException {
+    return new SegmentPages(key, blob.size(), new PageGroups(blob, 1));
   }
 
   private static SegmentPages map(String key, Blob blob) throws IOException {
@@ -105,7 +108,7 @@ final class SegmentPages {
   /** Index of the first byte of a page in its buffer. */
   int start(long number) {
     if (groups != null) {
-      return PageGroups.start(number);
+      return groups.start(number);
     }
     return (int) (number & ((1 << PAGES_PER_WINDOW_BITS) - 1)) << PAGE_BITS;
   }
@@ -118,8 +121,7 @@ final class SegmentPages {
       windows[(int) (number >>> PAGES_PER_WINDOW_BITS)].get(
           start(number), into, 0, IndexLayout.PAGE_LENGTH);
     }
-    int length = IndexLayout.PAGE_LENGTH - IndexLayout.PAGE_ROWS;
-    if (TwinCrc.of(into, IndexLayout.PAGE_ROWS, length) != LittleEndian.i64(into, 0)) {
+    if (!PageWriter.isIntact(into, 0)) {
       throw damaged("checksum mismatch in page " + number);
     }
   }

@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@link PackLayout#CHUNKS}, {@link PackLayout#OBJECTS} or {@link PackLayout#DEPENDENT}
  */
 public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames) {
-  /** The table of contents and the footer of a pack of full chunks. */
-  private static final int TYPICAL_TAIL_BYTES = 128 << 10;
+  /** A pack of full chunks is at least this many times as long as its table of contents. */
+  private static final int TYPICAL_TABLE_RATIO = 512;
+
+  private static final int MIN_TAIL_BYTES = 8 << 10;
 
   /** Reads and checks all but the frames; throws {@link DamagedException} even on I/O errors. */
   public static PackFile open(PackId id, Blob blob) throws IOException {
@@ -38,14 +40,29 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         || length > PackLayout.MAX_PACK) {
       throw new DamagedException(key, "invalid pack length of " + length + " bytes");
     }
-    long tail = Math.min(length, TYPICAL_TAIL_BYTES);
-    blob.prefetch(length - tail, tail);
+    prefetchTable(blob);
     try {
       byte kind = readHeader(id, key, blob);
       return new PackFile(id, kind, length, readFrames(key, kind, blob, length));
     } catch (UnreadableException e) {
       throw e.asDamage(-1);
     }
+  }
+
+  private static void prefetchTable(Blob blob) throws IOException {
+    long length = blob.size();
+    long tail = Math.min(length, Math.max(MIN_TAIL_BYTES, length / TYPICAL_TABLE_RATIO));
+    blob.prefetch(length - tail, tail);
+  }
+
+  /** The stored size of the table of contents according to the footer, which is not verified. */
+  public static long estimateTableBytes(Blob blob) throws IOException {
+    byte[] footer = new byte[PackLayout.FOOTER_LENGTH];
+    if (blob.size() >= footer.length) {
+      prefetchTable(blob);
+      blob.read(blob.size() - footer.length, footer, 0, footer.length);
+    }
+    return LittleEndian.u32(footer, PackLayout.FOOTER_TOC_STORED);
   }
 
   /** Like {@link #open}, for the pack's file in a store. */

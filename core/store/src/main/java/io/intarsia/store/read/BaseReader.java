@@ -85,8 +85,8 @@ final class BaseReader {
 
   private void copyFromOtherPack(
       Fingerprint base, Place failed, IOException failure, byte[] into, int at) throws IOException {
-    places.refresh(); // an update of a mirror may have moved the base
-    for (Place place : places(base)) {
+    // An update of a mirror may have moved the base.
+    for (Place place : standalone(base, places.placesNow(base))) {
       if (place.frame().equals(failed.frame()) || place.length() != failed.length()) {
         continue;
       }
@@ -101,7 +101,11 @@ final class BaseReader {
 
   /** The copies of a chunk that need no base, so that delta chains have length one. */
   List<Place> places(Fingerprint base) throws IOException {
-    List<Place> standalone = new ArrayList<>(places.places(base));
+    return standalone(base, places.places(base));
+  }
+
+  private static List<Place> standalone(Fingerprint base, List<Place> copies) throws IOException {
+    List<Place> standalone = new ArrayList<>(copies);
     standalone.removeIf(place -> place.frame().codec() == PackLayout.PREFIXED);
     if (standalone.isEmpty()) {
       throw new MissingChunkException(base);

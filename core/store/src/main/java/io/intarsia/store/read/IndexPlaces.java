@@ -18,11 +18,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locates chunks through the index. A chunk that is in a pack but in a missing index segment is
- * reported as index damage, not as lost. Thread-safe.
+ * Locates chunks through the index, or through {@link MirrorPlaces} in a large mirror. A chunk that
+ * is in a pack but in a missing index segment is reported as index damage, not as lost.
+ * Thread-safe.
  */
 public final class IndexPlaces implements PlaceSource {
   /** About 15 MB of memory; running check-ins leave fewer chunks than this unindexed. */
@@ -34,6 +37,7 @@ public final class IndexPlaces implements PlaceSource {
   /** The entries of the packs that these segments do not cover. */
   private final PendingIndex unindexed = new PendingIndex();
 
+  private final AtomicReference<@Nullable MirrorPlaces> mirror = new AtomicReference<>();
   private @Nullable List<IndexSegment> searched;
 
   public IndexPlaces(Index index, BlobStore blobs) {
@@ -43,7 +47,10 @@ public final class IndexPlaces implements PlaceSource {
 
   /** The best place of a chunk, also if another process added it just now; null if none has it. */
   @Nullable Place locate(Fingerprint fingerprint) throws IOException {
-    Place place = best(index.view(), fingerprint);
+    Place place = inMirror(fingerprint, _ -> true);
+    if (place == null) {
+      place = best(index.view(), fingerprint);
+    }
     if (place == null) {
       place = best(index.refresh(), fingerprint);
     }
@@ -55,12 +62,13 @@ public final class IndexPlaces implements PlaceSource {
 
   @Override
   public List<Place> places(Fingerprint fingerprint) throws IOException {
-    List<Place> places = all(fingerprint);
+    Place base = inMirror(fingerprint, place -> place.frame().codec() != PackLayout.PREFIXED);
+    List<Place> places = base != null ? List.of(base) : all(fingerprint);
     return places.isEmpty() ? placesNow(fingerprint) : places;
   }
 
-  /** The locations according to the current index. */
-  List<Place> placesNow(Fingerprint fingerprint) throws IOException {
+  @Override
+  public List<Place> placesNow(Fingerprint fingerprint) throws IOException {
     index.refresh();
     List<Place> places = all(fingerprint);
     if (places.isEmpty()) {
@@ -69,9 +77,38 @@ public final class IndexPlaces implements PlaceSource {
     return places;
   }
 
-  @Override
-  public void refresh() throws IOException {
+  boolean isMirror() {
+    return index.view().isMirrored();
+  }
+
+  /** A cheap guess at where an update of a mirror has moved a chunk; null if there is none. */
+  @Nullable Place movedFrom(PackId pack, Fingerprint fingerprint) throws IOException {
+    if (!isMirror()) {
+      return null;
+    }
     index.refresh();
+    Place place = inMirror(fingerprint, _ -> true);
+    return place == null || place.frame().pack().equals(pack) ? null : place;
+  }
+
+  /** A suitable copy in a live pack of a large mirror. Null leaves the answer to the index. */
+  private @Nullable Place inMirror(Fingerprint fingerprint, Predicate<Place> suitable)
+      throws IOException {
+    IndexView view = index.view();
+    if (!view.isMirrored() || view.length() <= IndexLayout.SMALL_BYTES) {
+      return null;
+    }
+    MirrorPlaces current = mirror.get();
+    if (current == null || !current.segments().equals(view.segments())) {
+      mirror.compareAndSet(current, new MirrorPlaces(view.segments(), blobs));
+      return inMirror(fingerprint, suitable);
+    }
+    try {
+      return current.find(fingerprint, suitable.and(place -> view.isLive(place.frame().pack())));
+    } catch (UncheckedIOException e) {
+      refreshAfter(e);
+      return null;
+    }
   }
 
   private @Nullable Place best(IndexView view, Fingerprint fingerprint) throws IOException {
@@ -94,7 +131,7 @@ public final class IndexPlaces implements PlaceSource {
   /** An update of a mirror can delete a segment that is open, but not yet downloaded. */
   private IndexView refreshAfter(UncheckedIOException failure) throws IOException {
     if (!(failure.getCause() instanceof NoSuchFileException)) {
-      throw failure;
+      throw failure.getCause();
     }
     return index.refresh();
   }

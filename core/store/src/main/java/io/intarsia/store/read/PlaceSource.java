@@ -9,12 +9,15 @@ import java.util.List;
 @FunctionalInterface
 public interface PlaceSource {
   /**
-   * All places of a chunk, the best first; none if it is not known.
+   * The places of a chunk, the best first; none if it is not known. If one of them needs no base,
+   * the others may be omitted.
    *
    * @throws io.intarsia.store.error.DamagedException if damage hides the answer
    */
   List<Place> places(Fingerprint fingerprint) throws IOException;
 
-  /** Picks up the changes that others have made. */
-  default void refresh() throws IOException {}
+  /** All places of a chunk, including the changes that others have made. */
+  default List<Place> placesNow(Fingerprint fingerprint) throws IOException {
+    return places(fingerprint);
+  }
 }

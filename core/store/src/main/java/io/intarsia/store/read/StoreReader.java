@@ -76,7 +76,9 @@ public final class StoreReader implements ChunkReader {
 
   /** A reader of the same store that takes places from the tables of contents of packs. */
   public StoreReader withTables(BlobStore blobs) {
-    return new StoreReader(places, source, fingerprints, cache, new PackTables(blobs));
+    // On a mirror, all readers share the tables that are worth a download.
+    PackTables own = places.isMirror() ? null : new PackTables(blobs);
+    return new StoreReader(places, source, fingerprints, cache, own);
   }
 
   /** A reader of the same store that uses a shared cache, and through it the read cache. */
@@ -255,20 +257,29 @@ public final class StoreReader implements ChunkReader {
   /** Finds an intact copy other than {@code damaged}. */
   private Place findIntactCopy(Fingerprint fingerprint, FrameId damaged, DamagedException problem)
       throws IOException {
+    Place moved = places.movedFrom(damaged.pack(), fingerprint);
+    if (moved != null && isIntact(moved, problem)) {
+      return moved;
+    }
     for (Place other : places.placesNow(fingerprint)) {
-      if (!other.frame().equals(damaged)) {
-        try {
-          extract(other);
-          return other;
-        } catch (DamagedException e) {
-          problem.addSuppressed(e);
-        }
+      if (!other.frame().equals(damaged) && isIntact(other, problem)) {
+        return other;
       }
     }
     DamagedException named =
         new DamagedException(problem.file(), problem.what(), problem.frameOffset(), fingerprint);
     named.initCause(problem);
     throw named;
+  }
+
+  private boolean isIntact(Place place, DamagedException problem) throws IOException {
+    try {
+      extract(place);
+      return true;
+    } catch (DamagedException e) {
+      problem.addSuppressed(e);
+      return false;
+    }
   }
 
   private DamagedException damaged(Fingerprint fingerprint, @Nullable String what)
