@@ -168,6 +168,17 @@ restores() {
     cmp "$work/$3" "$work/restored.raw"
 }
 
+# checkpointed STORE MIRROR: the earlier program restores and updates a mirror that has a checkpoint, and this one sees the update
+checkpointed() {
+  local n
+  for n in {1..32}; do "$new" --store "$1" describe web "record $n" || return; done
+  "$new" --store "$1" mirror "$2" && test -s "$2/checkpoint/head.ckpt" &&
+    "$old" --store "$1.back" mirror --restore "$2" && "$old" --store "$1.back" verify &&
+    "$old" --store "$1.back" checkout web@1 "$1.3" && cmp "$work/first.raw" "$1.3" &&
+    "$old" --store "$1.back" checkin "$work/second.raw" later && "$old" --store "$1.back" mirror "$2" &&
+    "$new" --store "$2" checkout later "$1.4" && cmp "$work/second.raw" "$1.4"
+}
+
 # stored OPTION...: a store that the earlier program wrote, made with these options, opens whole
 stored() {
   local store=$work/store$* directory= mirror=
@@ -195,6 +206,9 @@ stored() {
   [ -z "$mirror" ] || {
     check "its mirror is updated${*:+ ($*)}" "$new" --store "$store" mirror "$mirror" --verify 100%
     check "the updated mirror restores${*:+ ($*)}" restores "$mirror" web@2 written.raw
+    if [[ $("$old" --version) != *\ 0.[0-4].* ]]; then
+      check "it restores and updates a mirror with a checkpoint${*:+ ($*)}" checkpointed "$store" "$mirror"
+    fi
   }
   [ -z "$directory" ] || {
     must "$new" --store "$store" mount --live --background "$directory"

@@ -37,6 +37,12 @@ public interface Catalog extends AutoCloseable {
     return apply(recordNumber, change, null, payload);
   }
 
+  /** The arguments of {@link #apply}. The payload must not be modified. */
+  record Entry(long number, CatalogChange change, @Nullable RecordAuthor author, byte[] payload) {}
+
+  /** Has the effect of {@link #apply} for each entry, but needs only one transaction. */
+  void applyAll(List<Entry> entries) throws CatalogException;
+
   /** Throws {@link ChangeRefusedException} if a change would not apply. Needs the commit lock. */
   void check(CatalogChange change) throws CatalogException;
 

@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.library.progress.Progress;
+import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,7 @@ final class MirrorState {
   private boolean isAlwaysSampled(String file) {
     return Layout.HEADERS.contains(file)
         || Layout.isMutable(file)
+        || file.equals(Checkpoint.HEAD)
         || file.equals(Layout.LAST_RECORD);
   }
 

@@ -47,6 +47,7 @@ final class MirrorUpdate {
   private final Snapshot snapshot;
   private final MirrorState before;
   private final RemoteWriter writer;
+  private final CheckpointUpload checkpoint;
   private final MirrorDamage damage;
   private final Progress progress;
   private final Set<String> needed = new HashSet<>();
@@ -76,6 +77,7 @@ final class MirrorUpdate {
     this.snapshot = before.snapshot();
     this.before = before;
     this.writer = new RemoteWriter(before, claim, progress);
+    this.checkpoint = new CheckpointUpload(before, workspace.store(), writer, progress);
     this.damage = damage;
     this.progress = progress;
     needed.addAll(snapshot.metadata().keySet());
@@ -109,6 +111,7 @@ final class MirrorUpdate {
     } catch (LibraryException e) {
       throw isIntact ? withSpaceHint(e) : e;
     }
+    Map<String, Long> checkpointFiles = checkpoint.run(!sampled.isEmpty());
     if (isIntact) {
       prune();
     }
@@ -117,8 +120,9 @@ final class MirrorUpdate {
             .filter(deletion -> deletion.isSettledFor(workspace.directory()))
             .map(Deletion::name)
             .toList());
-    long bytes = copied.values().stream().mapToLong(Long::longValue).sum();
     List<String> repaired = damage.among(copied.keySet());
+    copied.putAll(checkpointFiles);
+    long bytes = copied.values().stream().mapToLong(Long::longValue).sum();
     return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact, repaired, 0, 0);
   }
 
@@ -316,6 +320,7 @@ final class MirrorUpdate {
     boolean isIntact = uploadIntact(missing(snapshot.metadata(), Layout::isManifestCopy));
     List<String> records = missing(snapshot.metadata(), Layout::isRecord);
     List<String> copies = missing(snapshot.metadata(), Layout::isRecordCopy);
+    checkpoint.withdrawIfItCovers(records);
     // The records that reveal re-encryption go last, so that the next update notices it too.
     List<String> ends = before.endRecords();
     // A record may be missing while it is replaced, so its copy comes first.

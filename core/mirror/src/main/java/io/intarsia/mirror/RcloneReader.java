@@ -11,6 +11,8 @@ import io.intarsia.mirror.read.StalledException;
 import io.intarsia.mirror.read.UnknownRemoteException;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.error.UnreadableException;
+import io.intarsia.store.record.Checkpoint;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
@@ -87,6 +89,24 @@ public final class RcloneReader implements MirrorSource {
 
   @Override
   public Map<String, Listed> listMetadata() throws IOException {
+    List<String> words = new ArrayList<>(List.of("--filter=- /" + RecordFile.PREFIX + "**"));
+    DATA_FOLDERS.forEach(folder -> words.add("--filter=- /" + folder + "**"));
+    StoreFile.mirroredFolders().forEach(folder -> words.add("--filter=+ /" + folder + "**"));
+    words.addAll(List.of("--filter=+ /" + Checkpoint.FOLDER + "**", "--filter=- /*/"));
+    return listWithTimes(words);
+  }
+
+  @Override
+  public Map<String, Listed> listRecords() throws IOException {
+    return listWithTimes(List.of("--filter=+ /" + RecordFile.PREFIX + "**", "--filter=- **"));
+  }
+
+  @Override
+  public Map<String, Long> lookUp(List<String> files) throws IOException {
+    return watched(_ -> remote.lookUp(files));
+  }
+
+  private Map<String, Listed> listWithTimes(List<String> filters) throws IOException {
     List<String> words =
         new ArrayList<>(
             List.of(
@@ -96,9 +116,8 @@ public final class RcloneReader implements MirrorSource {
                 "--format=tsp",
                 "--use-server-modtime",
                 "--fast-list=false"));
-    DATA_FOLDERS.forEach(folder -> words.add("--filter=- /" + folder + "**"));
-    StoreFile.mirroredFolders().forEach(folder -> words.add("--filter=+ /" + folder + "**"));
-    words.addAll(List.of("--filter=- /*/", ALIAS));
+    words.addAll(filters);
+    words.add(ALIAS);
     Map<String, Listed> files = new HashMap<>();
     for (String line : watched(progress -> listed(rclone.run(words, progress)))) {
       Matcher entry = ENTRY.matcher(line);

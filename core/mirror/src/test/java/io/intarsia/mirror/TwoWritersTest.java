@@ -12,6 +12,8 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreOptions;
+import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +57,7 @@ class TwoWritersTest {
       List.of(
           "write index/",
           "write records/",
+          "write checkpoint/",
           "delete index/",
           "delete packs/",
           "delete tmp/",
@@ -93,6 +96,7 @@ class TwoWritersTest {
   void noInterleavingLosesABackup(boolean bucket) throws IOException {
     System.out.println("seed " + SEED);
     isBucket = bucket;
+    MirrorCheckpointTest.addRecords(old, KeySource.NONE, "vm1", CheckpointUpload.MIN_RECORDS);
     for (int round = 0; round < ROUNDS; round++) {
       interleave(round % 3 == 0);
       // Whatever was killed, one of the two can carry on.
@@ -105,6 +109,7 @@ class TwoWritersTest {
       }
       // The other store is retired now, so its announcements may go, as the manual says.
       files.keySet().removeIf(file -> file.endsWith(Deletion.SUFFIX));
+      assertThat(files).containsKey(SimulatedRclone.ROOT + Checkpoint.HEAD);
     }
   }
 
@@ -319,7 +324,21 @@ class TwoWritersTest {
         }
       }
     }
+    checkCheckpoint();
     checked = published();
+  }
+
+  /** It may be behind, but never has a record that the mirror lacks. */
+  private void checkCheckpoint() throws IOException {
+    byte[] head = files.get(SimulatedRclone.ROOT + Checkpoint.HEAD);
+    if (head != null) {
+      Checkpoint checkpoint = Checkpoint.decode(head);
+      int first = checkpoint.parts().isEmpty() ? 1 : checkpoint.parts().getLast().end();
+      for (int number = first; number <= checkpoint.last(); number++) {
+        assertThat(checkpoint.tail().file(number))
+            .isEqualTo(files.get(SimulatedRclone.ROOT + RecordFile.key(number)));
+      }
+    }
   }
 
   private void restore(Path store) throws IOException {

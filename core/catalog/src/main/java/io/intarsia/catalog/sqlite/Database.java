@@ -77,7 +77,10 @@ final class Database implements AutoCloseable {
   /** Returns a statement whose results are closed to the pool. */
   void giveBack(String sql, PreparedStatement statement) throws SQLException {
     boolean isFrequent =
-        sql.startsWith("SELECT") || sql.startsWith("INSERT") || sql.startsWith("UPDATE");
+        sql.startsWith("SELECT")
+            || sql.startsWith("INSERT")
+            || sql.startsWith("UPDATE")
+            || sql.startsWith("DELETE");
     if (!isFrequent || idle.putIfAbsent(sql, statement) != null) {
       statement.close();
     }

@@ -8,6 +8,7 @@ import io.intarsia.catalog.CatalogLimits;
 import io.intarsia.catalog.CatalogOrderException;
 import io.intarsia.catalog.CatalogTotals;
 import io.intarsia.catalog.Catalogs;
+import io.intarsia.catalog.ChangeRefusedException;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.LiveBase;
@@ -90,14 +91,36 @@ final class SqliteCatalog implements Catalog {
     if (recordNumber < 1) {
       throw new IllegalArgumentException("record numbers start at 1: " + recordNumber);
     }
-    return database.writing(() -> {
-      boolean isNew = requireInOrder(recordNumber);
-      if (isNew) {
-        applier.apply(recordNumber, change, author);
-        Records.insert(database, recordNumber, payload);
+    return database.writing(() -> applyIfNew(new Entry(recordNumber, change, author, payload)));
+  }
+
+  @Override
+  public synchronized void applyAll(List<Entry> entries) throws CatalogException {
+    if (entries.isEmpty()) {
+      return;
+    }
+    try {
+      database.writing(() -> {
+        for (Entry entry : entries) {
+          applyIfNew(entry);
+        }
+        return true;
+      });
+    } catch (ChangeRefusedException e) {
+      // The entries before the refused one must take effect.
+      for (Entry entry : entries) {
+        database.writing(() -> applyIfNew(entry));
       }
-      return isNew;
-    });
+    }
+  }
+
+  private boolean applyIfNew(Entry entry) throws CatalogException {
+    boolean isNew = requireInOrder(entry.number());
+    if (isNew) {
+      applier.apply(entry.number(), entry.change(), entry.author());
+      Records.insert(database, entry.number(), entry.payload());
+    }
+    return isNew;
   }
 
   private boolean requireInOrder(long recordNumber) throws CatalogException {

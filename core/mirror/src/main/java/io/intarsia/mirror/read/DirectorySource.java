@@ -6,6 +6,7 @@ import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.UnreadableException;
+import io.intarsia.store.record.Checkpoint;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -21,10 +22,22 @@ public record DirectorySource(Path root) implements MirrorSource {
   public Map<String, Listed> listMetadata() throws IOException {
     List<String> files = new ArrayList<>(StoreFile.mirroredNames());
     files.add(MirrorListing.LAST_RECORD);
-    files.addAll(blobs().list(StoreFile.RECORD.folder()));
+    files.addAll(blobs().list(Checkpoint.FOLDER));
     files.addAll(blobs().list(StoreFile.SERVICE.folder()));
     files.removeIf(StoreFile.MANIFEST_COPY::matches);
     return describe(files);
+  }
+
+  @Override
+  public Map<String, Listed> listRecords() throws IOException {
+    return describe(blobs().list(StoreFile.RECORD.folder()));
+  }
+
+  @Override
+  public Map<String, Long> lookUp(List<String> files) throws IOException {
+    Map<String, Long> sizes = new HashMap<>();
+    describe(files).forEach((file, listed) -> sizes.put(file, listed.size()));
+    return sizes;
   }
 
   @Override

@@ -34,6 +34,9 @@ final class MetadataFiles {
   /** The place of the cache depends on the header, which is read first. */
   void cacheRecordsIn(RangeCache cache) throws IOException {
     records = cache;
+    if (client.listing().checkpoint() != null) {
+      return;
+    }
     String last = RecordFile.key(client.listing().lastRecord());
     Listed listed = client.listing().find(last);
     if (listed != null && cached(last, listed) == null) {
@@ -42,11 +45,16 @@ final class MetadataFiles {
   }
 
   byte[] read(String file) throws IOException {
+    return read(file, StoreFile.RECORD::matches);
+  }
+
+  /** If the file is a record that must be downloaded, so are the {@code others}, in parallel. */
+  byte[] read(String file, Predicate<String> others) throws IOException {
     Listed listed = client.require(file);
     byte[] bytes = cached(file, listed);
     if (bytes == null) {
       if (StoreFile.RECORD.matches(file) && !downloads.containsKey(name(file, listed))) {
-        prefetch(RecordFile.PREFIX, StoreFile.RECORD::matches);
+        prefetch(RecordFile.PREFIX, others);
       }
       FutureTask<?> download = downloads.get(name(file, listed));
       if (download != null) {

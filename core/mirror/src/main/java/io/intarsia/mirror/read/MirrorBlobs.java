@@ -7,6 +7,7 @@ import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlob;
 import io.intarsia.store.error.ReadOnlyStoreException;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +20,18 @@ import org.jspecify.annotations.Nullable;
  * The files of a store whose mirrored part is read from a mirror and cannot be changed.
  * Thread-safe.
  *
+ * @param records null to bypass the checkpoint
  * @param local holds the files that are never mirrored, such as search indexes
  * @param scratch holds the service files that reading updates, such as the time of the last
  *     verification, until the process ends
  */
 record MirrorBlobs(
-    MirrorClient client, MetadataFiles metadata, DataFiles data, BlobStore local, BlobStore scratch)
+    MirrorClient client,
+    MetadataFiles metadata,
+    @Nullable CheckpointRecords records,
+    DataFiles data,
+    BlobStore local,
+    BlobStore scratch)
     implements BlobStore {
   private static final String SERVICE = StoreFile.SERVICE.folder();
   private static final List<String> NAMES = StoreFile.mirroredNames();
@@ -53,6 +60,9 @@ record MirrorBlobs(
 
   @Override
   public Blob open(String key) throws IOException {
+    if (records != null && key.startsWith(RecordFile.PREFIX)) {
+      return new MemoryBlob(key, records.read(key));
+    }
     BlobStore holder = holder(key);
     if (holder != null) {
       return holder.open(key);
@@ -69,6 +79,9 @@ record MirrorBlobs(
 
   @Override
   public boolean exists(String key) throws IOException {
+    if (records != null && key.startsWith(RecordFile.PREFIX)) {
+      return records.exists(key);
+    }
     BlobStore holder = holder(key);
     return holder == null ? client.exists(key) : holder.exists(key);
   }
@@ -87,6 +100,9 @@ record MirrorBlobs(
 
   @Override
   public List<String> list(String prefix) throws IOException {
+    if (records != null && prefix.startsWith(RecordFile.PREFIX)) {
+      return records.list();
+    }
     if (!isMirrored(prefix)) {
       return local.list(prefix);
     }

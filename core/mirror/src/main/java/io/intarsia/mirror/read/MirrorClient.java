@@ -127,13 +127,18 @@ final class MirrorClient implements AutoCloseable {
                 throw new EOFException(file + " ends unexpectedly");
               }
               Range probe = new Range(file, size, at, Math.min(rest, PROBE_BYTES));
-              return download(probe, failures, () -> readSome(file, at, rest));
+              return download(probe, failures, () -> readSome(source, file, at, rest));
             }));
   }
 
   /** Like {@link #read}, but gives up at the first request that delivers nothing. */
   byte[] tryRead(String file, long position, int length) throws IOException {
-    return resuming(position, length, (at, rest) -> readSome(file, at, rest));
+    return tryRead(source, file, position, length);
+  }
+
+  static byte[] tryRead(MirrorSource source, String file, long position, int length)
+      throws IOException {
+    return resuming(position, length, (at, rest) -> readSome(source, file, at, rest));
   }
 
   @FunctionalInterface
@@ -150,7 +155,8 @@ final class MirrorClient implements AutoCloseable {
     return all.array();
   }
 
-  private byte[] readSome(String file, long position, int length) throws IOException {
+  private static byte[] readSome(MirrorSource source, String file, long position, int length)
+      throws IOException {
     byte[] bytes = source.read(file, position, length);
     if (bytes.length == 0) {
       throw new IOException("the transfer ended without data");

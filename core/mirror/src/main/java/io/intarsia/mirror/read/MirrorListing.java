@@ -4,6 +4,7 @@ import io.intarsia.library.workspace.Threads;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.mirror.read.MirrorSource.Range;
 import io.intarsia.store.StoreFile;
+import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a mirror at one time. Data folders are listed on first use. That is later than the
- * records, so they have all that the records need. Thread-safe.
+ * records, so they have all that the records need. A current checkpoint stands in for the listing
+ * of the records. Thread-safe.
  */
 final class MirrorListing {
   static final String LAST_RECORD = "last-record";
@@ -29,14 +31,45 @@ final class MirrorListing {
 
   private final MirrorSource source;
   private final NavigableMap<String, Listed> metadata;
+  private final @Nullable FoundCheckpoint checkpoint;
   private final Map<String, FutureTask<Map<String, Listed>>> folders = new ConcurrentHashMap<>();
 
   /** Fails if there is no header, as when the mirror's disk is not mounted. */
   MirrorListing(MirrorSource source) throws IOException {
     this.source = source;
     this.metadata = new TreeMap<>(source.listMetadata());
-    metadata.keySet().removeIf(file -> !isMirrored(file) && !file.equals(LAST_RECORD));
+    metadata
+        .keySet()
+        .removeIf(file ->
+            !isMirrored(file) && !file.equals(LAST_RECORD) && !file.startsWith(Checkpoint.FOLDER));
     requireHeader(metadata);
+    this.checkpoint = FoundCheckpoint.in(source, metadata);
+    if (unlistedRecords() == 0) {
+      metadata.putAll(listRecords(Long.MAX_VALUE));
+    }
+  }
+
+  private Map<String, Listed> listRecords(long last) throws IOException {
+    Map<String, Listed> files = new TreeMap<>(source.listRecords());
+    if (files.isEmpty()) {
+      requireHeader(source.listMetadata()); // an unmounted disk looks empty too
+      files.putAll(source.listRecords());
+    }
+    files.keySet().removeIf(file -> !isMirrored(file) || RecordFile.numberOfEither(file) > last);
+    return files;
+  }
+
+  @Nullable Checkpoint checkpoint() {
+    return checkpoint == null ? null : checkpoint.head();
+  }
+
+  /** The number of records if a current checkpoint has them all; otherwise 0. */
+  long unlistedRecords() {
+    return checkpoint != null && checkpoint.isCurrent() ? checkpoint.head().last() : 0;
+  }
+
+  private boolean isListedOnUse(String path) {
+    return isData(path) || (unlistedRecords() > 0 && path.startsWith(RecordFile.PREFIX));
   }
 
   private void requireHeader(Map<String, Listed> files) throws NoMirrorException {
@@ -59,12 +92,15 @@ final class MirrorListing {
   }
 
   @Nullable Listed find(String file) throws IOException {
-    return (isData(file) ? below(folderOf(file)) : metadata).get(file);
+    if (unlistedRecords() > 0 && RecordFile.numberOfEither(file) > unlistedRecords()) {
+      return null;
+    }
+    return (isListedOnUse(file) ? below(folderOf(file)) : metadata).get(file);
   }
 
   /** The files below a folder, sorted. Data folders are included only if they are asked for. */
   Map<String, Listed> below(String folder) throws IOException {
-    if (!isData(folder)) {
+    if (!isListedOnUse(folder)) {
       return metadata.subMap(folder, folder + Character.MAX_VALUE);
     }
     var listing = folders.computeIfAbsent(folder, _ -> new FutureTask<>(() -> list(folder)));
@@ -78,6 +114,9 @@ final class MirrorListing {
   }
 
   private Map<String, Listed> list(String folder) throws IOException {
+    if (folder.equals(RecordFile.PREFIX)) {
+      return listRecords(unlistedRecords()); // the listed index may lack the data of later ones
+    }
     boolean isNested =
         folder.equals(StoreFile.PACK.folder()) || folder.equals(StoreFile.PARITY.folder());
     Map<String, Listed> files = new TreeMap<>();
@@ -134,6 +173,9 @@ final class MirrorListing {
   }
 
   long lastRecord() throws IOException {
+    if (unlistedRecords() > 0) {
+      return unlistedRecords();
+    }
     return below(RecordFile.PREFIX).keySet().stream()
         .mapToLong(RecordFile::numberOfEither)
         .max()

@@ -32,6 +32,7 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
 
   private final MirrorClient client;
   private final MetadataFiles metadata;
+  private final CheckpointRecords records;
   private final String id;
   private final StoreLocation local;
   private final RangeCache cache;
@@ -52,7 +53,7 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
     MirrorClient client = null;
     try {
       client = new MirrorClient(source, new Retrying(patience, warnings));
-      MirrorLocation location = new MirrorLocation(client, state);
+      MirrorLocation location = new MirrorLocation(client, state, warnings);
       if (!location.isComplete()) {
         warnings.accept(
             "the mirror %s is incomplete, so it may lack the newest versions: its first upload has not finished, or it has lost files"
@@ -71,7 +72,8 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
     }
   }
 
-  private MirrorLocation(MirrorClient client, StateDirectory state) throws IOException {
+  private MirrorLocation(MirrorClient client, StateDirectory state, Consumer<String> warnings)
+      throws IOException {
     this.client = client;
     this.metadata = new MetadataFiles(client);
     metadata.prefetch("", file -> !file.contains("/"));
@@ -87,7 +89,9 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
     local.coordination().sweep(); // no gc cleans up after killed commands here
     this.cache = new RangeCache(directory.resolve("cache/data"), MAX_CACHE_BYTES);
     this.data = new DataFiles(client, cache, true);
-    metadata.cacheRecordsIn(new RangeCache(directory.resolve("cache/records"), RECORD_CACHE_BYTES));
+    RangeCache recordCache = new RangeCache(directory.resolve("cache/records"), RECORD_CACHE_BYTES);
+    metadata.cacheRecordsIn(recordCache);
+    this.records = new CheckpointRecords(client, metadata, recordCache, warnings);
   }
 
   private static StoreHeader readHeader(MirrorClient client, MetadataFiles metadata)
@@ -163,13 +167,13 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
 
   @Override
   public BlobStore blobs(String session) {
-    return new MirrorBlobs(client, metadata, data, local.blobs(session), scratch);
+    return new MirrorBlobs(client, metadata, records, data, local.blobs(session), scratch);
   }
 
   @Override
   public BlobStore originals() {
     return new MirrorBlobs(
-        client, metadata, new DataFiles(client, cache, false), local.blobs(), scratch);
+        client, metadata, null, new DataFiles(client, cache, false), local.blobs(), scratch);
   }
 
   @Override
@@ -178,7 +182,8 @@ public final class MirrorLocation implements StoreLocation, AutoCloseable {
     for (String below : MirrorSource.DATA_FOLDERS) {
       bytes += below.startsWith(folder) && !below.equals(folder) ? storedBytes(below) : 0;
     }
-    return bytes;
+    boolean lacksRecords = folder.isEmpty() && client.listing().unlistedRecords() > 0;
+    return bytes + (lacksRecords ? storedBytes(RecordFile.PREFIX) : 0);
   }
 
   @Override

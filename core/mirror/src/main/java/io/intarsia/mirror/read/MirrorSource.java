@@ -24,8 +24,14 @@ public interface MirrorSource extends AutoCloseable {
   /** A part of a listed file. */
   record Range(String file, long fileSize, long position, int length) {}
 
-  /** Lists the files outside {@link #DATA_FOLDERS}, by their paths. */
+  /** Lists the files outside {@link #DATA_FOLDERS} and {@code records/}, by their paths. */
   Map<String, Listed> listMetadata() throws IOException;
+
+  /** Lists the records and their copies, by their paths. */
+  Map<String, Listed> listRecords() throws IOException;
+
+  /** The sizes of those of a few files that exist, without a listing. */
+  Map<String, Long> lookUp(List<String> files) throws IOException;
 
   /** The sizes of all files below a folder, by the last parts of their paths. */
   Map<String, Long> list(String folder) throws IOException;

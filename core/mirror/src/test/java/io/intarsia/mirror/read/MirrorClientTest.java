@@ -45,6 +45,16 @@ class MirrorClientTest {
     }
 
     @Override
+    public Map<String, Listed> listRecords() {
+      return Map.of();
+    }
+
+    @Override
+    public Map<String, Long> lookUp(List<String> files) {
+      return Map.of();
+    }
+
+    @Override
     public Map<String, Long> list(String folder) {
       return PACK.startsWith(folder) && emptyPackListings-- <= 0
           ? Map.of(NAME, (long) data.length)

@@ -32,6 +32,7 @@ final class Checker {
   private final World world;
   private final Model model;
   private final Keys keys;
+  private final KeptCheckpoint checkpoint = new KeptCheckpoint();
 
   Checker(World world, Model model, Keys keys) {
     this.world = world;
@@ -73,6 +74,9 @@ final class Checker {
         .forEach((id, state) -> compare(id, state, present.containsKey(id), powerFailed));
     for (Map.Entry<Long, Fingerprint> version : present.entrySet()) {
       readAll(store, version.getKey(), version.getValue());
+    }
+    if (powerFailed) { // a mirror gets only durable records
+      checkpoint.updateAndCheck(store);
     }
   }
 

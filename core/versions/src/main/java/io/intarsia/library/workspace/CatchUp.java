@@ -6,9 +6,14 @@ import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Applies pending records to a catalog. The records are authoritative. */
 public final class CatchUp {
+  /** The payloads that one transaction applies. Other writers wait for it. */
+  private static final int BATCH_BYTES = 256 << 10;
+
   private CatchUp() {}
 
   /** Applies all records; throws {@link DamagedException} if one is missing. */
@@ -32,10 +37,21 @@ public final class CatchUp {
     if (end > first) {
       records.sync(); // the catalog must not contain records that a power failure could lose
     }
-    for (long next = first; next < end; next++) {
-      byte[] payload = records.read(next);
-      VersionRecord entry = VersionRecordCodec.decode(payload);
-      catalog.apply(next, entry.change(), entry.author(), payload);
+    long next = first;
+    while (next < end) {
+      List<Catalog.Entry> batch = new ArrayList<>();
+      try {
+        for (int bytes = 0; next < end && bytes < BATCH_BYTES; next++) {
+          byte[] payload = records.read(next);
+          VersionRecord entry = VersionRecordCodec.decode(payload);
+          batch.add(new Catalog.Entry(next, entry.change(), entry.author(), payload));
+          bytes += payload.length;
+        }
+      } catch (IOException e) {
+        catalog.applyAll(batch); // the versions before an unreadable record stay available
+        throw e;
+      }
+      catalog.applyAll(batch);
     }
   }
 }
