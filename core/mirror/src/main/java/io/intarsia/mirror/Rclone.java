@@ -129,6 +129,8 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     command.addAll(OPTIONS);
     command.addAll(words);
     ProcessBuilder builder = new ProcessBuilder(command);
+    // Otherwise rclone spends half of its start-up on a table for its terminal interface.
+    builder.environment().put("TCELL_MINIMIZE", "1");
     builder.environment().putAll(environment);
     builder.environment().keySet().removeIf(name -> name.matches(IGNORED_VARIABLES));
     return builder;
