@@ -3,6 +3,8 @@ package io.intarsia.cli;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.view.Digester;
 import io.intarsia.live.LiveImages;
 import io.intarsia.nbd.BootedExports;
 import io.intarsia.nbd.LibraryExports;
@@ -29,6 +31,7 @@ final class TrainingVm {
 
   static void run(Path store, String liveImage) throws IOException {
     Path socket = Path.of(Objects.requireNonNull(System.getenv("XDG_CONFIG_HOME")), "vm");
+    NbdAddress address = new NbdAddress(null, 0, socket, "live/" + liveImage, false, null);
     try (Library library = Libraries.open(store);
         LiveImages live = new LiveImages(library);
         BootedExports exports =
@@ -40,9 +43,7 @@ final class TrainingVm {
         ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
         NbdServer _ = NbdServer.start(listener, exports, null, _ -> {});
         // Without a query of the block status, which would make these the reads of a copy.
-        RemoteDisk disk =
-            RemoteDisk.openUnchanged(
-                new NbdAddress(null, 0, socket, "live/" + liveImage, false, null), () -> {})) {
+        RemoteDisk disk = RemoteDisk.openUnchanged(address, () -> {})) {
       ByteSource uncached = disk.direct(() -> 0);
       byte[] block = new byte[BLOCK_BYTES];
       for (int i = 0; i < READS; i++) {
@@ -55,6 +56,9 @@ final class TrainingVm {
         if (i % 10 == 0) {
           disk.flush();
         }
+      }
+      try (RemoteDisk copied = RemoteDisk.open(address)) {
+        Digester.sha256(copied, Progress.none());
       }
     }
   }

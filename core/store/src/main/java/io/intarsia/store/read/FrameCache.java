@@ -134,12 +134,12 @@ public final class FrameCache {
           frame,
           own,
           () -> {
-            if (!isCached(frame, files) && !(files != null && files.isClaimed(frame))) {
-              if (copy == null) {
-                load(frame, source, true, _ -> {});
-              } else {
+            if (copy != null) {
+              if (!copied.has(frame)) {
                 loadForCopy(frame, source, 0, ByteBuffer.allocate(0), copy);
               }
+            } else if (!isCached(frame, files) && !(files != null && files.isClaimed(frame))) {
+              load(frame, source, true, _ -> {});
             }
           });
     }

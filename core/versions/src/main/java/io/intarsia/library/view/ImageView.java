@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.AbstractSource;
+import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.library.manifest.BlockMap;
@@ -21,6 +22,9 @@ public final class ImageView extends AbstractSource {
    * sequentially, but nothing after it.
    */
   private static final int SEQUENTIAL_STEPS = 32;
+
+  /** Neighboring small files mostly share a frame, so a copy's read-ahead looks up only some. */
+  private static final int COPY_STRIDE_BYTES = 32 << 10;
 
   private final ChunkReader reader;
   private final BlockMap map;
@@ -95,7 +99,17 @@ public final class ImageView extends AbstractSource {
   }
 
   private void load(long start, long end) throws IOException {
-    visit(start, end, (_, chunk, _, _) -> reader.expect(chunk));
+    int stride = DiskCopy.current() == null ? 0 : COPY_STRIDE_BYTES;
+    long[] next = {start};
+    visit(
+        start,
+        end,
+        (disk, chunk, _, length) -> {
+          if (disk + length > next[0]) {
+            next[0] = disk + stride;
+            reader.expect(chunk);
+          }
+        });
   }
 
   private void preload(long start, long end) throws IOException {

@@ -142,8 +142,17 @@ final class ReadAhead implements AutoCloseable {
           return;
         }
         mark(requested, step, clock.getOpaque());
-        THREADS.execute(() -> load(loader, from, Math.min(size, from + STEP_BYTES), copy));
+        THREADS.execute(() -> loadStep(from, copy));
       }
+    }
+  }
+
+  /** A copy that has overtaken the prefetch has already dropped the frames of that step. */
+  private void loadStep(long from, @Nullable DiskCopy copy) {
+    long step = from / STEP_BYTES;
+    boolean isReached = bytesRead.getOpaque((int) (step % SLOTS)) >>> Integer.SIZE == step;
+    if (copy == null || !isReached) {
+      load(loader, from, Math.min(size, from + STEP_BYTES), copy);
     }
   }
 
