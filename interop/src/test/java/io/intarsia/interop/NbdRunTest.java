@@ -49,7 +49,8 @@ class NbdRunTest {
     Cli broken = Cli.create(other.resolve("store"));
     broken.good("checkin", disk, "disk");
     Files.createFile(other.resolve("store/read-cache"));
-    assertThat(broken.run("nbd", "-v", "disk", "--run", "nbdcopy \"$uri\" null:").err())
+    assertThat(
+            broken.run("nbd", "-v", "disk", "--run", "nbdcopy --no-extents \"$uri\" null:").err())
         .containsOnlyOnce("the read cache is off")
         .containsPattern("read cache: hits 0, misses [1-9]\\d*, evictions 0, errors [1-9]");
   }
