@@ -8,7 +8,9 @@ import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Stored;
 import io.intarsia.interop.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,38 @@ class FullDiskTest {
             Tool.run("rm", point.resolve("filler"));
           }
           assertStillWorks(cli, small);
+        });
+  }
+
+  @Test
+  @Tag("root")
+  void mirroredStoreIsCompactedWhenShortOfSpace() throws IOException {
+    Kernel.required();
+    Path disk = directory.resolve("disk");
+    Tool.run("mke2fs", "-q", "-F", "-t", "ext4", "-m", "0", disk, "40M");
+    Path first = Images.random(directory.resolve("first"), SEED, 4 << 20);
+    byte[] bytes = Files.readAllBytes(first);
+    for (int at = 0; at < bytes.length; at += 256 << 10) {
+      Arrays.fill(bytes, at, at + (64 << 10), (byte) 0);
+    }
+    Path second = Files.write(directory.resolve("second"), bytes);
+    Kernel.mounted(
+        disk,
+        "loop",
+        point -> {
+          Cli cli = Cli.create(point.resolve("store"));
+          cli.good("config", "frame.size", "64KiB");
+          cli.good("config", "pack.size", "256KiB");
+          cli.good("checkin", first, "vm");
+          cli.good("checkin", second, "vm");
+          cli.good("mirror", directory.resolve("mirror"));
+          cli.good("remove", "vm@1");
+          assertThat(cli.json("gc").get("deferredBytes").asLong()).isGreaterThan(600_000);
+          fill(point);
+          Tool.run("truncate", "--size=-1M", point.resolve("filler"));
+          var compacted = cli.json("gc");
+          assertThat(compacted.get("freedBytes").asLong()).isGreaterThan(600_000);
+          assertThat(compacted.get("warnings").toString()).contains("short of space");
         });
   }
 

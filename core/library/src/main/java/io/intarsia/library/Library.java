@@ -501,7 +501,10 @@ public interface Library extends AutoCloseable {
   /** Returns the store's totals: the number of images, versions and chunks, and their sizes. */
   LibraryStats stats() throws IOException;
 
-  /** Frees unreferenced data or, with {@code dryRun}, only reports how much would be freed. */
+  /**
+   * Frees unreferenced data or, with {@code dryRun}, only reports how much would be freed. In a
+   * store that has a mirror, it may {@linkplain GcResult#deferredBytes leave some}.
+   */
   GcResult gc(boolean dryRun, Progress progress) throws IOException;
 
   /**

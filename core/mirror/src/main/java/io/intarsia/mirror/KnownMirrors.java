@@ -20,10 +20,15 @@ public record KnownMirrors(Path store) {
     return files(destination).stream().anyMatch(Files::exists);
   }
 
+  /** Makes gc limit its rewriting. In a restored store, gc may run before the first update. */
+  void markMirrored() throws IOException {
+    DirectoryOwner.createDirectories(store.resolve("mirrors"));
+  }
+
   void add(String destination) throws IOException {
     for (Path file : files(destination)) {
       if (!Files.exists(file)) {
-        DirectoryOwner.createDirectories(store.resolve("mirrors"));
+        markMirrored();
         DirectoryOwner.give(Files.createFile(file));
       }
     }

@@ -121,6 +121,7 @@ public final class MirrorRestore {
       // Read before the listing, because an update writes it after the records.
       String lastRecord = readLastRecord(top.get(Layout.LAST_RECORD), pending);
       MirrorResult result = download(listKeptFiles(pending), lastRecord);
+      new KnownMirrors(directory).markMirrored();
       finish(pending);
       if (!unreadable.isEmpty()) {
         progress.note(

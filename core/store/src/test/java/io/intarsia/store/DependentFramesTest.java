@@ -9,6 +9,7 @@ import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.GcResult;
+import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexSegment;
@@ -587,7 +588,8 @@ class DependentFramesTest {
       gc();
     }
     try (Store store = open()) {
-      assertThat(Gc.runIfDead(store, this::roots, 0.999, (_, _) -> {})).isEmpty();
+      assertThat(Gc.runIfDead(store, this::roots, RewriteLimit.NONE, 0.999, (_, _) -> {}))
+          .isEmpty();
     }
     assertThat(packBytes()).isPositive();
     assertThat(verify(VerifyOptions.full()).damaged()).isEmpty();

@@ -6,6 +6,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.GcResult;
+import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,10 +159,10 @@ class GcSizeTest {
     long before = bytes(directory.resolve("packs"));
     try (Store store = Store.open(directory, Access.WRITE)) {
       library.checkIn(store, new Random(1));
-      assertThat(Gc.runIfDead(store, library, 0.99, (_, _) -> {})).isEmpty();
+      assertThat(Gc.runIfDead(store, library, RewriteLimit.NONE, 0.99, (_, _) -> {})).isEmpty();
     }
     try (Store store = Store.open(directory, Access.WRITE)) {
-      assertThat(Gc.runIfDead(store, library, 0.2, (_, _) -> {})).isPresent();
+      assertThat(Gc.runIfDead(store, library, RewriteLimit.NONE, 0.2, (_, _) -> {})).isPresent();
       library.check(store);
     }
     assertThat(bytes(directory.resolve("packs"))).isLessThan(before);

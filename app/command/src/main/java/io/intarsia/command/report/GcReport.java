@@ -16,7 +16,8 @@ public final class GcReport {
         .put("blockedBytes", result.blockedBytes())
         .put("rewrittenPacks", result.rewrittenPacks())
         .put("dryRun", result.dryRun())
-        .put("keptBytes", result.keptBytes());
+        .put("keptBytes", result.keptBytes())
+        .put("deferredBytes", result.deferredBytes());
   }
 
   static String summary(GcResult result) {
@@ -40,6 +41,11 @@ public final class GcReport {
       text.line(
           Sizes.text(result.keptBytes())
               + " of deleted files are retained in the bucket for backups (see gc.keep-days)");
+    }
+    if (result.deferredBytes() > 0) {
+      text.line(
+          Sizes.text(result.deferredBytes())
+              + " of garbage left to limit uploads to the mirror; to free it now, run 'intarsia optimize'");
     }
     if (result.blockedBytes() > 0) {
       text.line(

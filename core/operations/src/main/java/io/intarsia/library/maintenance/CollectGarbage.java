@@ -1,8 +1,10 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.bytes.LowSpace;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootTraces;
+import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.search.IndexText;
@@ -12,7 +14,10 @@ import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.gc.Gc;
+import io.intarsia.store.gc.RewriteLimit;
 import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Frees the data that no version references. */
 public record CollectGarbage(Workspace workspace, Progress progress) {
+  /** A disk is short of space unless it can take the new data this many more times. */
+  private static final int SPARE_RUNS = 2;
+
   public GcResult run(boolean dryRun) throws IOException {
     FreedSpace freed = new FreedSpace(workspace);
+    RewriteLimit limit = limit();
     if (dryRun) {
       return freed.expected(
-          Gc.plan(workspace.store(), new VersionRoots(workspace)).expected().gc());
+          Gc.plan(workspace.store(), new VersionRoots(workspace), limit).expected().gc());
     }
     io.intarsia.store.gc.GcResult done;
     try (Position position = position()) {
@@ -33,9 +42,11 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
           Gc.run(
               workspace.store(),
               new VersionRoots(workspace),
+              limit,
               GcSignal.timeout(workspace.location()),
               position);
     }
+    noteUpload(limit, done.rewrittenPacks());
     forgetRemoved();
     return freed.after(done);
   }
@@ -48,7 +59,10 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     Set<VersionId> without = new HashSet<>();
     numbers.forEach(number -> without.add(new VersionId(image.id(), number)));
     return new FreedSpace(workspace)
-        .expected(Gc.plan(workspace.store(), new VersionRoots(workspace, without)).expected().gc());
+        .expected(
+            Gc.plan(workspace.store(), new VersionRoots(workspace, without), limit())
+                .expected()
+                .gc());
   }
 
   /** Runs gc if the {@code gc.auto} threshold is reached; otherwise returns null. */
@@ -58,16 +72,43 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
       return null;
     }
     FreedSpace freed = new FreedSpace(workspace);
+    RewriteLimit limit = limit();
     Optional<io.intarsia.store.gc.GcResult> done;
     try (Position position = position()) {
       done =
-          Gc.runIfDead(workspace.store(), new VersionRoots(workspace), percent / 100.0, position);
+          Gc.runIfDead(
+              workspace.store(), new VersionRoots(workspace), limit, percent / 100.0, position);
     }
     if (done.isEmpty()) {
       return null;
     }
+    noteUpload(limit, done.get().rewrittenPacks());
     forgetRemoved();
     return freed.after(done.get());
+  }
+
+  /**
+   * A mirror receives every rewritten pack, which matters more than space while there is enough.
+   */
+  private RewriteLimit limit() throws IOException {
+    if (!new MirrorStatuses(workspace).hasMirror()) {
+      return RewriteLimit.NONE;
+    }
+    FileStore disk = Files.getFileStore(workspace.directory());
+    long freeBytes = disk.getUsableSpace();
+    boolean isShortOfSpace =
+        LowSpace.isLow(freeBytes, disk.getTotalSpace())
+            || freeBytes < SPARE_RUNS * Gc.newBytes(workspace.store());
+    return isShortOfSpace ? RewriteLimit.NONE : RewriteLimit.NEW_DATA;
+  }
+
+  private void noteUpload(RewriteLimit limit, int rewrittenPacks) {
+    if (limit == RewriteLimit.NONE
+        && rewrittenPacks > 0
+        && new MirrorStatuses(workspace).hasMirror()) {
+      progress.note(
+          "the store's disk is short of space, so gc did not limit repacking; the next mirror update may be large");
+    }
   }
 
   /** Deletes the derived data of removed versions. */

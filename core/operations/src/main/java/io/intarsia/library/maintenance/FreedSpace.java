@@ -36,6 +36,12 @@ final class FreedSpace {
   private static GcResult result(
       io.intarsia.store.gc.GcResult gc, long freedBytes, boolean dryRun, long keptBytes) {
     return new GcResult(
-        freedBytes, gc.waitingBytes(), gc.blockedBytes(), gc.rewrittenPacks(), dryRun, keptBytes);
+        freedBytes,
+        gc.waitingBytes(),
+        gc.blockedBytes(),
+        gc.rewrittenPacks(),
+        dryRun,
+        keptBytes,
+        gc.deferredBytes());
   }
 }

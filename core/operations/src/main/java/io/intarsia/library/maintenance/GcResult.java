@@ -11,6 +11,8 @@ package io.intarsia.library.maintenance;
  * @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
  * @param keptBytes deleted bytes that a cluster retains for a time, so that its backups remain
  *     usable
+ * @param deferredBytes garbage that was left to limit the uploads to a mirror; {@code optimize}
+ *     frees it
  */
 public record GcResult(
     long freedBytes,
@@ -18,7 +20,19 @@ public record GcResult(
     long blockedBytes,
     int rewrittenPacks,
     boolean dryRun,
-    long keptBytes) {
+    long keptBytes,
+    long deferredBytes) {
+  /** Creates a result with no deferred bytes. */
+  public GcResult(
+      long freedBytes,
+      long waitingBytes,
+      long blockedBytes,
+      int rewrittenPacks,
+      boolean dryRun,
+      long keptBytes) {
+    this(freedBytes, waitingBytes, blockedBytes, rewrittenPacks, dryRun, keptBytes, 0);
+  }
+
   /** Creates a result with no retained bytes. */
   public GcResult(
       long freedBytes, long waitingBytes, long blockedBytes, int rewrittenPacks, boolean dryRun) {

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -28,6 +29,11 @@ public record MirrorStatuses(Workspace workspace) {
   private static final String FOLDER = "mirrors/";
   private static final String SUFFIX = ".status";
   private static final int MAX_BYTES = 64 << 20;
+
+  /** Whether the store was ever mirrored or restored from a mirror, even if it has no status. */
+  public boolean hasMirror() {
+    return Files.isDirectory(workspace.directory().resolve(FOLDER));
+  }
 
   /** Sorted by destination. Checks no permissions, and does not contact the mirrors. */
   public List<MirrorStatus> list() throws IOException {

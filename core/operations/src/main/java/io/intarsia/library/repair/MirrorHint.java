@@ -6,14 +6,18 @@ import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Points to a store's mirrors, which keep lost data until the damaged versions are removed. */
 final class MirrorHint {
+  /** The files of a destination are named after a UUID. */
+  private static final Pattern DESTINATION = Pattern.compile("^[0-9a-f]{8}-");
+
   private MirrorHint() {}
 
   /** The lines to show if damage remains; none if the store was never mirrored. */
@@ -79,7 +83,8 @@ final class MirrorHint {
 
   /** A restored store does not know the mirror that it came from. */
   static boolean hasMirror(Workspace workspace) {
-    return Files.isDirectory(workspace.directory().resolve("mirrors"));
+    String[] files = workspace.directory().resolve("mirrors").toFile().list();
+    return files != null && Stream.of(files).anyMatch(DESTINATION.asPredicate());
   }
 
   private static List<MirrorStatus> mirrors(Workspace workspace) {

@@ -25,6 +25,7 @@ final class Reencryption {
   private static final String SETTINGS = "settings";
   private static final String VERIFIED = "verified";
   private static final String DAMAGE = "damage";
+  private static final String GC_BUDGET = "mirrors/gc-budget";
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final SealedBlobs blobs;
@@ -54,6 +55,7 @@ final class Reencryption {
           reencryptFile(SETTINGS + ".copy");
           reencryptFile(VERIFIED);
           reencryptFile(DAMAGE);
+          reencryptFile(GC_BUDGET);
         }
       }
     }

@@ -13,9 +13,15 @@ final class BaseGroups {
   private final List<PackId> packs = new ArrayList<>();
   private final List<Integer> parents = new ArrayList<>();
   private final List<Double> saved = new ArrayList<>();
+  private final Map<Integer, Double> wantedBases = new HashMap<>();
 
-  /** Packs that share bases, and the stored bytes that recompressing them would save. */
-  record Group(List<PackId> packs, double savedBytes) {}
+  /**
+   * Packs that share bases.
+   *
+   * @param savedBytes the stored bytes that recompressing them would save
+   * @param baseBytes the stored bytes of the bases that would need a replacement
+   */
+  record Group(List<PackId> packs, double savedBytes, double baseBytes) {}
 
   /** Numbers a pack, which starts in its own group. */
   int number(PackId pack) {
@@ -41,6 +47,10 @@ final class BaseGroups {
     saved.set(pack, saved.get(pack) + bytes);
   }
 
+  void addWantedBase(int pack, double bytes) {
+    wantedBases.merge(pack, bytes, Double::sum);
+  }
+
   /** All groups that keep anything. */
   List<Group> groups() {
     Map<Integer, List<PackId>> members = new LinkedHashMap<>();
@@ -49,8 +59,11 @@ final class BaseGroups {
       members.computeIfAbsent(root(i), _ -> new ArrayList<>()).add(packs.get(i));
       bytes.merge(root(i), saved.get(i), Double::sum);
     }
+    Map<Integer, Double> bases = new HashMap<>();
+    wantedBases.forEach((pack, length) -> bases.merge(root(pack), length, Double::sum));
     List<Group> groups = new ArrayList<>();
-    members.forEach((root, all) -> groups.add(new Group(all, bytes.getOrDefault(root, 0.0))));
+    members.forEach((root, all) ->
+        groups.add(new Group(all, bytes.getOrDefault(root, 0.0), bases.getOrDefault(root, 0.0))));
     return groups;
   }
 

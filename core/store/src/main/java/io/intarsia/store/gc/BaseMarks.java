@@ -109,6 +109,9 @@ final class BaseMarks implements AutoCloseable {
       groups.save(owner, -marks.storedLength(base));
     }
     groups.save(user, isWanted ? gain : marks.storedLength(base));
+    if (isWanted) {
+      groups.addWantedBase(user, marks.storedLength(base));
+    }
     kept.put(base, user, isWanted);
   }
 

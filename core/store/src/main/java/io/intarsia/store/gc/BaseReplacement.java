@@ -23,9 +23,17 @@ final class BaseReplacement {
 
   /** Packs that save space together; empty if the saving is only a pack's own garbage. */
   private record Item(
-      List<PackId> dependentPacks, double savedBytes, double length, double deadBytes) {
+      List<PackId> dependentPacks,
+      double savedBytes,
+      double length,
+      double deadBytes,
+      double writtenBytes) {
     double savingRatio() {
       return (savedBytes + deadBytes) / Math.max(1, length);
+    }
+
+    double costPerSavedByte() {
+      return writtenBytes / Math.max(1, savedBytes + deadBytes);
     }
   }
 
@@ -41,7 +49,8 @@ final class BaseReplacement {
       Collection<PackUse> candidates,
       Collection<PackUse> rewritten,
       double allLiveBytes,
-      GcPolicy policy) {
+      GcPolicy policy,
+      RewriteBudget budget) {
     BaseReplacement choice = new BaseReplacement();
     List<Item> items = items(groups, candidates, rewritten, policy.rewriteBelow() / 100.0);
     items.sort(Comparator.comparingDouble(Item::savingRatio).reversed());
@@ -49,16 +58,39 @@ final class BaseReplacement {
     for (Item item : items) {
       left += item.savedBytes + item.deadBytes;
     }
+    List<Item> wanted = new ArrayList<>();
     for (Item item : items) {
       if (left > allLiveBytes * policy.slack() / 100) {
         left -= item.savedBytes + item.deadBytes;
-        choice.dependentPacks.addAll(item.dependentPacks);
-        choice.savedBytes += item.savedBytes;
+        wanted.add(item);
       } else {
         choice.keptBytes += item.savedBytes;
       }
     }
+    double mostlyDeadCost =
+        candidates.stream()
+            .filter(use -> use.liveFraction() < policy.rewriteBelow() / 100.0)
+            .mapToDouble(PackUse::liveStoredBytes)
+            .sum();
+    choice.addAffordable(wanted, mostlyDeadCost, budget);
     return choice;
+  }
+
+  /** Pays for groups of packs, but leaves enough for the single packs that save more per byte. */
+  private void addAffordable(List<Item> wanted, double mostlyDeadCost, RewriteBudget budget) {
+    wanted.sort(Comparator.comparingDouble(Item::costPerSavedByte));
+    double reserved = mostlyDeadCost;
+    for (Item item : wanted) {
+      if (item.dependentPacks.isEmpty()) {
+        reserved += item.writtenBytes;
+      } else if (budget.covers(reserved + item.writtenBytes)) {
+        budget.spend(item.writtenBytes);
+        dependentPacks.addAll(item.dependentPacks);
+        savedBytes += item.savedBytes;
+      } else {
+        budget.defer(item.savedBytes);
+      }
+    }
   }
 
   private static List<Item> items(
@@ -80,23 +112,27 @@ final class BaseReplacement {
     for (BaseGroups.Group group : groups) {
       double length = group.savedBytes();
       double dead = 0;
+      double written = group.baseBytes();
       boolean possible = group.savedBytes() > 0;
       for (PackId pack : group.packs()) {
         PackUse use = uses.get(pack);
         possible &= use != null || free.contains(pack);
+        written += use == null ? 0 : use.liveStoredBytes();
         if (use != null && !free.contains(pack)) {
           dead += use.deadStoredBytes();
           length += use.pack().length();
         }
       }
       if (possible) {
-        items.add(new Item(group.packs(), group.savedBytes(), length, dead));
+        items.add(new Item(group.packs(), group.savedBytes(), length, dead, written));
         grouped.addAll(group.packs());
       }
     }
     for (PackUse use : candidates) {
       if (!free.contains(use.pack().id()) && !grouped.contains(use.pack().id())) {
-        items.add(new Item(List.of(), 0, use.pack().length(), use.deadStoredBytes()));
+        items.add(
+            new Item(
+                List.of(), 0, use.pack().length(), use.deadStoredBytes(), use.liveStoredBytes()));
       }
     }
     return items;

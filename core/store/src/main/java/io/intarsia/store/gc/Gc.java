@@ -29,30 +29,39 @@ public final class Gc {
    * @param progress receives the bytes of packs rewritten
    * @throws io.intarsia.store.error.StoreException if live data is unreadable; nothing is condemned
    */
-  public static GcResult run(Store store, RootsSource roots, Duration timeout, Progress progress)
+  public static GcResult run(
+      Store store, RootsSource roots, RewriteLimit limit, Duration timeout, Progress progress)
       throws IOException {
-    return optimize(store, roots, RootsSource.NONE, timeout, progress).gc();
+    return run(store, roots, RootsSource.NONE, limit, _ -> true, timeout, progress)
+        .orElseThrow()
+        .gc();
   }
 
-  /** Runs without waiting for sessions and without progress reports. */
+  /** Runs without a limit, without waiting for sessions and without progress reports. */
   public static GcResult run(Store store, RootsSource roots) throws IOException {
-    return run(store, roots, Duration.ZERO, (_, _) -> {});
+    return run(store, roots, RewriteLimit.NONE, Duration.ZERO, (_, _) -> {});
   }
 
-  /** Like {@link #run}, but also defragments the {@code optimized} subset of the roots. */
+  /**
+   * Like {@link #run}, but has no limit, and also defragments the {@code optimized} subset of the
+   * roots.
+   */
   public static OptimizeResult optimize(
       Store store, RootsSource roots, RootsSource optimized, Duration timeout, Progress progress)
       throws IOException {
-    return run(store, roots, optimized, _ -> true, timeout, progress).orElseThrow();
+    return run(store, roots, optimized, RewriteLimit.NONE, _ -> true, timeout, progress)
+        .orElseThrow();
   }
 
   /** Runs only if at least {@code deadPart} (0 to 1) of all pack bytes are dead. */
   public static Optional<GcResult> runIfDead(
-      Store store, RootsSource roots, double deadPart, Progress progress) throws IOException {
+      Store store, RootsSource roots, RewriteLimit limit, double deadPart, Progress progress)
+      throws IOException {
     return run(
             store,
             roots,
             RootsSource.NONE,
+            limit,
             plan -> plan.deadPart() >= deadPart,
             Duration.ZERO,
             progress)
@@ -81,19 +90,36 @@ public final class Gc {
     }
   }
 
+  /** The stored bytes added since the last run; 0 unless a run has had a {@link RewriteLimit}. */
+  public static long newBytes(Store store) throws IOException {
+    store.requireIntact();
+    return new RewriteBudget(store, store.parts().index().refresh(), RewriteLimit.NONE).newBytes();
+  }
+
   /** A dry run of {@link #run}; read access is enough. */
+  public static GcPlan plan(Store store, RootsSource roots, RewriteLimit limit) throws IOException {
+    return plan(store, roots, RootsSource.NONE, limit);
+  }
+
+  /** A dry run without a limit. */
   public static GcPlan plan(Store store, RootsSource roots) throws IOException {
-    return plan(store, roots, RootsSource.NONE);
+    return plan(store, roots, RewriteLimit.NONE);
   }
 
   /** A dry run of {@link #optimize}. */
   public static GcPlan plan(Store store, RootsSource roots, RootsSource optimized)
       throws IOException {
+    return plan(store, roots, optimized, RewriteLimit.NONE);
+  }
+
+  private static GcPlan plan(
+      Store store, RootsSource roots, RootsSource optimized, RewriteLimit limit)
+      throws IOException {
     store.requireIntact();
     store.publishOrphans();
     Coordination coordination = store.parts().coordination();
     try (var _ = coordination.lock(Coordination.Lock.GC);
-        GcPlanning planning = new GcPlanning(store, roots, optimized)) {
+        GcPlanning planning = new GcPlanning(store, roots, optimized, limit)) {
       planning.markBases();
       try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
         return planning.plan();
@@ -105,6 +131,7 @@ public final class Gc {
       Store store,
       RootsSource roots,
       RootsSource optimized,
+      RewriteLimit limit,
       Predicate<GcPlan> isDue,
       Duration timeout,
       Progress progress)
@@ -123,7 +150,7 @@ public final class Gc {
       store.files().postpone();
       try {
         Optional<OptimizeResult> result =
-            new GcRun(store, timeout).run(durable, optimized, isDue, progress);
+            new GcRun(store, timeout).run(durable, optimized, limit, isDue, progress);
         store.pruneReadCache();
         return result;
       } finally {

@@ -31,7 +31,8 @@ final class GcForecast {
       Map<PackId, PackUse> uses,
       BaseReplacement replacement,
       Map<PackId, Byte> changes,
-      double deadPart)
+      double deadPart,
+      long deferredBytes)
       throws IOException {
     Set<PackId> rewritten = rewritten(uses.values(), changes);
     double replaced = liveBytes(marked.values()) - liveBytes(uses.values());
@@ -47,10 +48,11 @@ final class GcForecast {
         obsolete.add(pack);
       }
     });
-    GcResult result = result(obsolete, rewritten.size(), (long) written);
+    GcResult result = result(obsolete, rewritten.size(), (long) written, deferredBytes);
     return new GcPlan(
         changes,
         rewritten,
+        (long) written,
         deadPart,
         new OptimizeResult(
             result, layout.neededBytes(), layout.readBytes(), layout.readBytesWithout(rewritten)));
@@ -74,7 +76,8 @@ final class GcForecast {
   }
 
   /** Packs that other sessions may be reading cannot be deleted yet. */
-  private GcResult result(Set<PackId> obsolete, int rewritten, long writtenBytes)
+  private GcResult result(
+      Set<PackId> obsolete, int rewritten, long writtenBytes, long deferredBytes)
       throws IOException {
     boolean hasOtherSessions = activeSessions.size() > 1;
     long obsoleteBytes = files.bytes(obsolete);
@@ -85,6 +88,7 @@ final class GcForecast {
         0,
         obsolete.size(),
         rewritten,
-        marks.count() - marks.keptCount());
+        marks.count() - marks.keptCount(),
+        deferredBytes);
   }
 }

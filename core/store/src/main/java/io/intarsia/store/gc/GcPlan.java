@@ -10,12 +10,17 @@ import java.util.Set;
  *
  * @param changes the new states, {@link Condemned#RETIRED} or {@link Condemned#CONDEMNED}
  * @param rewritten packs whose live data moves into new packs
+ * @param writtenBytes the estimated size of those new packs
  * @param deadPart the dead share of all pack bytes, 0 to 1
  * @param expected a forecast; freed bytes are usually accurate to a few percent of the store, or a
  *     tenth if chunks change their bases
  */
 public record GcPlan(
-    Map<PackId, Byte> changes, Set<PackId> rewritten, double deadPart, OptimizeResult expected) {
+    Map<PackId, Byte> changes,
+    Set<PackId> rewritten,
+    long writtenBytes,
+    double deadPart,
+    OptimizeResult expected) {
   public GcPlan {
     changes = Map.copyOf(changes);
     rewritten = Set.copyOf(rewritten);

@@ -34,11 +34,13 @@ final class GcPlanning implements AutoCloseable {
   private final List<Fingerprint> readFirst;
   private final Layout layout;
   private final BaseMarks bases;
+  private final RewriteBudget budget;
   private Map<PackId, PackUse> uses = Map.of();
   private boolean isIndexIncomplete;
 
   /** Marks the live data; the chunks of {@code optimized} versions are to be stored together. */
-  GcPlanning(Store store, RootsSource roots, RootsSource optimized) throws IOException {
+  GcPlanning(Store store, RootsSource roots, RootsSource optimized, RewriteLimit limit)
+      throws IOException {
     this.store = store;
     this.parts = store.parts();
     this.roots = roots;
@@ -48,6 +50,7 @@ final class GcPlanning implements AutoCloseable {
     this.activeSessions = new HashSet<>(parts.coordination().sweep().keySet());
     activeSessions.add(parts.sessionId());
     listed.removeIf(pack -> activeSessions.contains(pack.session()));
+    this.budget = new RewriteBudget(store, before, limit);
     this.marks = new Marks(before);
     this.walk = new ReferenceWalk(store.reader(), marks::markObject);
     mark();
@@ -142,7 +145,7 @@ final class GcPlanning implements AutoCloseable {
     Predicate<PackId> isCandidate = candidates(now.condemned());
     BaseReplacement replacement =
         PackTransitions.chooseReplacement(
-            marked, bases.groups(), bases.keptBytes(), now, isCandidate, store.settings());
+            marked, bases.groups(), bases.keptBytes(), now, isCandidate, store.settings(), budget);
     uses = marked;
     if (!replacement.dependentPacks().isEmpty()) {
       bases.replaceBasesOf(replacement.dependentPacks());
@@ -151,9 +154,17 @@ final class GcPlanning implements AutoCloseable {
     }
     Map<PackId, Byte> changes =
         PackTransitions.of(
-            marked, uses, replacement, now, orphans(now), isCandidate, store.settings(), layout);
+            marked,
+            uses,
+            replacement,
+            now,
+            orphans(now),
+            isCandidate,
+            store.settings(),
+            layout,
+            budget);
     GcForecast forecast = new GcForecast(parts, marks, layout, activeSessions);
-    return forecast.plan(marked, uses, replacement, changes, deadPart);
+    return forecast.plan(marked, uses, replacement, changes, deadPart, budget.deferredBytes());
   }
 
   /**
@@ -190,6 +201,10 @@ final class GcPlanning implements AutoCloseable {
   /** The live data, minus the bases that the plan replaces. */
   Marks marks() {
     return marks;
+  }
+
+  RewriteBudget budget() {
+    return budget;
   }
 
   Layout layout() {

@@ -9,6 +9,7 @@ package io.intarsia.store.gc;
  * @param condemnedPacks packs condemned by this run
  * @param rewrittenPacks condemned packs whose live chunks moved into new packs
  * @param liveChunks chunks and objects that versions need
+ * @param deferredBytes garbage that was left because of the {@link RewriteLimit}
  */
 public record GcResult(
     long freedBytes,
@@ -16,4 +17,5 @@ public record GcResult(
     long blockedBytes,
     int condemnedPacks,
     int rewrittenPacks,
-    long liveChunks) {}
+    long liveChunks,
+    long deferredBytes) {}

@@ -9,16 +9,15 @@ import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.index.Compaction;
 import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.index.PendingIndex;
-import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -45,13 +44,17 @@ final class GcRun {
 
   /** Makes a plan and executes it; returns empty if {@code isDue} rejects the plan. */
   Optional<OptimizeResult> run(
-      RootsSource roots, RootsSource optimized, Predicate<GcPlan> isDue, Progress progress)
+      RootsSource roots,
+      RootsSource optimized,
+      RewriteLimit limit,
+      Predicate<GcPlan> isDue,
+      Progress progress)
       throws IOException {
     freedBytes += files.delete();
     DeletedPacks.forget(parts, files.deleted());
     GcPlan plan;
     boolean hasBegun;
-    GcPlanning planning = new GcPlanning(store, roots, optimized);
+    GcPlanning planning = new GcPlanning(store, roots, optimized, limit);
     try (planning) {
       planning.markBases();
       try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {
@@ -59,6 +62,7 @@ final class GcRun {
         if (!isDue.test(plan)) {
           return Optional.empty();
         }
+        planning.budget().prepay(plan.writtenBytes());
         hasBegun = begin(plan);
       }
     }
@@ -101,14 +105,18 @@ final class GcRun {
     List<PackUse> blocked =
         rewriting.run(planning.uses(plan.rewritten()), planning.readFirst(), progress);
     freedBytes -= rewriting.storedBytes();
+    Set<PackId> obsolete = new HashSet<>(plan.changes().keySet());
+    obsolete.removeIf(pack -> !Objects.equals(plan.changes().get(pack), Condemned.CONDEMNED));
+    int condemned = obsolete.size();
+    obsolete.addAll(rewritten);
     reviveBlocked(blocked);
+    planning.budget().settle(obsolete, plan.writtenBytes(), rewriting.storedBytes());
     if (!rewritten.isEmpty()) {
       freedBytes += files.delete(timeout);
     }
     DeletedPacks.forget(parts, files.deleted());
     compact();
     long blockedBytes = blocked.stream().mapToLong(use -> use.pack().length()).sum();
-    int condemned = Collections.frequency(plan.changes().values(), Condemned.CONDEMNED);
     return result(plan, layout, blockedBytes, condemned);
   }
 
@@ -121,7 +129,8 @@ final class GcRun {
             blockedBytes,
             condemned + rewritten.size(),
             rewritten.size(),
-            plan.expected().gc().liveChunks());
+            plan.expected().gc().liveChunks(),
+            plan.expected().gc().deferredBytes());
     return new OptimizeResult(
         done, layout.neededBytes(), layout.readBytes(), layout.readBytesWithout(rewritten));
   }
@@ -133,8 +142,7 @@ final class GcRun {
   private void reviveBlocked(List<PackUse> blocked) throws IOException {
     Set<PackId> revived = new HashSet<>();
     for (PackUse use : blocked) {
-      boolean hasDeadObjects = use.pack().kind() == PackLayout.OBJECTS && use.hasDeadEntry();
-      if (newlyRetired.contains(use.pack().id()) && !hasDeadObjects) {
+      if (newlyRetired.contains(use.pack().id()) && !use.hasDeadObject()) {
         revived.add(use.pack().id());
       }
     }

@@ -37,7 +37,8 @@ final class PackTransitions {
       double keptBytes,
       IndexView now,
       Predicate<PackId> isCandidate,
-      StoreSettings settings) {
+      StoreSettings settings,
+      RewriteBudget budget) {
     List<PackUse> candidates = new ArrayList<>();
     List<PackUse> retired = new ArrayList<>();
     double liveBytes = 0;
@@ -49,7 +50,8 @@ final class PackTransitions {
         (state == 0 ? candidates : retired).add(use);
       }
     }
-    return BaseReplacement.of(groups, candidates, retired, liveBytes - keptBytes, settings.gc());
+    return BaseReplacement.of(
+        groups, candidates, retired, liveBytes - keptBytes, settings.gc(), budget);
   }
 
   /**
@@ -68,11 +70,12 @@ final class PackTransitions {
       Collection<PackId> orphans,
       Predicate<PackId> isCandidate,
       StoreSettings settings,
-      Layout layout)
+      Layout layout,
+      RewriteBudget budget)
       throws DamagedException {
     PackTransitions transitions = new PackTransitions(uses, now, isCandidate);
     marked.values().forEach(transitions::classify);
-    transitions.retire(replacement, settings, layout);
+    transitions.retire(replacement, settings, layout, budget);
     if (!transitions.changes.isEmpty()) {
       for (IndexSegment segment : now.segments()) {
         segment.packs().forEach(transitions::retireObjects);
@@ -95,7 +98,8 @@ final class PackTransitions {
     }
   }
 
-  private void retire(BaseReplacement replacement, StoreSettings settings, Layout layout) {
+  private void retire(
+      BaseReplacement replacement, StoreSettings settings, Layout layout, RewriteBudget budget) {
     List<PackUse> candidates = new ArrayList<>();
     double liveBytes = 0;
     for (PackUse use : uses.values()) {
@@ -107,7 +111,7 @@ final class PackTransitions {
     }
     Set<PackId> forced = new HashSet<>(replacement.dependentPacks());
     forced.removeIf(id -> !condemned.isLive(id));
-    Set<PackId> chosen =
+    RewriteChoice choice =
         RewriteChoice.of(
             candidates,
             forced,
@@ -115,6 +119,10 @@ final class PackTransitions {
             replacement.keptBytes(),
             settings.gc(),
             settings.options().packSize());
+    List<PackUse> unpaid =
+        candidates.stream().filter(use -> !forced.contains(use.pack().id())).toList();
+    Set<PackId> chosen = new HashSet<>(forced);
+    chosen.addAll(AffordablePacks.of(unpaid, choice, budget));
     chosen.addAll(layout.choose(candidates));
     chosen.forEach(id -> changes.put(id, Condemned.RETIRED));
   }

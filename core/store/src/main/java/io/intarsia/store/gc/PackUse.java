@@ -4,6 +4,7 @@ import io.intarsia.store.PackId;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.SegmentPack;
+import io.intarsia.store.pack.PackLayout;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -63,6 +64,10 @@ final class PackUse {
 
   boolean hasDeadEntry() {
     return liveEntries < entries;
+  }
+
+  boolean hasDeadObject() {
+    return pack.kind() == PackLayout.OBJECTS && hasDeadEntry();
   }
 
   /** Whether it holds bases that are needed until dependent packs are recompressed. */

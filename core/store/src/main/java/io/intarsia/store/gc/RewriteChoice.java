@@ -23,19 +23,20 @@ final class RewriteChoice {
 
   private final Collection<PackUse> candidates;
   private final Set<PackId> chosen = new HashSet<>();
+  private final Set<PackId> merged = new HashSet<>();
 
   private RewriteChoice(Collection<PackUse> candidates) {
     this.candidates = candidates;
   }
 
   /**
-   * Returns the packs to rewrite.
+   * Makes the choice.
    *
    * @param forced candidates that are rewritten for another reason
    * @param allLiveBytes live stored bytes in the whole store
    * @param keptBytes stored bytes that are reclaimable by other means but are kept
    */
-  static Set<PackId> of(
+  static RewriteChoice of(
       Collection<PackUse> candidates,
       Set<PackId> forced,
       double allLiveBytes,
@@ -49,7 +50,16 @@ final class RewriteChoice {
     for (byte kind : new byte[] {PackLayout.CHUNKS, PackLayout.OBJECTS, PackLayout.DEPENDENT}) {
       choice.addSmall(kind, packSize / SMALL_DIVISOR);
     }
-    return choice.chosen;
+    return choice;
+  }
+
+  Set<PackId> packs() {
+    return chosen;
+  }
+
+  /** The chosen packs that are to be merged because they are small. */
+  Set<PackId> merged() {
+    return merged;
   }
 
   private void addMostlyDead(double liveFraction) {
@@ -64,7 +74,7 @@ final class RewriteChoice {
     List<PackUse> rest = new ArrayList<>();
     double dead = 0;
     for (PackUse use : candidates) {
-      if (!chosen.contains(use.pack().id())) {
+      if (use.hasDeadEntry() && !chosen.contains(use.pack().id())) {
         rest.add(use);
         dead += use.deadStoredBytes();
       }
@@ -88,6 +98,7 @@ final class RewriteChoice {
     }
     if (small.size() > MAX_SMALL) {
       chosen.addAll(small);
+      merged.addAll(small);
     }
   }
 }

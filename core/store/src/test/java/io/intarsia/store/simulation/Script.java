@@ -16,6 +16,7 @@ import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.gc.Gc;
+import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.verify.Verify;
@@ -120,10 +121,11 @@ final class Script implements World.Task {
 
   private void collect(Store store) throws IOException {
     RootsSource roots = () -> VersionRecord.roots(store.records());
+    RewriteLimit limit = random.nextBoolean() ? RewriteLimit.NEW_DATA : RewriteLimit.NONE;
     if (random.nextInt(6) == 0) {
-      Gc.plan(store, roots);
+      Gc.plan(store, roots, limit);
     } else {
-      Gc.run(store, roots);
+      Gc.run(store, roots, limit, Duration.ZERO, (_, _) -> {});
     }
   }
 

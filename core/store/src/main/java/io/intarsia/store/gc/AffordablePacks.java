@@ -1,0 +1,105 @@
+package io.intarsia.store.gc;
+
+import io.intarsia.store.PackId;
+import io.intarsia.store.pack.PackLayout;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Cuts a {@link RewriteChoice} down to what a budget covers, best packs first. */
+final class AffordablePacks {
+  /** A fuller pack costs more than nine bytes of upload for each byte that it frees. */
+  private static final double MAX_LIVE_FRACTION = 0.9;
+
+  /** The share of the new data that may go to merging small packs while garbage is waiting. */
+  private static final double MERGING_SHARE = 0.25;
+
+  private final RewriteBudget budget;
+  private final Set<PackId> chosen = new HashSet<>();
+
+  private AffordablePacks(RewriteBudget budget) {
+    this.budget = budget;
+  }
+
+  /**
+   * Returns the packs to rewrite, and charges the budget.
+   *
+   * @param unpaid the candidates that the budget has not been charged for
+   */
+  static Set<PackId> of(Collection<PackUse> unpaid, RewriteChoice choice, RewriteBudget budget) {
+    List<PackUse> wanted = new ArrayList<>();
+    double metadataBytes = 0;
+    for (PackUse use : unpaid) {
+      if (use.hasDeadObject()) {
+        metadataBytes += use.liveStoredBytes();
+      } else if (choice.packs().contains(use.pack().id())) {
+        wanted.add(use);
+      }
+    }
+    double wantedBytes = wanted.stream().mapToDouble(PackUse::liveStoredBytes).sum();
+    if (choice.packs().isEmpty() || budget.trySpend(metadataBytes + wantedBytes)) {
+      return choice.packs();
+    }
+    // Any change retires these packs. If they could use up the budget, garbage would grow forever.
+    budget.spend(Math.min(metadataBytes, (double) budget.newBytes()));
+    return new AffordablePacks(budget).choose(wanted, choice.merged());
+  }
+
+  private Set<PackId> choose(List<PackUse> wanted, Set<PackId> merged) {
+    List<PackUse> small =
+        wanted.stream()
+            .filter(use -> merged.contains(use.pack().id()))
+            .sorted(Comparator.comparingDouble(PackUse::liveStoredBytes))
+            .toList();
+    addSmall(small, (double) budget.newBytes() * MERGING_SHARE);
+    if (addEmptiest(wanted)) {
+      addSmall(small, Double.POSITIVE_INFINITY);
+    }
+    wanted.stream().filter(this::isLeft).forEach(use -> budget.defer(use.deadStoredBytes()));
+    return chosen;
+  }
+
+  /** Returns false if it stopped to save up for a pack, which worse ones must not overtake. */
+  private boolean addEmptiest(List<PackUse> wanted) {
+    wanted.sort(Comparator.comparingDouble(PackUse::liveFraction));
+    for (PackUse use : wanted) {
+      if (isLeft(use) && use.liveFraction() <= MAX_LIVE_FRACTION) {
+        if (!budget.trySpend(use.liveStoredBytes())) {
+          return false;
+        }
+        chosen.add(use.pack().id());
+      }
+    }
+    return true;
+  }
+
+  private void addSmall(List<PackUse> smallestFirst, double maxBytes) {
+    double leftBytes = maxBytes;
+    for (byte kind : new byte[] {PackLayout.OBJECTS, PackLayout.DEPENDENT, PackLayout.CHUNKS}) {
+      List<PackId> packs = new ArrayList<>();
+      double bytes = 0;
+      for (PackUse use : smallestFirst) {
+        double total = bytes + use.liveStoredBytes();
+        if (use.pack().kind() == kind
+            && isLeft(use)
+            && total <= leftBytes
+            && budget.covers(total)) {
+          packs.add(use.pack().id());
+          bytes = total;
+        }
+      }
+      if (packs.size() > 1) {
+        chosen.addAll(packs);
+        budget.spend(bytes);
+        leftBytes -= bytes;
+      }
+    }
+  }
+
+  private boolean isLeft(PackUse use) {
+    return !chosen.contains(use.pack().id());
+  }
+}

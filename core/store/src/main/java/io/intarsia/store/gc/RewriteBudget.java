@@ -1,0 +1,113 @@
+package io.intarsia.store.gc;
+
+import io.intarsia.store.PackId;
+import io.intarsia.store.Store;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.index.IndexSegment;
+import io.intarsia.store.index.IndexView;
+import io.intarsia.store.index.SegmentPack;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The stored bytes that one collection may rewrite, and the garbage that it leaves for lack of
+ * them. See docs/internals/decisions/0009-gc.md.
+ */
+final class RewriteBudget {
+  /** The bytes that each byte of new data pays for. */
+  private static final int RATE = 2;
+
+  private final BlobStore blobs;
+  private final boolean isLimited;
+
+  /** An unlimited run updates an existing file, so that the next run can tell what is new. */
+  private final boolean isSaved;
+
+  private final Map<PackId, Long> packLengths = new HashMap<>();
+  private final long newBytes;
+  private double creditBytes;
+  private double deferredBytes;
+
+  /** Packs that are published after {@code view} count as new in the next run. */
+  RewriteBudget(Store store, IndexView view, RewriteLimit limit) throws IOException {
+    this.blobs = store.parts().blobs();
+    this.isLimited = limit == RewriteLimit.NEW_DATA && store.settings().gc().slack() > 0;
+    BudgetFile last = BudgetFile.read(blobs);
+    this.isSaved = isLimited || last != null;
+    long onePack = store.settings().options().packSize();
+    if (isSaved) {
+      for (IndexSegment segment : view.segments()) {
+        for (SegmentPack pack : segment.packs()) {
+          if (!view.isCondemned(pack.id())) {
+            packLengths.put(pack.id(), pack.length());
+            onePack = Math.max(onePack, pack.length());
+          }
+        }
+      }
+    }
+    this.newBytes = last == null ? 0 : Math.max(0, packBytes() - last.packBytes());
+    long earned = RATE * newBytes;
+    long saved = last == null ? onePack : last.creditBytes();
+    // Savings let small nights add up to any pack, but never to a large upload.
+    this.creditBytes = (double) Math.min(saved + earned, Math.max(earned, newBytes + onePack));
+  }
+
+  private long packBytes() {
+    return packLengths.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** The growth of the packs since the last run; 0 if that is unknown. */
+  long newBytes() {
+    return newBytes;
+  }
+
+  boolean covers(double bytes) {
+    return !isLimited || bytes <= Math.max(0, creditBytes);
+  }
+
+  /** Spends the bytes if the budget covers them, and returns whether it did. */
+  boolean trySpend(double bytes) {
+    boolean isCovered = covers(bytes);
+    if (isCovered) {
+      spend(bytes);
+    }
+    return isCovered;
+  }
+
+  void spend(double bytes) {
+    if (isLimited) {
+      creditBytes -= bytes;
+    }
+  }
+
+  /** Notes garbage that an unlimited run would free. */
+  void defer(double bytes) {
+    deferredBytes += bytes;
+  }
+
+  long deferredBytes() {
+    return (long) deferredBytes;
+  }
+
+  /**
+   * Pays in advance, so that a killed run neither keeps its credit nor leaves copies as new data.
+   */
+  void prepay(long expectedBytes) throws IOException {
+    save(packBytes() + expectedBytes);
+  }
+
+  /** Saves the outcome of the run, and charges what it wrote beyond its estimate. */
+  void settle(Set<PackId> condemned, long expectedBytes, long writtenBytes) throws IOException {
+    packLengths.keySet().removeAll(condemned);
+    spend((double) Math.max(0, writtenBytes - expectedBytes));
+    save(packBytes() + writtenBytes);
+  }
+
+  private void save(long packBytes) throws IOException {
+    if (isSaved) {
+      new BudgetFile(packBytes, (long) creditBytes).write(blobs);
+    }
+  }
+}
