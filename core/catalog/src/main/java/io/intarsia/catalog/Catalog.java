@@ -49,6 +49,9 @@ public interface Catalog extends AutoCloseable {
   /** The author of an applied record; null if it has none. */
   @Nullable RecordAuthor author(long recordNumber) throws CatalogException;
 
+  /** A record number before which all records are older than this time. */
+  long firstRecordSince(Instant time) throws CatalogException;
+
   /** The payload of an applied record; null if it was not kept. */
   byte @Nullable [] record(long recordNumber) throws CatalogException;
 
@@ -189,6 +192,9 @@ public interface Catalog extends AutoCloseable {
 
   /** Checks all stored data; throws {@link CatalogDamagedException} on damage. */
   void checkIntegrity() throws CatalogException;
+
+  /** The part of {@link #checkIntegrity} that equality with an intact catalog does not imply. */
+  void checkStructure() throws CatalogException;
 
   @Override
   void close() throws CatalogException;

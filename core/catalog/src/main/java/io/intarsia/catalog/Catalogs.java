@@ -7,6 +7,31 @@ import java.io.IOException;
  * the library can work around a damaged, full, read-only or outdated catalog.
  */
 public interface Catalogs {
+  /** Follows a catalog's name in that of the copy which verification compares it with. */
+  String REFERENCE_SUFFIX = "-reference";
+
+  /** A temporary catalog that can be kept for later, and compared with the store's. */
+  interface Reference extends AutoCloseable {
+    /** Empty at first. */
+    Catalog catalog();
+
+    /** Writes a copy under a name that is relative to the store, and unused or empty. */
+    void save(String name) throws IOException;
+
+    /** Replaces the content with such a copy; throws if that is damaged. */
+    void load(String name) throws IOException;
+
+    /** Whether the store's catalog has the same {@link Catalog#rows}, with the same checksums. */
+    boolean matches() throws CatalogException;
+
+    @Override
+    default void close() throws CatalogException {
+      catalog().close();
+    }
+  }
+
+  Reference reference(CatalogKey key) throws CatalogException;
+
   enum Mode {
     /** The catalog must exist. Works where nothing can be written, too. */
     READ_ONLY,

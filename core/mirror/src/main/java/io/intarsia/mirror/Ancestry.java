@@ -161,7 +161,7 @@ final class Ancestry {
   /** The records among some files, the newest first. */
   private static List<Long> numbers(Collection<String> files) {
     return files.stream()
-        .filter(file -> Layout.isRecord(file) || Layout.isRecordCopy(file))
+        .filter(Layout::isRecordOrCopy)
         .map(RecordFile::numberOfEither)
         .distinct()
         .sorted(Comparator.reverseOrder())
@@ -171,6 +171,7 @@ final class Ancestry {
   /** Returns false if the mirror's record is unreadable, and throws if it has another change. */
   private boolean agrees(long number) throws IOException {
     String record = RecordFile.key(number);
+    snapshot.directoryWith(List.of(record, RecordFile.copyKey(number)));
     byte[] expected = ownLog.read(number);
     try {
       if (Arrays.equals(expected, theirLog.read(number))) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,31 @@ record Comparison(List<String> same, List<String> different, List<String> absent
       }
     }
     return new Comparison(same, different, Layout.select(files, file -> !theirs.containsKey(file)));
+  }
+
+  /** Compares metadata, and keeps rclone from listing all records for the sake of a few. */
+  static Comparison of(
+      Remote remote,
+      Snapshot snapshot,
+      List<String> files,
+      @Nullable String listedHash,
+      Progress progress)
+      throws IOException {
+    Path directory = snapshot.directoryWith(files);
+    List<String> records = Layout.select(files, Layout::isRecordOrCopy);
+    if (!snapshot.areFewRecords(records.size())) {
+      return of(remote, directory, files, listedHash, progress);
+    }
+    List<String> others = Layout.select(files, file -> !Layout.isRecordOrCopy(file));
+    List<Comparison> parts =
+        new ArrayList<>(List.of(of(remote, directory, others, listedHash, progress)));
+    for (var some : records.stream().gather(Gatherers.windowFixed(Remote.MAX_LOOKUPS)).toList()) {
+      parts.add(of(remote, directory, some, listedHash, progress));
+    }
+    return new Comparison(
+        parts.stream().flatMap(each -> each.same.stream()).toList(),
+        parts.stream().flatMap(each -> each.different.stream()).toList(),
+        parts.stream().flatMap(each -> each.absent.stream()).toList());
   }
 
   private static String checksum(Path file, MessageDigest digest) throws IOException {

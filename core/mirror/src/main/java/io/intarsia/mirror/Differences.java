@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ final class Differences {
 
   private static final long MAX_DOWNLOAD_BYTES = 64 << 20;
 
+  /** Of a long history, so many of the newest files are compared, and as many random others. */
+  private static final int RECORD_FILES = 200;
+
   private Differences() {}
 
   /** The files that change only by re-encryption, and keep their names when they do. */
@@ -31,16 +35,38 @@ final class Differences {
     Map<String, Long> sizes = mirror.snapshot().metadata();
     Set<String> different = new HashSet<>();
     Set<String> open = new HashSet<>();
+    List<String> records = new ArrayList<>();
     for (String file : Layout.select(sizes.keySet(), mirror::has)) {
       if (isResealed(file) || Layout.isSegment(file)) {
         if (!mirror.hasSize(file, sizes.getOrDefault(file, 0L))
             || (mirror.isSampled(file) && !mirror.hasSame(file))) {
           different.add(file);
         } else if (!mirror.isSampled(file)) {
-          open.add(file);
+          (Layout.isRecordOrCopy(file) ? records : open).add(file);
         }
       }
     }
+    if (mirror.snapshot().hasLongHistory() && records.size() > 2 * RECORD_FILES) {
+      Collections.shuffle(records.subList(0, records.size() - RECORD_FILES));
+      List<String> chosen = records.subList(records.size() - 2 * RECORD_FILES, records.size());
+      open.addAll(chosen);
+      chosen.clear();
+      different.addAll(among(mirror, open));
+      if (different.stream().anyMatch(Layout::isRecordOrCopy)) {
+        different.addAll(among(mirror, records)); // the same fault may have hit others
+      }
+    } else {
+      open.addAll(records);
+      different.addAll(among(mirror, open));
+    }
+    return different;
+  }
+
+  private static Set<String> among(MirrorState mirror, Collection<String> files)
+      throws IOException {
+    Map<String, Long> sizes = mirror.snapshot().metadata();
+    Set<String> different = new HashSet<>();
+    Set<String> open = new HashSet<>(files);
     Remote remote = mirror.remote();
     String listedHash = remote.backend().listedHash();
     if (listedHash != null) {
@@ -56,8 +82,7 @@ final class Differences {
 
   private static Comparison compare(
       MirrorState mirror, List<String> files, @Nullable String listedHash) throws IOException {
-    return Comparison.of(
-        mirror.remote(), mirror.snapshot().directory(), files, listedHash, Progress.none());
+    return Comparison.of(mirror.remote(), mirror.snapshot(), files, listedHash, Progress.none());
   }
 
   private static List<String> some(Set<String> files, Map<String, Long> sizes) {

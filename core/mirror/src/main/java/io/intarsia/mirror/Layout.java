@@ -45,6 +45,10 @@ final class Layout {
     return StoreFile.RECORD_COPY.matches(file);
   }
 
+  static boolean isRecordOrCopy(String file) {
+    return isRecord(file) || isRecordCopy(file);
+  }
+
   /** The settings or their copy. */
   static boolean isSettings(String file) {
     return StoreFile.SETTINGS.matches(file);

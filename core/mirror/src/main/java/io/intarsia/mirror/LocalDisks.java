@@ -76,7 +76,8 @@ public final class LocalDisks {
   void requireNoLinks() throws IOException {
     for (Path directory : directories) {
       for (String folder : StoreFile.mirroredFolders()) {
-        requireNoLinks(directory.resolve(folder), 1);
+        // The records are many, and have no folders among them.
+        requireNoLinks(directory.resolve(folder), folder.equals(StoreFile.RECORD.folder()) ? 0 : 1);
       }
     }
   }

@@ -76,7 +76,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     Path scratch = workspace.directory().resolve("tmp/probe-" + UUID.randomUUID());
     try {
       Snapshot snapshot = Snapshot.take(workspace.store(), scratch.resolve("own"));
-      MirrorState state = examine(snapshot, scratch.resolve("theirs"));
+      MirrorState state = examine(snapshot, scratch.resolve("theirs"), /* isBrief= */ false);
       new Ancestry(workspace.store(), state).require();
       checkDisk(state.isMirror());
       switch (remote.disks().spaceLeft()) {
@@ -125,7 +125,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
   private Updated update(Snapshot snapshot, List<String> sampledPacks, StatusKeeper status)
       throws IOException {
     // A store that is refused must neither write to the destination nor disturb its writer.
-    MirrorState first = examine(snapshot, scratch().resolve("theirs"));
+    MirrorState first = examine(snapshot, scratch().resolve("theirs"), /* isBrief= */ true);
     new Ancestry(workspace.store(), first).require();
     checkDisk(first.isMirror());
     if (first.isMirror()) {
@@ -149,7 +149,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       Claim claim,
       List<Deletion> begun)
       throws IOException {
-    MirrorState before = examine(snapshot, scratch().resolve("theirs"));
+    MirrorState before = examine(snapshot, scratch().resolve("theirs"), /* isBrief= */ false);
     Ancestry ancestry = new Ancestry(workspace.store(), before);
     ancestry.require();
     for (Deletion deletion : begun) {
@@ -163,10 +163,10 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     return new Updated(update, result);
   }
 
-  private MirrorState examine(Snapshot snapshot, Path samples) throws IOException {
+  private MirrorState examine(Snapshot snapshot, Path samples, boolean isBrief) throws IOException {
     FileTrees.delete(samples);
     DirectoryOwner.createDirectories(samples);
-    MirrorState state = new MirrorState(remote, snapshot, samples);
+    MirrorState state = new MirrorState(remote, snapshot, samples, isBrief);
     remote.disks().requireUnchangedNames();
     remote.disks().requireNoLinks();
     return state;

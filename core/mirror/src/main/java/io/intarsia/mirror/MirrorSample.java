@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -28,6 +28,9 @@ record MirrorSample(double start, double percent) {
    * its files forever.
    */
   private static final double DRIFT = 1.03;
+
+  /** With more records and copies, their range narrows, because each of them costs a request. */
+  private static final double MAX_RECORD_FILES = 10_000;
 
   /**
    * @param different the files that differ from the store's, or are unreadable
@@ -59,10 +62,21 @@ record MirrorSample(double start, double percent) {
     return ((hash >>> 32) / 0x1p32 - start + 1) % 1;
   }
 
-  /** The files in the range. It may be empty, so the nearest file is always included. */
+  /** The files in the range, or the nearest file if it is empty. */
   List<String> select(Collection<String> files) {
-    String nearest = files.stream().min(Comparator.comparingDouble(this::distance)).orElse("");
-    return Layout.select(files, file -> takes(file) || file.equals(nearest));
+    long records = files.stream().filter(Layout::isRecordOrCopy).count();
+    double recordWidth = percent >= 100 ? 1 : width() * Math.min(1, MAX_RECORD_FILES / records);
+    List<String> selected = new ArrayList<>();
+    for (String file : files) {
+      if (distance(file) < (Layout.isRecordOrCopy(file) ? recordWidth : width())) {
+        selected.add(file);
+      }
+    }
+    if (selected.isEmpty()) {
+      files.stream().min(Comparator.comparingDouble(this::distance)).ifPresent(selected::add);
+    }
+    selected.sort(null);
+    return selected;
   }
 
   /**
@@ -73,7 +87,7 @@ record MirrorSample(double start, double percent) {
   Findings compare(
       Remote remote, Snapshot snapshot, Set<String> held, Path store, Progress progress)
       throws IOException {
-    Map<String, Long> sizes = new TreeMap<>(snapshot.metadata());
+    Map<String, Long> sizes = new HashMap<>(snapshot.metadata());
     snapshot
         .packs()
         .forEach((pack, bytes) -> {
@@ -83,8 +97,8 @@ record MirrorSample(double start, double percent) {
         });
     sizes.keySet().retainAll(held);
     sizes.entrySet().removeIf(file -> file.getValue() == 0 || Layout.isMutable(file.getKey()));
-    Set<String> archived = remote.archived(MirrorState.DEPTH);
-    if (sizes.keySet().stream().anyMatch(file -> takes(file) && archived.contains(file))) {
+    Set<String> archived = remote.archived(MirrorState.DEPTH, Remote.WITHOUT_RECORDS);
+    if (sizes.keySet().stream().anyMatch(file -> archived.contains(file) && takes(file))) {
       progress.note("files in an archive storage class cannot be read, and were not verified");
     }
     sizes.keySet().removeAll(archived);
@@ -97,8 +111,11 @@ record MirrorSample(double start, double percent) {
         List<String> files =
             Layout.select(
                 sizes.keySet(), file -> snapshot.metadata().containsKey(file) == isMetadata);
-        found.addAll(
-            compareAll(remote, isMetadata ? snapshot.directory() : store, files, progress));
+        Comparison first =
+            isMetadata
+                ? Comparison.of(remote, snapshot, files, null, progress)
+                : Comparison.of(remote, store, files, null, progress);
+        found.addAll(complete(remote, isMetadata ? snapshot.directory() : store, first, progress));
       }
     } finally {
       progress.end();
@@ -115,9 +132,9 @@ record MirrorSample(double start, double percent) {
   }
 
   /** rclone silently skips files that it does not find, so each must be accounted for. */
-  private static List<Comparison> compareAll(
-      Remote remote, Path directory, List<String> files, Progress progress) throws IOException {
-    Comparison first = Comparison.of(remote, directory, files, null, progress);
+  private static List<Comparison> complete(
+      Remote remote, Path directory, Comparison first, Progress progress) throws IOException {
+
     List<Comparison> found = new ArrayList<>(List.of(first));
     List<String> absent = first.absent();
     // Listings may lag behind uploads, but lookups do not.

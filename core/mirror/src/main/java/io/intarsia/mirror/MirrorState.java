@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,19 +28,25 @@ final class MirrorState {
   private final Remote remote;
   private final Snapshot snapshot;
   private final Path samples;
-  private final Map<String, Long> files;
+  private final boolean isBrief;
+  private final Map<String, Long> files = new LinkedHashMap<>();
   private final Set<String> sampled = new HashSet<>();
 
   /**
    * Samples the header, the mutable files, and the first and last records.
    *
    * @param samples an empty directory
+   * @param isBrief whether to read only what {@link Ancestry} needs
    */
-  MirrorState(Remote remote, Snapshot snapshot, Path samples) throws IOException {
+  MirrorState(Remote remote, Snapshot snapshot, Path samples, boolean isBrief) throws IOException {
     this.remote = remote;
     this.snapshot = snapshot;
     this.samples = samples;
-    this.files = remote.list(DEPTH);
+    this.isBrief = isBrief;
+    if (isBrief && snapshot.hasLongHistory() && findsEndByName()) {
+      return;
+    }
+    files.putAll(remote.list(DEPTH));
     boolean mayLag = remote.disks().isEmpty();
     if (mayLag) {
       // The files that decide whether this is a mirror, and whether it is ahead.
@@ -59,10 +66,23 @@ final class MirrorState {
     }
   }
 
+  /** Avoids listing the records, provided that they end with ours where the last update said. */
+  private boolean findsEndByName() throws IOException {
+    files.putAll(remote.listWithoutRecords(DEPTH));
+    sample(Layout.select(files.keySet(), this::isAlwaysSampled));
+    long last = finishedRecord();
+    if (last < 1 || last > ownLastRecord()) {
+      return false;
+    }
+    lookUp(List.of(RecordFile.key(last), RecordFile.key(last + 1)));
+    sample(List.of(RecordFile.key(last)));
+    return hasSame(RecordFile.key(last)) && !has(RecordFile.key(last + 1));
+  }
+
   private boolean isAlwaysSampled(String file) {
     return Layout.HEADERS.contains(file)
-        || Layout.isMutable(file)
-        || file.equals(Checkpoint.HEAD)
+        || (isBrief ? Layout.KEYS.contains(file) : Layout.isMutable(file))
+        || (!isBrief && file.equals(Checkpoint.HEAD))
         || file.equals(Layout.LAST_RECORD);
   }
 
@@ -75,6 +95,9 @@ final class MirrorState {
   private void sample(List<String> some, List<String> others) throws IOException {
     List<String> all = new ArrayList<>(some);
     all.addAll(others);
+    if (all.size() > Remote.MAX_LOOKUPS) {
+      sample(others); // or rclone would list their folder too
+    }
     sample(all);
   }
 
@@ -134,8 +157,7 @@ final class MirrorState {
   }
 
   long ownLastRecord() {
-    List<String> records = snapshot.records();
-    return records.isEmpty() ? 0 : RecordFile.number(records.getLast());
+    return snapshot.lastRecord();
   }
 
   /** The last record of the last update that finished; -1 if none is known to have. */
@@ -159,7 +181,7 @@ final class MirrorState {
   /** Whether a sample equals the snapshot's file. */
   boolean hasSame(String file) throws IOException {
     Path sample = samples.resolve(file);
-    Path own = snapshot.directory().resolve(file);
+    Path own = snapshot.directoryWith(List.of(file)).resolve(file);
     return Files.exists(sample) && Files.exists(own) && Files.mismatch(sample, own) < 0;
   }
 }

@@ -128,7 +128,9 @@ final class MirrorUpdate {
 
   /** The files of the snapshot that the mirror has after {@link #run}. */
   Set<String> held() {
-    return Set.copyOf(Layout.select(needed, file -> before.has(file) || copied.containsKey(file)));
+    return needed.stream()
+        .filter(file -> before.has(file) || copied.containsKey(file))
+        .collect(Collectors.toSet());
   }
 
   /** Whether a file is a pack whose copy in the store {@link #run} found to be damaged. */
@@ -173,8 +175,7 @@ final class MirrorUpdate {
   private void requireNoForeignRecords() throws IOException {
     List<String> records = new ArrayList<>(List.of(RecordFile.key(before.ownLastRecord() + 1)));
     snapshot.records().stream().filter(file -> !before.has(file)).limit(1).forEach(records::add);
-    Comparison found =
-        Comparison.of(before.remote(), snapshot.directory(), records, null, Progress.none());
+    Comparison found = Comparison.of(before.remote(), snapshot, records, null, Progress.none());
     if (found.same().size() + found.absent().size() < records.size()) {
       throw new Claim.LostException(before.remote());
     }
@@ -233,7 +234,8 @@ final class MirrorUpdate {
             .map(pack -> Objects.requireNonNull(StoreParity.pack(pack)))
             .collect(Collectors.toSet());
     try (Workspace own = new Workspace(workspace)) {
-      VerifyLibrary.Findings found = new VerifyLibrary(own, progress).quickWith(ids);
+      VerifyLibrary.Findings found =
+          new VerifyLibrary(own, progress).quickWith(ids, firstRecordToVerify());
       for (VerifyResult.Damage each : found.result().damaged()) {
         if (!DATA.contains(each.kind())) {
           throw needsRepair(each.file(), each.file() + ": " + each.what());
@@ -241,6 +243,13 @@ final class MirrorUpdate {
       }
       return found;
     }
+  }
+
+  /** Damage to an old record cannot reach a mirror that already has it. */
+  private long firstRecordToVerify() {
+    return missing(snapshot.metadata(), Layout::isRecordOrCopy).stream()
+        .mapToLong(RecordFile::numberOfEither)
+        .reduce(Math.max(1, snapshot.lastRecord() - Snapshot.RECENT_RECORDS), Math::min);
   }
 
   static LibraryException needsRepair(String file, String damage) {
@@ -413,7 +422,7 @@ final class MirrorUpdate {
   }
 
   private void upload(List<String> metadata, Mode mode) throws IOException {
-    writer.upload(snapshot.directory(), metadata, mode, Progress.none());
+    writer.upload(snapshot.directoryWith(metadata), metadata, mode, Progress.none());
     for (String file : metadata) {
       long bytes = snapshot.metadata().getOrDefault(file, 0L);
       copied.put(file, bytes);

@@ -24,6 +24,9 @@ public final class Remote {
   /** For more files, rclone lists their directories: it reports no progress for single lookups. */
   static final int MAX_LOOKUPS = 100;
 
+  /** With --fast-list, rclone still lists them, and only drops the entries. */
+  static final String WITHOUT_RECORDS = "--exclude=/records/**";
+
   private static final Pattern ENTRY = Pattern.compile("(-?\\d{1,18});(.+)", Pattern.DOTALL);
   private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{32,})  (.+)");
 
@@ -98,16 +101,26 @@ public final class Remote {
    * not exist is empty.
    */
   Map<String, Long> list(int depth) throws IOException {
-    Rclone.Outcome outcome = list("sp", depth);
+    return listed(list("sp", depth));
+  }
+
+  /** Omits the folder that grows with the store's age. */
+  Map<String, Long> listWithoutRecords(int depth) throws IOException {
+    return listed(list("sp", depth, WITHOUT_RECORDS));
+  }
+
+  private Map<String, Long> listed(Rclone.Outcome outcome) throws IOException {
     if (outcome.error() == null) {
       rclone = rclone.withExistingBucket();
     }
     return sizes(outcome);
   }
 
-  private Rclone.Outcome list(String format, int depth) throws IOException {
+  private Rclone.Outcome list(String format, int depth, String... filters) throws IOException {
     List<String> options =
-        List.of("--format=" + format, "--max-depth=" + depth, "--exclude=/lost+found/**");
+        new ArrayList<>(
+            List.of("--format=" + format, "--max-depth=" + depth, "--exclude=/lost+found/**"));
+    options.addAll(List.of(filters));
     return runner.run(rclone, command("lsf", options, path), Progress.none());
   }
 
@@ -133,11 +146,11 @@ public final class Remote {
   }
 
   /** The files, down to a depth, that are in an archive storage class. */
-  Set<String> archived(int depth) throws IOException {
+  Set<String> archived(int depth, String... filters) throws IOException {
     if (!backend().isBucket()) {
       return Set.of();
     }
-    return ArchivedFiles.find(checked(list("Tp", depth), "list"), rclone, path);
+    return ArchivedFiles.find(checked(list("Tp", depth, filters), "list"), rclone, path);
   }
 
   /**

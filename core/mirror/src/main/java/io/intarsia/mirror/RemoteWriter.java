@@ -186,16 +186,22 @@ final class RemoteWriter {
   void requireArrived(Map<String, Long> sizes) throws IOException {
     // A restore relies on the listing. Only that of a server or bucket may lag behind the uploads.
     boolean mayLag = disks.isEmpty();
-    Map<String, Long> listed =
-        sizes.size() > (mayLag ? Remote.MAX_LOOKUPS : 0)
-            ? remote.list(MirrorRestore.MAX_DEPTH)
-            : Map.of();
-    List<String> unlisted =
-        Layout.select(
-            sizes.keySet(), file -> !sizes.getOrDefault(file, 0L).equals(listed.get(file)));
+    boolean looksUpRecords =
+        snapshot.areFewRecords(Layout.select(sizes.keySet(), Layout::isRecordOrCopy).size());
+    Map<String, Long> listed = Map.of();
+    if (sizes.size() > (mayLag ? Remote.MAX_LOOKUPS : 0)) {
+      listed =
+          looksUpRecords
+              ? remote.listWithoutRecords(MirrorRestore.MAX_DEPTH)
+              : remote.list(MirrorRestore.MAX_DEPTH);
+    }
+    List<String> unlisted = withOtherSize(sizes, listed);
     for (int at = 0; at < unlisted.size(); at += Remote.MAX_LOOKUPS) {
       List<String> some = unlisted.subList(at, Math.min(unlisted.size(), at + Remote.MAX_LOOKUPS));
-      Map<String, Long> found = mayLag ? remote.lookUp(some) : Map.of();
+      Map<String, Long> found =
+          remote.lookUp(
+              Layout.select(
+                  some, file -> mayLag || (looksUpRecords && Layout.isRecordOrCopy(file))));
       for (String file : some) {
         if (!sizes.getOrDefault(file, 0L).equals(found.get(file))) {
           throw new LibraryException(
@@ -204,6 +210,11 @@ final class RemoteWriter {
         }
       }
     }
+  }
+
+  private static List<String> withOtherSize(Map<String, Long> sizes, Map<String, Long> found) {
+    return Layout.select(
+        sizes.keySet(), file -> !sizes.getOrDefault(file, 0L).equals(found.get(file)));
   }
 
   void delete(List<String> files) throws IOException {

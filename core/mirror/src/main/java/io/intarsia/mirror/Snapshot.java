@@ -10,6 +10,7 @@ import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
+import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,14 +32,23 @@ import java.util.stream.Collectors;
 /**
  * A store's files at one moment. The metadata is held as hard links, because other commands replace
  * and delete it. The packs stay where they are: the store's session keeps gc from deleting them.
+ * Old records are too many, and are never deleted, so {@link #directoryWith} links them on demand.
  *
+ * @param store the store's directory
  * @param directory has the metadata under its usual names
- * @param metadata the size of each file in that directory
+ * @param metadata the size of each file other than packs and parity
  * @param packs the size of each pack that the index needs and the store has
  * @param hasAllPacks false if one is lost, or was being re-encrypted
  */
 record Snapshot(
-    Path directory, Map<String, Long> metadata, Map<String, Long> packs, boolean hasAllPacks) {
+    Path store,
+    Path directory,
+    Map<String, Long> metadata,
+    Map<String, Long> packs,
+    boolean hasAllPacks,
+    long lastRecord) {
+  /** How many of the last records each update reads. A store with more has a long history. */
+  static final int RECENT_RECORDS = 500;
 
   /** Holds up commits only while it creates the links. */
   static Snapshot take(Store store, Path directory) throws IOException {
@@ -55,9 +66,12 @@ record Snapshot(
           files.addAll(Layout.select(raw.list(folder), Layout::isMirrored));
         }
       }
-      Map<String, Long> metadata = new TreeMap<>();
+      long last = files.stream().mapToLong(RecordFile::number).max().orElse(0);
+      Map<String, Long> metadata = new LinkedHashMap<>();
       for (String file : files) {
-        if (raw.exists(file)) {
+        if (isOldRecord(file, last)) {
+          metadata.put(file, raw.size(file));
+        } else if (raw.exists(file)) {
           metadata.put(file, link(store.directory().resolve(file), directory.resolve(file)));
         }
       }
@@ -65,7 +79,49 @@ record Snapshot(
       Set<PackId> needed = Index.covered(index);
       needed.removeIf(index::isCondemned);
       Map<String, Long> packs = packs(raw, needed);
-      return new Snapshot(directory, metadata, packs, packs.size() == needed.size());
+      return new Snapshot(
+          store.directory(), directory, metadata, packs, packs.size() == needed.size(), last);
+    }
+  }
+
+  /** The first record does not count, because it shows whether re-encryption has begun. */
+  private static boolean isOldRecord(String file, long last) {
+    long number = RecordFile.numberOfEither(file);
+    return number > 1 && number <= last - RECENT_RECORDS;
+  }
+
+  boolean hasLongHistory() {
+    return lastRecord > RECENT_RECORDS;
+  }
+
+  /** Whether looking up so many records or copies in a mirror costs less than listing all. */
+  boolean areFewRecords(int files) {
+    return hasLongHistory() && files < lastRecord / 5;
+  }
+
+  /** Returns the directory, once it has all those of these files that are in the snapshot. */
+  Path directoryWith(Collection<String> files) throws IOException {
+    boolean hasAdded = false;
+    for (String file : files) {
+      if (isOldRecord(file, lastRecord)
+          && metadata.containsKey(file)
+          && !Files.exists(directory.resolve(file))) {
+        link(store.resolve(file), directory.resolve(file));
+        hasAdded = true;
+      }
+    }
+    if (hasAdded) {
+      requireSameKeys();
+    }
+    return directory;
+  }
+
+  /** A record must not reach the mirror without the key that it was re-encrypted with. */
+  private void requireSameKeys() throws IOException {
+    for (String keys : Layout.select(Layout.KEYS, metadata::containsKey)) {
+      if (Files.mismatch(store.resolve(keys), directory.resolve(keys)) >= 0) {
+        throw new MirrorUpdate.PackReplacedException();
+      }
     }
   }
 

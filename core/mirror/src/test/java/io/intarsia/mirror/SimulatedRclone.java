@@ -65,7 +65,7 @@ record SimulatedRclone(
             runOn(name, Remote.join(from, name), Remote.join(to, name), words, output);
           }
         } else {
-          list(Remote.join(from, ""), "", Integer.parseInt(depth), output);
+          list(Remote.join(from, ""), "", Integer.parseInt(depth), words, output);
         }
       }
     }
@@ -136,7 +136,11 @@ record SimulatedRclone(
     files.remove(file);
   }
 
-  private void list(String root, String folder, int depth, List<String> output) {
+  private void list(
+      String root, String folder, int depth, List<String> words, List<String> output) {
+    if (words.contains("--exclude=/" + folder + "**")) {
+      return;
+    }
     String directory = root + folder;
     send("list", directory);
     Map<String, Integer> entries = new TreeMap<>();
@@ -148,7 +152,7 @@ record SimulatedRclone(
     entries.forEach((name, size) -> {
       output.add((name.endsWith("/") ? -1 : size) + ";" + name);
       if (name.endsWith("/") && depth > 1) {
-        list(root, name, depth - 1, output);
+        list(root, name, depth - 1, words, output);
       }
     });
   }

@@ -22,13 +22,13 @@ public enum StoreFile {
   PACK(Role.IMMUTABLE, PackLayout.PREFIX, "[0-9a-f]{2}/[0-9a-f.]+\\.pack"),
   PARITY(Role.IMMUTABLE, "heal/", "[0-9a-f]{2}/[0-9a-f.]+\\.heal"),
   SEGMENT(Role.IMMUTABLE, IndexLayout.PREFIX, "NAME\\.idx"),
-  RECORD(Role.IMMUTABLE, RecordFile.PREFIX, "(?!0{16})\\d{16}\\.rec"),
-  RECORD_COPY(Role.IMMUTABLE, RecordFile.PREFIX, "(?!0{16})\\d{16}-copy"),
+  RECORD(Role.IMMUTABLE, RecordFile.PREFIX, ""),
+  RECORD_COPY(Role.IMMUTABLE, RecordFile.PREFIX, ""),
   MANIFEST_COPY(Role.IMMUTABLE, "service/", "manifests/[a-zA-Z0-9-]+\\.json"),
   /** The service files other than copies of manifests. */
   SERVICE(Role.MUTABLE, "service/", "(?!manifests/)([a-zA-Z0-9-]+/)?[a-zA-Z0-9-]+\\.json"),
 
-  CATALOG(Role.DERIVED, "catalog(-\\d+)?\\.db(-wal|-shm)?"),
+  CATALOG(Role.DERIVED, "catalog(-\\d+)?\\.db(-wal|-shm|-reference)?"),
   /** The progress and findings of verification. */
   FINDINGS(Role.DERIVED, "damage|verified|suspects(/NAME)+"),
   SEARCH(Role.DERIVED, "search(/NAME)+"),
@@ -66,7 +66,7 @@ public enum StoreFile {
   private final List<String> names;
 
   StoreFile(Role role, List<String> names) {
-    this(role, "", String.join("|", names).replace(".", "\\."), names);
+    this(role, "", "", names);
   }
 
   StoreFile(Role role, String paths) {
@@ -119,7 +119,15 @@ public enum StoreFile {
   }
 
   public boolean matches(String path) {
-    return paths.matcher(path).matches();
+    if (!path.startsWith(folder)) {
+      return false;
+    }
+    // Most files of an old store are records, and the patterns are too slow for so many.
+    return switch (this) {
+      case RECORD -> RecordFile.number(path) > 0;
+      case RECORD_COPY -> RecordFile.numberOfCopy(path) > 0;
+      default -> names.isEmpty() ? paths.matcher(path).matches() : names.contains(path);
+    };
   }
 
   /** Whether a mirror must have the files of this kind. */

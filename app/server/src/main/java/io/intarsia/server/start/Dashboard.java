@@ -49,7 +49,7 @@ public record Dashboard(
         use == null || visit.user().isLimited() ? null : Usage.of(visit.library().stats(), use),
         NIGHTS.get(List.of(visit.library().directory(), key), () -> nights(visit, checkup.vms())),
         running.limit(ROWS).map(JobView::of).toList(),
-        Activity.of(visit.library()).stream().limit(ROWS).toList());
+        Activity.latest(visit.library(), ROWS));
   }
 
   /** For each of the last nights, newest first, how many VMs were backed up. */

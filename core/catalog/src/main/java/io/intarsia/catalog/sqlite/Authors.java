@@ -3,6 +3,7 @@ package io.intarsia.catalog.sqlite;
 import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.RecordAuthor;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The table {@code author}, which is created with the first record that has an author. */
@@ -18,6 +19,18 @@ final class Authors {
     try (Rows rows = database.query(SELECT + "WHERE record_number = ?", recordNumber)) {
       return rows.next() ? read(rows) : null;
     }
+  }
+
+  /** Returns 1 if any record has no author, and thus no time. */
+  static long firstSince(Database database, Instant time, long lastRecord) throws CatalogException {
+    if (!Schema.hasDetails(database)
+        || database.number("SELECT COUNT(*) FROM author") < lastRecord) {
+      return 1;
+    }
+    return database.number(
+        "SELECT COALESCE(MIN(+record_number), ?) FROM author WHERE made_millis / 1000 >= ?",
+        lastRecord + 1,
+        time.getEpochSecond());
   }
 
   static void insert(Database database, long recordNumber, RecordAuthor author)

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 
 /** One connection, with errors of the catalog's own types. */
@@ -143,6 +144,18 @@ final class Database implements AutoCloseable {
   void execute(String statements) throws CatalogException {
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate(statements);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Replaces all content with that of a file. */
+  void restore(Path file) throws CatalogException {
+    try {
+      var database = connection.unwrap(SQLiteConnection.class).getDatabase();
+      if (database.restore("main", file.toAbsolutePath().toString(), null) != 0) {
+        throw new CatalogException("cannot read " + file, null);
+      }
     } catch (SQLException e) {
       throw failure(e);
     }

@@ -6,7 +6,8 @@ import io.intarsia.catalog.CatalogException;
 final class Integrity {
   private Integrity() {}
 
-  static void check(Database database) throws CatalogException {
+  /** Checks all that a comparison with an intact catalog does not cover. */
+  static void checkStructure(Database database) throws CatalogException {
     try (Rows rows = database.query("PRAGMA integrity_check(1)")) {
       if (!rows.next()) {
         throw database.damaged("the integrity check could not be run");
@@ -16,6 +17,11 @@ final class Integrity {
         throw database.damaged(found);
       }
     }
+    Digests.verify(database);
+  }
+
+  static void check(Database database) throws CatalogException {
+    checkStructure(database);
     try (Rows rows = database.query("PRAGMA foreign_key_check")) {
       if (rows.next()) {
         throw database.damaged("foreign key violation in table " + rows.text(1));
@@ -30,7 +36,6 @@ final class Integrity {
         // Reading a row verifies it.
       }
     }
-    Digests.verify(database);
     VersionSummaries.verify(database);
   }
 

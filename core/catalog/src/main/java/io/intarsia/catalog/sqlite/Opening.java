@@ -160,6 +160,8 @@ final class Opening {
     properties.setProperty("busy_timeout", Long.toString(BUSY_TIMEOUT_MILLIS));
     properties.setProperty("foreign_keys", "true");
     properties.setProperty("synchronous", "NORMAL");
+    // Otherwise each insert runs a second query and leaves it open, which prevents VACUUM.
+    properties.setProperty("jdbc.get_generated_keys", "false");
     return connect(url, name, properties);
   }
 

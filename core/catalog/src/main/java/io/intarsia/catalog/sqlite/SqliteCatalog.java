@@ -49,7 +49,7 @@ final class SqliteCatalog implements Catalog {
         : new SqliteCatalog(opening.forReading());
   }
 
-  private static SqliteCatalog writable(Database database) {
+  static SqliteCatalog writable(Database database) {
     VersionSummaries.create(database);
     return new SqliteCatalog(database);
   }
@@ -147,6 +147,11 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized @Nullable RecordAuthor author(long recordNumber) throws CatalogException {
     return Authors.find(database, recordNumber);
+  }
+
+  @Override
+  public synchronized long firstRecordSince(Instant time) throws CatalogException {
+    return database.inSnapshot(() -> Authors.firstSince(database, time, applier.lastRecord()));
   }
 
   @Override
@@ -363,6 +368,11 @@ final class SqliteCatalog implements Catalog {
   @Override
   public synchronized void checkIntegrity() throws CatalogException {
     Integrity.check(database);
+  }
+
+  @Override
+  public synchronized void checkStructure() throws CatalogException {
+    Integrity.checkStructure(database);
   }
 
   /** The last process to close a catalog leaves a single file. Idempotent. */

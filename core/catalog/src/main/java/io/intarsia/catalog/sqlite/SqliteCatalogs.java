@@ -58,6 +58,12 @@ public record SqliteCatalogs(Path directory) implements Catalogs {
   }
 
   @Override
+  public Reference reference(CatalogKey key) throws CatalogException {
+    Database database = Opening.inMemory(Schema.CURRENT, key.cipher());
+    return new ReferenceFile(SqliteCatalog.writable(database), database, file(key));
+  }
+
+  @Override
   public Catalog openExclusive(CatalogKey key) throws CatalogException {
     return SqliteCatalog.openExclusive(file(key), key.cipher());
   }
@@ -94,6 +100,7 @@ public record SqliteCatalogs(Path directory) implements Catalogs {
   public void deleteBefore(int epoch) throws IOException {
     for (int older = 1; older < epoch; older++) {
       Path file = directory.resolve(name(older));
+      Files.deleteIfExists(Path.of(file + REFERENCE_SUFFIX));
       if (Files.exists(file)) {
         // first the log, as for a catalog that is replaced
         Files.deleteIfExists(Path.of(file + "-wal"));

@@ -47,14 +47,20 @@ public final class AffectedVersions implements AutoCloseable {
 
   /** Takes the names from the catalog, or from the records when that is damaged. */
   public AffectedVersions(Workspace opened) throws IOException {
-    this.workspace = new Workspace(opened);
-    this.catalog = open(workspace);
+    this(opened, /* isCatalogIntact= */ false);
   }
 
-  private static Catalog open(Workspace workspace) throws IOException {
+  AffectedVersions(Workspace opened, boolean isCatalogIntact) throws IOException {
+    this.workspace = new Workspace(opened);
+    this.catalog = open(workspace, isCatalogIntact);
+  }
+
+  private static Catalog open(Workspace workspace, boolean isIntact) throws IOException {
     try {
       Catalog catalog = workspace.catalog();
-      catalog.checkIntegrity();
+      if (!isIntact) {
+        catalog.checkIntegrity();
+      }
       return catalog;
     } catch (CatalogException | StoreException e) {
       Catalog rebuilt = StoreCatalog.temporary(CatalogCipher.none());

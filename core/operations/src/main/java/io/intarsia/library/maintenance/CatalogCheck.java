@@ -1,7 +1,6 @@
 package io.intarsia.library.maintenance;
 
 import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.library.workspace.CatchUp;
@@ -49,7 +48,11 @@ public final class CatalogCheck {
       // damaged
       workspace.records().requireNoGap(catalog.lastRecord());
       catalog.checkIntegrity();
-      return compare(catalog, workspace.records(), workspace.catalogCipher());
+      try (var rebuilt = workspace.newReferenceCatalog()) {
+        String difference = compare(catalog, workspace.records(), rebuilt.catalog());
+        ReferenceCatalog.save(workspace, rebuilt);
+        return difference;
+      }
     } catch (CatalogFullException e) {
       return null; // the disk is too full to check it, which is not damage
     } catch (CatalogException e) {
@@ -81,20 +84,18 @@ public final class CatalogCheck {
   }
 
   /** A concurrent commit causes a temporary difference, so the comparison is repeated. */
-  static @Nullable String compare(Catalog catalog, RecordLog records, CatalogCipher cipher)
+  static @Nullable String compare(Catalog catalog, RecordLog records, Catalog rebuilt)
       throws IOException {
-    try (Catalog rebuilt = StoreCatalog.temporary(cipher)) {
-      while (true) {
-        CatchUp.whole(rebuilt, records);
-        CatchUp.whole(catalog, records);
-        long before = catalog.lastRecord();
-        String difference = difference(rebuilt, catalog);
-        if (difference == null) {
-          return null;
-        }
-        if (catalog.lastRecord() == before && !records.exists(rebuilt.lastRecord() + 1)) {
-          return difference;
-        }
+    while (true) {
+      CatchUp.whole(rebuilt, records);
+      CatchUp.whole(catalog, records);
+      long before = catalog.lastRecord();
+      String difference = difference(rebuilt, catalog);
+      if (difference == null) {
+        return null;
+      }
+      if (catalog.lastRecord() == before && !records.exists(rebuilt.lastRecord() + 1)) {
+        return difference;
       }
     }
   }

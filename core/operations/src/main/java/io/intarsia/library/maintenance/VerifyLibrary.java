@@ -17,17 +17,24 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   /** Verifies, and remembers what is damaged. */
   public VerifyResult run(VerifyRequest request) throws IOException {
     Set<PackId> suspects = KnownDamage.packs(workspace);
-    return report(check(request, suspects), suspects);
+    var checked = check(request, suspects);
+    return request.percent() < 100
+        ? report(checked, suspects)
+        : describe(checked, suspects, /* isCatalogIntact= */ false);
   }
 
   /** A result, with the packs in which it found damage. */
   public record Findings(VerifyResult result, Set<PackId> damagedPacks) {}
 
-  /** Runs a quick verification that also reads these packs in full. */
-  public Findings quickWith(Set<PackId> packs) throws IOException {
+  /**
+   * Runs a quick verification that also reads these packs in full.
+   *
+   * @param firstRecord earlier records need only exist
+   */
+  public Findings quickWith(Set<PackId> packs, long firstRecord) throws IOException {
     Set<PackId> suspects = new HashSet<>(KnownDamage.packs(workspace));
     suspects.addAll(packs);
-    var checked = check(new VerifyRequest(0, false), suspects);
+    var checked = check(VerifyOptions.quick().withSuspects(suspects).fromRecord(firstRecord));
     Set<PackId> damaged = new HashSet<>();
     for (var damage : checked.damaged()) {
       PackId pack = PackLayout.id(damage.file());
@@ -35,14 +42,23 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         damaged.add(pack);
       }
     }
-    return new Findings(report(checked, suspects), damaged);
+    boolean isCatalogIntact = ReferenceCatalog.confirms(workspace, firstRecord);
+    return new Findings(describe(checked, suspects, isCatalogIntact), damaged);
   }
 
   /** Describes and remembers the result of a check that read the {@code suspects} in full. */
   VerifyResult report(io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects)
       throws IOException {
-    DamageReport report = new DamageReport(checked, CatalogCheck.check(workspace));
-    try (AffectedVersions touched = new AffectedVersions(workspace)) {
+    return describe(checked, suspects, ReferenceCatalog.confirms(workspace, 1));
+  }
+
+  /** Unless the catalog is known to be intact, it is compared with one built from all records. */
+  private VerifyResult describe(
+      io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects, boolean isCatalogIntact)
+      throws IOException {
+    DamageReport report =
+        new DamageReport(checked, isCatalogIntact ? null : CatalogCheck.check(workspace));
+    try (AffectedVersions touched = new AffectedVersions(workspace, isCatalogIntact)) {
       report.describe(touched);
     }
     KnownDamage.save(workspace, report.marks(), suspects);
@@ -67,12 +83,12 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   public io.intarsia.store.verify.VerifyResult check(VerifyRequest request, Set<PackId> suspects)
       throws IOException {
     VerifyOptions options = VerifyOptions.sample(request.percent()).withSuspects(suspects);
+    return check(request.resume() ? options.resuming() : options);
+  }
+
+  private io.intarsia.store.verify.VerifyResult check(VerifyOptions options) throws IOException {
     try (Position position = new Position(progress, "verifying")) {
-      return Verify.run(
-          workspace.location(),
-          workspace.keys(),
-          request.resume() ? options.resuming() : options,
-          position);
+      return Verify.run(workspace.location(), workspace.keys(), options, position);
     }
   }
 }

@@ -90,10 +90,11 @@ class CatalogCheckTest {
   }
 
   private @Nullable String problem(int pendingAppends, boolean updatesCatalog) throws IOException {
-    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none())) {
+    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none());
+        Catalog rebuilt = StoreCatalog.temporary(CatalogCipher.none())) {
       log.applied = updatesCatalog ? catalog : null;
       log.pendingAppends = pendingAppends;
-      return CatalogCheck.compare(catalog, log, CatalogCipher.none());
+      return CatalogCheck.compare(catalog, log, rebuilt);
     }
   }
 
@@ -113,10 +114,11 @@ class CatalogCheckTest {
   @Test
   void reportsACatalogThatIsAheadOfAnIdleLog() throws IOException {
     log.append(payload(1));
-    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none())) {
+    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none());
+        Catalog rebuilt = StoreCatalog.temporary(CatalogCipher.none())) {
       catalog.apply(1, added(1), payload(1));
       catalog.apply(2, added(2), payload(2));
-      assertThat(CatalogCheck.compare(catalog, log, CatalogCipher.none()))
+      assertThat(CatalogCheck.compare(catalog, log, rebuilt))
           .contains("differs", "applied\t1", "applied\t2");
     }
   }
@@ -124,10 +126,10 @@ class CatalogCheckTest {
   @Test
   void reportsARecordWithADifferentPayload() throws IOException {
     log.append(payload(1));
-    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none())) {
+    try (Catalog catalog = StoreCatalog.temporary(CatalogCipher.none());
+        Catalog rebuilt = StoreCatalog.temporary(CatalogCipher.none())) {
       catalog.apply(1, added(1), payload(2));
-      assertThat(CatalogCheck.compare(catalog, log, CatalogCipher.none()))
-          .contains("differs", "record\t1\t");
+      assertThat(CatalogCheck.compare(catalog, log, rebuilt)).contains("differs", "record\t1\t");
     }
   }
 }

@@ -11,9 +11,7 @@ import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and checks the spare copies of records. Specified in docs/internals/formats/record.md. */
@@ -64,11 +62,13 @@ public record RecordCopies(BlobStore blobs) {
   /** Copies each intact record that has no copy. Holds up other commits for one copy at a time. */
   public void addMissing(Coordination coordination) throws IOException {
     List<String> keys = blobs.list(RecordFile.PREFIX);
-    Set<String> listed = new HashSet<>(keys);
+    long copied = 0;
     blobs.sync(RecordFile.PREFIX); // a copy must not outlive its record in a power failure
     for (String key : keys) {
       long number = RecordFile.number(key);
-      if (number > 0 && !listed.contains(RecordFile.copyKey(number))) {
+      if (number == 0) {
+        copied = Math.max(copied, RecordFile.numberOfCopy(key)); // it sorts before its record
+      } else if (number != copied) {
         try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
           write(number);
         }

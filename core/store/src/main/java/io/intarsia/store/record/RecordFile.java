@@ -37,7 +37,12 @@ public final class RecordFile {
 
   /** The number in the key of a record or of its copy; 0 for any other key. */
   public static long numberOfEither(String key) {
-    return Math.max(number(key), number(key, BlobStore.COPY_SUFFIX));
+    return Math.max(number(key), numberOfCopy(key));
+  }
+
+  /** The number in the key of a record's copy; 0 for any other key. */
+  public static long numberOfCopy(String key) {
+    return number(key, BlobStore.COPY_SUFFIX);
   }
 
   /** The number of a record's key; 0 if it is not the key of a record. */

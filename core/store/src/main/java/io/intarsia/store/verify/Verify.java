@@ -227,18 +227,22 @@ public final class Verify {
     BlobRecordLog records = new BlobRecordLog(blobs);
     RecordCopies copies = new RecordCopies(blobs);
     long last = 0;
+    long gapless = 0;
     for (String key : blobs.list(RecordFile.PREFIX)) {
       long number = RecordFile.numberOfEither(key);
       if (number == 0) {
         damages.add(key, "invalid file name for a record");
       }
       last = Math.max(last, number);
+      if (RecordFile.number(key) == gapless + 1) {
+        gapless++;
+      }
     }
     if (last > 1_000_000_000_000L) {
       damages.add(RecordFile.key(last), "the record number is out of range");
       return;
     }
-    for (long number = 1; number <= last; number++) {
+    for (long number = Math.min(options.firstRecord(), gapless + 1); number <= last; number++) {
       byte[] payload = null;
       try {
         payload = records.readOriginal(number);

@@ -13,8 +13,10 @@ import java.util.Set;
  *     checks
  * @param resume whether to skip packs that an interrupted full verification found intact
  * @param suspects packs that are always read in full
+ * @param firstRecord the first record to read; earlier ones need only exist
  */
-public record VerifyOptions(double percent, int threads, boolean resume, Set<PackId> suspects) {
+public record VerifyOptions(
+    double percent, int threads, boolean resume, Set<PackId> suspects, long firstRecord) {
   public static VerifyOptions full() {
     return sample(100);
   }
@@ -29,7 +31,7 @@ public record VerifyOptions(double percent, int threads, boolean resume, Set<Pac
   }
 
   public VerifyOptions(double percent, int threads) {
-    this(percent, threads, false, Set.of());
+    this(percent, threads, false, Set.of(), 1);
   }
 
   public VerifyOptions {
@@ -44,11 +46,16 @@ public record VerifyOptions(double percent, int threads, boolean resume, Set<Pac
 
   /** Returns a copy that resumes an interrupted verification. */
   public VerifyOptions resuming() {
-    return new VerifyOptions(percent, threads, true, suspects);
+    return new VerifyOptions(percent, threads, true, suspects, firstRecord);
   }
 
   /** Returns a copy that always reads these packs in full. */
   public VerifyOptions withSuspects(Set<PackId> packs) {
-    return new VerifyOptions(percent, threads, resume, packs);
+    return new VerifyOptions(percent, threads, resume, packs, firstRecord);
+  }
+
+  /** Returns a copy with another {@link #firstRecord}. */
+  public VerifyOptions fromRecord(long number) {
+    return new VerifyOptions(percent, threads, resume, suspects, number);
   }
 }

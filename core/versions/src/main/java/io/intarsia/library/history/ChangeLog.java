@@ -63,13 +63,37 @@ public final class ChangeLog {
     Image imageFilter =
         name == null ? null : VersionFinder.known(workspace.permissions(), catalog, name);
     ChangeLog log = new ChangeLog(workspace, catalog, imageFilter);
-    log.read(since == null ? Instant.MIN : since);
+    if (since == null) {
+      log.read(1, Instant.MIN);
+    } else {
+      long first = catalog.firstRecordSince(since);
+      log.read(first == 1 || log.needsEarlierRecords(first) ? 1 : first, since);
+    }
     return log.entries;
   }
 
-  private void read(Instant since) throws IOException {
+  /** Whether a record from this one on refers to a name that only earlier records have. */
+  private boolean needsEarlierRecords(long first) throws IOException {
+    for (long number = first, end = catalog.lastRecord(); number <= end; number++) {
+      VersionRecord entry = record(number);
+      boolean refersBack =
+          switch (entry == null ? null : entry.change()) {
+            case CatalogChange.ImageRenamed _ -> true;
+            case CatalogChange.LiveTakenOver taken -> taken.id() < first;
+            case CatalogChange.LiveRebased rebased -> rebased.id() < first;
+            case CatalogChange.LiveDiscarded discarded -> discarded.id() < first;
+            case null, default -> false;
+          };
+      if (refersBack) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void read(long first, Instant since) throws IOException {
     Instant last = Instant.MIN;
-    for (long number = 1, end = catalog.lastRecord(); number <= end; number++) {
+    for (long number = first, end = catalog.lastRecord(); number <= end; number++) {
       VersionRecord entry = record(number);
       if (entry == null) {
         continue;

@@ -126,6 +126,10 @@ public final class StoreCatalog {
     return catalogs.openExclusive(key());
   }
 
+  Catalogs.Reference reference() throws IOException {
+    return catalogs.reference(key());
+  }
+
   /** Rebuilds the catalog from the records, under the commit lock. */
   void rebuild(RecordLog records) throws IOException {
     rebuild(records, false);

@@ -244,6 +244,11 @@ public final class Workspace implements AutoCloseable {
     return isWritable() ? storeCatalog.openExclusive() : storeCatalog.open(Catalogs.Mode.READ_ONLY);
   }
 
+  /** An empty catalog for verification to fill. The caller closes it. */
+  public Catalogs.Reference newReferenceCatalog() throws IOException {
+    return storeCatalog.reference();
+  }
+
   /**
    * The store. It is read-only if files other than packs are damaged.
    *

@@ -1,0 +1,101 @@
+package io.intarsia.library.maintenance;
+
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.LowSpace;
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Catalogs;
+import io.intarsia.library.workspace.CatchUp;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.RecordLog;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+
+/**
+ * The catalog that an earlier verification built from the records, so that the next one applies
+ * only the later records. It can confirm a catalog, but only {@link CatalogCheck} reports damage.
+ */
+final class ReferenceCatalog {
+  /** Applying fewer records is cheaper than saving the result. */
+  private static final int MIN_RECORDS = 1000;
+
+  private ReferenceCatalog() {}
+
+  /**
+   * Whether the catalog is intact and agrees with the records; false if in doubt.
+   *
+   * @param firstRecord earlier records are assumed to be those that the catalog has applied
+   */
+  static boolean confirms(Workspace opened, long firstRecord) {
+    try (Workspace workspace = new Workspace(opened)) {
+      return Files.exists(file(workspace)) && compare(workspace, firstRecord);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot compare the catalog with its reference", e);
+      return false;
+    }
+  }
+
+  private static boolean compare(Workspace workspace, long firstRecord) throws IOException {
+    Catalog catalog = workspace.intactCatalog();
+    if (workspace.isCatalogInMemory()) {
+      return false;
+    }
+    catalog.checkStructure();
+    RecordLog records = workspace.records();
+    try (Catalogs.Reference loaded = workspace.newReferenceCatalog()) {
+      loaded.load(workspace.catalogName() + Catalogs.REFERENCE_SUFFIX);
+      Catalog reference = loaded.catalog();
+      long saved = reference.lastRecord();
+      for (long number = Math.min(firstRecord, saved); number <= saved; number++) {
+        if (!Arrays.equals(records.read(number), reference.record(number))) {
+          return false;
+        }
+      }
+      CatchUp.run(reference, records);
+      if (!loaded.matches()) {
+        return false;
+      }
+      if (reference.lastRecord() - saved >= MIN_RECORDS) {
+        save(workspace, loaded);
+      }
+      return true;
+    }
+  }
+
+  /** A failure only slows the next verification down, so the file is not even synced. */
+  static void save(Workspace workspace, Catalogs.Reference rebuilt) throws IOException {
+    if (rebuilt.catalog().lastRecord() < MIN_RECORDS
+        || !workspace.isWritable()
+        || workspace.location().host() != null
+        || workspace.location().isMirror()
+        || isShortOfSpace(workspace)) {
+      return;
+    }
+    try (var session = workspace.location().coordination().begin()) {
+      String name = "tmp/" + session.name() + Catalogs.REFERENCE_SUFFIX;
+      Path draft = workspace.directory().resolve(name);
+      try {
+        DirectoryOwner.createFile(draft);
+        rebuilt.save(name);
+        Files.move(draft, file(workspace), StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot save the catalog's reference", e);
+    }
+  }
+
+  private static boolean isShortOfSpace(Workspace workspace) throws IOException {
+    FileStore disk = Files.getFileStore(workspace.directory());
+    return LowSpace.isLow(disk.getUsableSpace(), disk.getTotalSpace());
+  }
+
+  private static Path file(Workspace workspace) throws IOException {
+    return workspace.directory().resolve(workspace.catalogName() + Catalogs.REFERENCE_SUFFIX);
+  }
+}
