@@ -10,15 +10,6 @@ public final class KernelReadAhead {
   private KernelReadAhead() {}
 
   /** Does not wait for the data, and ignores failures. */
-  public static void start(Path file) {
-    int descriptor = Linux.open(file, Linux.O_NONBLOCK);
-    if (descriptor >= 0) {
-      Linux.willNeed(descriptor, 0, 0);
-      Linux.close(descriptor);
-    }
-  }
-
-  /** The same for some ranges. */
   public static void start(Path file, RangeList ranges) {
     int descriptor = Linux.open(file, Linux.O_NONBLOCK);
     if (descriptor >= 0) {

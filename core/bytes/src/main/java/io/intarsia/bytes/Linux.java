@@ -136,7 +136,7 @@ final class Linux {
     call(LibC.SYNC_FILE_RANGE, descriptor, offset, length, SYNC_FILE_RANGE_WRITE, true);
   }
 
-  /** Starts to read a range into the page cache. A length of 0 means the rest of the file. */
+  /** Starts to read a range into the page cache. */
   static void willNeed(int descriptor, long offset, long length) {
     call(LibC.POSIX_FADVISE, descriptor, offset, length, POSIX_FADV_WILLNEED, true);
   }

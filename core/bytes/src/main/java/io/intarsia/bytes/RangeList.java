@@ -17,6 +17,12 @@ public final class RangeList {
     void range(long from, long to) throws IOException;
   }
 
+  public static RangeList of(long from, long to) {
+    RangeList list = new RangeList();
+    list.add(from, to);
+    return list;
+  }
+
   /** Adds a possibly empty range that does not start before the end of the previous one. */
   public void add(long from, long to) {
     if (from >= to) {

@@ -35,7 +35,7 @@ public interface Blob extends Closeable {
     return false;
   }
 
-  /** Starts to read ranges of a local file into the kernel's page cache. */
+  /** Starts to read ranges of a local file into the kernel's page cache, also after close. */
   default void willNeed(RangeList ranges) {}
 
   /** Whether {@link #map} can return large ranges without allocating memory. */

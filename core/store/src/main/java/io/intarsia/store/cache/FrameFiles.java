@@ -1,6 +1,7 @@
 package io.intarsia.store.cache;
 
 import io.intarsia.bytes.KernelReadAhead;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;
@@ -143,7 +144,8 @@ public final class FrameFiles {
       if (!has(frame)) {
         return false;
       }
-      KernelReadAhead.start(open(frame).path());
+      Path file = open(frame).path();
+      KernelReadAhead.start(file, RangeList.of(0, Files.size(file)));
       return true;
     } catch (IOException e) {
       directory.health().report(e);

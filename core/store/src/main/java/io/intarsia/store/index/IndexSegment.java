@@ -103,6 +103,10 @@ public final class IndexSegment {
     return key;
   }
 
+  boolean isMappable() {
+    return pages.isMappable();
+  }
+
   void unload() {
     pages.unload();
   }

@@ -69,6 +69,13 @@ public final class IndexView {
     return condemned;
   }
 
+  /** Whether the index is so small that lookups soon need neither reads nor decryption. */
+  public boolean isResident() {
+    return !isMirrored()
+        && length() <= SegmentPages.MAX_READ_AHEAD_BYTES
+        && segments().stream().allMatch(IndexSegment::isMappable);
+  }
+
   public boolean isLive(PackId pack) {
     return condemned.isLive(pack);
   }

@@ -1,11 +1,13 @@
 package io.intarsia.store.index;
 
+import io.intarsia.bytes.RangeList;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,13 @@ final class SegmentPages {
 
   private static final int PAGES_PER_WINDOW_BITS = WINDOW_BITS - PAGE_BITS;
 
+  /** A local segment up to this size is read in one pass once lookups have touched a few pages. */
+  static final int MAX_READ_AHEAD_BYTES = 32 << 20;
+
+  private static final int PAGES_BEFORE_READ_AHEAD = 16;
+
+  private final AtomicLong touchedPages = new AtomicLong();
+  private final Blob blob;
   private final String key;
   private final long length;
   private final ByteBuffer[] windows;
@@ -29,10 +38,11 @@ final class SegmentPages {
   private final long[] checked;
 
   /** The windows hold all bytes, in pieces of 1 GiB, unless there are {@code groups}. */
-  private SegmentPages(
-      String key, long length, @Nullable PageGroups groups, ByteBuffer... windows) {
+  private SegmentPages(String key, Blob blob, @Nullable PageGroups groups, ByteBuffer... windows)
+      throws IOException {
     this.key = key;
-    this.length = length;
+    this.blob = blob;
+    this.length = blob.size();
     this.groups = groups;
     this.windows = new ByteBuffer[windows.length];
     for (int i = 0; i < windows.length; i++) {
@@ -46,7 +56,7 @@ final class SegmentPages {
    */
   static SegmentPages open(String key, Blob blob) throws IOException {
     if (!blob.isMappable() && blob.size() > MAX_HEAP) {
-      return new SegmentPages(key, blob.size(), new PageGroups(blob, PageGroups.MAX_PAGES));
+      return new SegmentPages(key, blob, new PageGroups(blob, PageGroups.MAX_PAGES));
     }
     try (blob) {
       return map(key, blob);
@@ -55,7 +65,7 @@ final class SegmentPages {
 
   /** Reads one page at a time, however small the segment is. */
   static SegmentPages onDemand(String key, Blob blob) throws IOException {
-    return new SegmentPages(key, blob.size(), new PageGroups(blob, 1));
+    return new SegmentPages(key, blob, new PageGroups(blob, 1));
   }
 
   private static SegmentPages map(String key, Blob blob) throws IOException {
@@ -66,11 +76,15 @@ final class SegmentPages {
       long position = (long) i << WINDOW_BITS;
       windows[i] = blob.map(position, (int) Math.min(window, length - position));
     }
-    return new SegmentPages(key, length, null, windows);
+    return new SegmentPages(key, blob, null, windows);
   }
 
   String key() {
     return key;
+  }
+
+  boolean isMappable() {
+    return blob.isMappable();
   }
 
   long length() {
@@ -96,6 +110,11 @@ final class SegmentPages {
   /** Verifies a page and returns the little-endian buffer that holds it at {@link #start}. */
   ByteBuffer page(long number) throws DamagedException {
     if ((checked[(int) (number >>> 6)] & (1L << number)) == 0) {
+      if (touchedPages.incrementAndGet() == PAGES_BEFORE_READ_AHEAD
+          && length > MAX_HEAP
+          && length <= MAX_READ_AHEAD_BYTES) {
+        blob.willNeed(RangeList.of(0, length));
+      }
       copy(number, new byte[IndexLayout.PAGE_LENGTH]);
       checked[(int) (number >>> 6)] |= 1L << number;
     }

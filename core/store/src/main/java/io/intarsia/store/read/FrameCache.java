@@ -43,6 +43,7 @@ public final class FrameCache {
   private final ScratchBuffers buffers = new ScratchBuffers();
   private final Admission admission;
   private final HeapFrames heap;
+  private final boolean readsFilesAhead;
   private final CopyFrames copied;
   private volatile boolean usesFiles;
   private volatile long loadedNanos = System.nanoTime() - COLD_NANOS;
@@ -58,6 +59,7 @@ public final class FrameCache {
   /** For readers that pass over their frames several times, which does not justify a file. */
   public FrameCache(long maxBytes, int expectedPasses) {
     this.admission = new Admission(expectedPasses);
+    this.readsFilesAhead = expectedPasses > 1;
     this.heap = new HeapFrames(maxBytes);
     this.copied = new CopyFrames(maxBytes / 2);
   }
@@ -93,7 +95,8 @@ public final class FrameCache {
           frame,
           own,
           () -> {
-            if (!readHeap(frame, from, into) && !(files != null && files.read(frame, from, into))) {
+            if (!readHeap(frame, from, into)
+                && !(files != null && readFile(files, frame, from, into))) {
               if (copy == null) {
                 loadUrgently(frame, source, from, into);
               } else {
@@ -107,6 +110,12 @@ public final class FrameCache {
 
   private @Nullable FrameFiles files(Source source) {
     return usesFiles ? source.files : null;
+  }
+
+  /** A reader that makes several passes returns to most blocks, and each would cost a seek. */
+  private boolean readFile(FrameFiles files, FrameId frame, int from, ByteBuffer into) {
+    return (readsFilesAhead && files.readAhead(frame) && files.readIfOpen(frame, from, into))
+        || files.read(frame, from, into);
   }
 
   private boolean readHeap(FrameId frame, int from, ByteBuffer into) {

@@ -136,6 +136,10 @@ public final class IndexPlaces implements PlaceSource {
     return index.refresh();
   }
 
+  boolean isResident() {
+    return index.view().isResident();
+  }
+
   boolean isLive(PackId pack) {
     return index.view().isLive(pack);
   }

@@ -26,13 +26,16 @@ final class PackTables {
   private static final int CHUNKS_PER_LOOKUP = 2;
 
   private final BlobStore blobs;
+  private final boolean hasResidentIndex;
   private final PendingIndex places = new PendingIndex();
   private final Set<PackId> known = new HashSet<>();
   private long lookups;
   private long tables;
   private long chunks;
 
-  PackTables(BlobStore blobs) {
+  /** A table costs two seeks, so only the first few are read if the index costs none. */
+  PackTables(BlobStore blobs, boolean hasResidentIndex) {
+    this.hasResidentIndex = hasResidentIndex;
     this.blobs = blobs;
   }
 
@@ -45,7 +48,7 @@ final class PackTables {
   /** Reads the table of a pack, unless it was read already or the budget is spent. */
   synchronized void read(PackId id) throws IOException {
     if (known.contains(id)
-        || tables >= FREE_TABLES + lookups / LOOKUPS_PER_TABLE
+        || tables >= FREE_TABLES + (hasResidentIndex ? 0 : lookups / LOOKUPS_PER_TABLE)
         || chunks > MAX_CHUNKS + lookups * CHUNKS_PER_LOOKUP) {
       return;
     }

@@ -33,6 +33,9 @@ public final class ReadPlanner {
   /** An encrypted pack is read in units of this size anyway. */
   private static final int MAX_GAP_BYTES = 16 << 10;
 
+  /** Reading such a pack whole costs less than returning to it for the next batch. */
+  private static final int SMALL_PACK_BYTES = 1 << 20;
+
   /** Seeking to fewer frames takes less time than a process's first native call. */
   private static final int MIN_LOCAL_FRAMES = 4;
 
@@ -133,7 +136,12 @@ public final class ReadPlanner {
           }
           boolean isFull = bytes >= REQUEST_BYTES;
           bytes = isFull ? 0 : bytes;
-          packs.blob(sorted.getFirst().pack()).willNeed(ranges(sorted.subList(start, end)));
+          Blob pack = packs.blob(sorted.getFirst().pack());
+          long size = pack.size();
+          pack.willNeed(
+              size <= SMALL_PACK_BYTES
+                  ? RangeList.of(0, size)
+                  : ranges(sorted.subList(start, end)));
           if (isFull) {
             awaitPrevious(sorted.get(end - 1));
           }

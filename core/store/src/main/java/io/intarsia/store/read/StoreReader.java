@@ -77,7 +77,7 @@ public final class StoreReader implements ChunkReader {
   /** A reader of the same store that takes places from the tables of contents of packs. */
   public StoreReader withTables(BlobStore blobs) {
     // On a mirror, all readers share the tables that are worth a download.
-    PackTables own = places.isMirror() ? null : new PackTables(blobs);
+    PackTables own = places.isMirror() ? null : new PackTables(blobs, places.isResident());
     return new StoreReader(places, source, fingerprints, cache, own);
   }
 
