@@ -27,6 +27,9 @@ up)
   ;;
 time)
   umount "$dir/m"
+  if [ -e "/sys/fs/ext4/$(basename "$(<"$dir/loop")")" ]; then
+    echo "another mount namespace keeps the caches of $dir/m; run the benchmark under 'unshare -m'" >&2 && exit 1
+  fi
   blockdev --flushbufs "$(<"$dir/loop")"
   attach
   before=$(cat "$dir/fuse/stats")

@@ -24,9 +24,9 @@ public final class ReadPlan implements AutoCloseable {
   private static final long FIRST_BATCH_BYTES = 32 << 20;
 
   /** This much pays for the seek to a pack. Fetching more only risks its eviction before use. */
-private static final long BYTES_PER_PACK = 16 << 20;
+  private static final long BYTES_PER_PACK = 16 << 20;
 
-private static final int FIRST_BATCH_STEPS = 1 << 12;
+  private static final int FIRST_BATCH_STEPS = 1 << 12;
   private static final int GROWTH = 4;
   private static final int MAX_BATCH_STEPS = 1 << 18;
   private static final int MAX_BATCH_FRAMES = 1 << 14;
@@ -102,7 +102,7 @@ private static final int FIRST_BATCH_STEPS = 1 << 12;
     private final ReadPlanner planner;
     private final ChunkReader reader;
     private final Set<FrameId> frames = new HashSet<>();
-private final Set<PackId> packs = new HashSet<>();
+    private final Set<PackId> packs = new HashSet<>();
 
     /** The starts of the latest batches, including this one. */
     private final ArrayDeque<Long> starts = new ArrayDeque<>(List.of(0L));
@@ -119,7 +119,9 @@ private final Set<PackId> packs = new HashSet<>();
 
     /** Begins the reads of a position. Waits for the reader, and throws once the plan is closed. */
     public void at(long position) throws IOException {
-      if (bytes >= Math.clamp(packs.size() * BYTES_PER_PACK, 1, maxBytes) || ++steps >= maxSteps || frames.size() >= MAX_BATCH_FRAMES) {
+      if (bytes >= Math.clamp(packs.size() * BYTES_PER_PACK, 1, maxBytes)
+          || ++steps >= maxSteps
+          || frames.size() >= MAX_BATCH_FRAMES) {
         fetch(Math.max(position, starts.getLast()));
         maxBytes = isRemote ? maxBytes : Math.min(GROWTH * maxBytes, ReadPlanner.batchBytes());
         maxSteps = Math.min(GROWTH * maxSteps, MAX_BATCH_STEPS);
@@ -131,9 +133,9 @@ private final Set<PackId> packs = new HashSet<>();
 
     public void frame(FrameId frame) {
       if (frames.add(frame)) {
-bytes += ReadPlanner.weight(frame);
-packs.add(frame.pack());
-}
+        bytes += ReadPlanner.weight(frame);
+        packs.add(frame.pack());
+      }
     }
 
     /** Adds a chunk or object, unless it is missing. */
@@ -150,7 +152,7 @@ packs.add(frame.pack());
       planner.fetch(frames, () -> isRemote ? !isClosed : isBefore(end));
       starts.add(end);
       frames.clear();
-packs.clear();
+      packs.clear();
       bytes = 0;
       steps = 0;
       release(end);

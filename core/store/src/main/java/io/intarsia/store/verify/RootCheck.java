@@ -39,12 +39,12 @@ public final class RootCheck {
   private static final int WINDOW_CHUNKS = 1 << 16;
 
   /** About 10 MB. Further small files may be read twice. */
-private static final int MAX_SEEN_CHUNKS = Budget.scaled(1 << 18);
+  private static final int MAX_SEEN_CHUNKS = Budget.scaled(1 << 18);
 
-/** A small file is referenced by the block map and, in a later window, by its directory. */
-private final FingerprintSet seenChunks = new FingerprintSet();
+  /** A small file is referenced by the block map and, in a later window, by its directory. */
+  private final FingerprintSet seenChunks = new FingerprintSet();
 
-private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
+  private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
   private final TreeMap<FrameId, Map<Fingerprint, Place>> window = new TreeMap<>();
 
   /** Frames of one chunk keep the order of their file, which is also that of their bases. */
@@ -86,9 +86,7 @@ private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
       while (!todo.isEmpty()) {
         long end = check.pieces + WINDOW_CHUNKS;
         while (!todo.isEmpty() && check.pieces < end) {
-          check.visit(reader, todo.pop()).stream()
-              .filter(visited::add)
-              .forEach(todo::push);
+          check.visit(reader, todo.pop()).stream().filter(visited::add).forEach(todo::push);
         }
         check.submitWindow(reader, queue, dataBytes, progress);
       }
@@ -122,14 +120,14 @@ private final Set<PackId> suspects = ConcurrentHashMap.newKeySet();
       count(reader.require(fingerprint));
       for (Fingerprint chunk : object.chunkRefs()) {
         if (seenChunks.contains(chunk)) {
-continue;
-}
-Place place = reader.require(chunk);
+          continue;
+        }
+        Place place = reader.require(chunk);
         boolean isAlone = place.length() == place.frame().plainLength();
-if (!isAlone && seenChunks.size() < MAX_SEEN_CHUNKS) {
-seenChunks.add(chunk);
-}
-var frames = isAlone ? smallFrames : window;
+        if (!isAlone && seenChunks.size() < MAX_SEEN_CHUNKS) {
+          seenChunks.add(chunk);
+        }
+        var frames = isAlone ? smallFrames : window;
         if (frames.computeIfAbsent(place.frame(), _ -> new HashMap<>()).put(chunk, place) == null) {
           count(place);
         }
