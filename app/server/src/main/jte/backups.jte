@@ -33,7 +33,7 @@
 @for(BackupStatus vm : vms.items())
 <tr>
 <th scope="row" class="name"><a href="${vm.image().isEmpty() ? null : PageUrl.of("backups", vm.image()).with("uuid", vm.uuid()).toString()}">${Shown.name(vm.vm())}</a> <span class="muted">${Shown.name(vm.host())}</span></th>
-<td class="nowrap">!{var state = vm.state(BackupStatus.USUAL_MAX_AGE);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></td>
+<td class="nowrap">!{var state = nights.due().state(vm);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></td>
 <td class="wide">@template.nights(nights = nights, vm = vm)
 @if(vm.failed() && vm.lastError() != null)<div class="warning">${Shown.name(vm.lastError().text())}</div>@endif
 @for(String warning : vm.warnings())<div class="warning">Warning: ${Shown.name(warning)}</div>@endfor</td>
@@ -42,7 +42,7 @@
 @if(retention != null)<div class="warning">keeps ${Shown.name(retention)}</div>@endif</td>
 <td data-label="verified">@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), sampledBy = NightlyRun.of(nightly, vm))</td>
 <td data-label="boot test">@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED))</td>
-<td data-label="off-site">@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE))
+<td data-label="off-site">@template.backup-check(check = new io.intarsia.command.lifecycle.OffsiteCopies(mirrors).newest(vm, nights.runs(vm)))
 @if(vm.offsiteVerified() != null)<div class="warning" title="Verified in the off-site store">@template.backup-check(check = vm.offsiteVerified()) verified</div>@endif</td>
 </tr>
 @endfor
@@ -50,7 +50,7 @@
 </table></div>
 @template.pager(part = vms)
 <p class="muted">A verification is <em>unknown</em> if <code>intarsia verify</code> found damage in the store but did not trace it to this backup; a boot test, if the guest gave no signal. After <code>intarsia repair</code>, run <code>intarsia verify</code> again to replace <em>failed</em> and <em>unknown</em> results.</p>
-<p class="muted">The rightmost night is the current one; it starts at noon in the server's time zone, ${java.time.ZoneId.systemDefault().getId()}. Dates and times are in UTC. A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
+<p class="muted">The rightmost night is the current one; it starts at noon in the server's time zone, ${java.time.ZoneId.systemDefault().getId()}. Dates and times are in UTC. A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours, unless the nightly job's schedule or <code>max-age</code> says otherwise. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
 @endif
 @template.mirrors(mirrors = mirrors)
 @template.nightly-jobs(frame = frame, runs = nightly)

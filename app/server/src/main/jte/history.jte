@@ -18,9 +18,9 @@
 <tr>
 <th scope="row" class="nowrap">${isRange ? "Versions " + row.oldest().version() + " to " + newest : "Version " + newest}</th>
 <td class="name"><span class="${file == null ? "badge nowrap" : "badge strong nowrap"}">${row.label()}</span>@if(!row.reason().isEmpty())<div class="warning">${Shown.name(row.reason())}</div>@elseif(file != null && !file.target().isEmpty()) <span class="muted">→ ${file.target()}</span>@endif</td>
-<td class="wide"><span class="nowrap">${Shown.time(row.oldest().created())}</span>@if(isRange) <span class="nowrap">to ${Shown.time(row.newest().created())}</span>@endif</td>
+<td class="wide"><span class="nowrap"><time>${Shown.time(row.oldest().created())}</time></span>@if(isRange) <span class="nowrap">to <time>${Shown.time(row.newest().created())}</time></span>@endif</td>
 <td class="number">@if(file != null)${file.size()}@endif</td>
-<td class="nowrap" data-label="modified">@if(file != null)${Shown.time(file.entry().mtimeSeconds())}@endif</td>
+<td class="nowrap" data-label="modified">@if(file != null)<time>${Shown.time(file.entry().mtimeSeconds())}</time>@endif</td>
 <td class="nowrap wide">@if(file != null)<a href="${head.inVersion(newest, "files").toString()}">View</a>@if(file.isDirectory() || file.entry().type() == FileType.FILE) · <a href="${head.inVersion(newest, "raw").toString()}" download>Download</a>@endif@endif</td>
 </tr>
 @endfor
@@ -28,5 +28,6 @@
 </table></div>
 @if(versions.next() != null)<p class="muted">Older versions are on the next page.</p>@endif
 @template.pager(part = versions)
+<script src="${PageUrl.of("assets", "times.js").toString()}" defer></script>
 @endif
 `)

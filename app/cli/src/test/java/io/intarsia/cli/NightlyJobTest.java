@@ -245,15 +245,19 @@ class NightlyJobTest {
   }
 
   @Test
-  void acceptsSettingsForAMigratedVmButNotARenamedOne() throws IOException {
+  void acceptsSettingsForAMigratedVmAndAppliesThemToARenamedOne() throws IOException {
     String toml = "[vm.db]\nkeep-last = 30";
     runJob(toml);
     Guest guest = Objects.requireNonNull(host.guests.remove(SimulatedHost.vm("db")));
     assertThat(runJob(toml).status()).isZero();
 
     host.guests.put(new Vm(DB, "production"), guest);
-    assertThat(failures(runJob(toml))).containsExactly("settings");
-    assertThat(host.log).anyMatch(line -> line.contains("nightly.toml:1: there is no VM 'db'"));
+    for (int i = 0; i < 2; i++) {
+      Result result = runJob(toml);
+      assertThat(failures(result)).isEmpty();
+      assertThat(result.run().stepOf(DB)).extracting(NightlyStep::retention).isEqualTo("30 last");
+      assertThat(host.log).anyMatch(line -> line.contains("'db' is now named 'production'"));
+    }
   }
 
   @Test
@@ -373,7 +377,9 @@ class NightlyJobTest {
 
     assertThat(result.run().state()).isEqualTo(State.STOPPED);
     assertThat(host.log).containsSubsequence("post", "after failed");
-    assertThat(Run.at(home, "backups").text()).contains("was stopped").doesNotContain(" good ");
+    assertThat(Run.at(home, "backups").text())
+        .contains("was stopped", " good ")
+        .doesNotContain(" failed ");
 
     host.interceptor = _ -> {};
     assertThat(runJob("").run().steps()).map(NightlyStep::name).endsWith("backup web", "backup db");

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.report.BackupsReport;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Argument;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 final class BackupsCommand extends LibraryCommand {
   private final Argument<Duration> maxAge =
@@ -29,7 +31,7 @@ final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: 36h.");
+          "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: the nightly job's max-age, or else 36h and any pause in its schedule.");
   private final Argument<String> forget =
       option(
           "--forget",
@@ -132,10 +134,12 @@ final class BackupsCommand extends LibraryCommand {
     List<BackupStatus> vms = new ArrayList<>(backups.list());
     List<NightlyRun> latest = latestRuns(backups);
     latest.forEach(each -> vms.replaceAll(each::applyTo));
-    BackupsReport report = new BackupsReport(vms, latest, mirrors(backups), limit);
+    Function<BackupStatus, BackupStatus.State> states =
+        maxAge.isAbsent() ? new DueTimes(latest, backups::runsOn)::state : vm -> vm.state(limit);
+    BackupsReport report = new BackupsReport(vms, latest, mirrors(backups), limit, states);
     MirrorBaseGuard.warn(library, program);
     printResult(report::json, report::text);
-    long unhealthy = vms.stream().filter(vm -> vm.state(limit) != BackupStatus.State.GOOD).count();
+    long unhealthy = vms.stream().filter(vm -> states.apply(vm) != BackupStatus.State.GOOD).count();
     if (vms.isEmpty()) {
       program.note(
           hasBackups(library)

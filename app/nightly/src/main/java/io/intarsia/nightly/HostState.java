@@ -1,16 +1,26 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Passwords;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this host remembers about a store, outside the store. Specified in
@@ -50,7 +60,46 @@ public final class HostState {
     write(".transient", uuids.stream().sorted().toList());
   }
 
-  private List<String> read(String suffix) throws IOException {
+  /** Lines of a key and a value, each URL-encoded. */
+  Map<String, String> readMap(String suffix) throws IOException {
+    Map<String, String> map = new TreeMap<>();
+    for (String line : read(suffix)) {
+      try {
+        List<String> words =
+            Stream.of(line.split(" ", 2))
+                .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                .toList();
+        map.put(words.getFirst(), words.getLast());
+      } catch (IllegalArgumentException e) {
+        DebugLog.ignored("a line of the host's state is damaged", e);
+      }
+    }
+    return map;
+  }
+
+  void writeMap(String suffix, Map<String, String> map) throws IOException {
+    List<String> lines = new ArrayList<>();
+    map.forEach((key, value) ->
+        lines.add(
+            URLEncoder.encode(key, StandardCharsets.UTF_8)
+                + " "
+                + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+    write(suffix, lines);
+  }
+
+  /** When the job's last complete push to a destination began; null if that is unknown. */
+  public @Nullable Instant pushed(String destination) throws IOException {
+    String seconds = readMap(".pushed").getOrDefault(Passwords.hidden(destination), "");
+    return seconds.matches("\\d{1,12}") ? Instant.ofEpochSecond(Long.parseLong(seconds)) : null;
+  }
+
+  void setPushed(String destination, Instant time) throws IOException {
+    Map<String, String> times = readMap(".pushed");
+    times.put(Passwords.hidden(destination), Long.toString(time.getEpochSecond()));
+    writeMap(".pushed", times);
+  }
+
+  List<String> read(String suffix) throws IOException {
     Path file = directory.resolve(name + suffix);
     try {
       return Files.isDirectory(directory)
@@ -61,9 +110,9 @@ public final class HostState {
     }
   }
 
-  private void write(String suffix, List<String> lines) throws IOException {
+  void write(String suffix, List<String> lines) throws IOException {
     if (!lines.equals(read(suffix))) {
-      Path draft = Files.createDirectories(directory).resolve(name + ".new");
+      Path draft = Files.createDirectories(directory).resolve(name + suffix + ".new");
       Files.write(
           draft,
           lines,

@@ -1,6 +1,9 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.PendingRollback;
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.AccessChecks;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -73,6 +77,30 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   @Override
   public boolean isRunning(Vm vm) throws IOException {
     return !virsh().lists(vm.uuid(), "--state-shutoff");
+  }
+
+  @Override
+  public List<String> runningVms() throws IOException {
+    return virsh().lines("list", "--uuid").stream().map(String::strip).toList();
+  }
+
+  @Override
+  public Map<Vm, String> pendingRollbacks(List<Vm> vms) throws IOException {
+    Batch batch = new Batch(virsh());
+    var definitions = vms.stream().map(vm -> batch.add("dumpxml", vm.uuid())).toList();
+    Map<Vm, String> pending = new LinkedHashMap<>();
+    for (int i = 0; i < vms.size(); i++) {
+      Xml rollback = PendingRollback.in(definitions.get(i).get());
+      if (rollback != null) {
+        pending.put(vms.get(i), rollback.get("argument"));
+      }
+    }
+    return pending;
+  }
+
+  @Override
+  public String libvirtUri() {
+    return virsh().uri();
   }
 
   @Override

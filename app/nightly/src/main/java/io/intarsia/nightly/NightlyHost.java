@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,26 @@ public interface NightlyHost {
   }
 
   boolean isRunning(Vm vm) throws IOException;
+
+  /** The UUIDs of the VMs that are not shut off. */
+  default List<String> runningVms() throws IOException {
+    List<String> running = new ArrayList<>();
+    for (Vm vm : vms()) {
+      if (isRunning(vm)) {
+        running.add(vm.uuid());
+      }
+    }
+    return running;
+  }
+
+  /** Those of some VMs whose rollback is unfinished, each with the backup that was asked for. */
+  default Map<Vm, String> pendingRollbacks(List<Vm> vms) throws IOException {
+    return Map.of();
+  }
+
+  default String libvirtUri() {
+    return "qemu:///system";
+  }
 
   /** The target names of a VM's disks, such as {@code vda}. */
   List<String> diskTargets(Vm vm) throws IOException;

@@ -88,6 +88,7 @@ public final class NightlyJob {
   }
 
   public Result run() {
+    remember();
     List<String> warnings = new ArrayList<>();
     try (StoreConnection store = link(STORE_TIMEOUT)) {
       String stop = runWithinLimit(store);
@@ -214,7 +215,7 @@ public final class NightlyJob {
     } else if (isStoreOpen) {
       List<Vm> included = vms.stream().filter(vm -> !settings.of(vm).skip()).toList();
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
-      VmSteps backups = new VmSteps(included, settings, host, store, recorder, () -> false);
+      VmSteps backups = new VmSteps(included, settings, host, store, recorder, () -> isCancelled);
       Duration limit = settings.general().timeout();
       EarlyCopies early = new EarlyCopies(storeSteps.copies(isPrepared), limit, recorder);
       planned.add(() -> early.during(backups::run));
@@ -288,6 +289,7 @@ public final class NightlyJob {
 
   private void listVms(Step step, StoreConnection store, List<Vm> vms) throws IOException {
     vms.addAll(host.vms());
+    checkSettings(step, store, vms);
     if (vms.isEmpty()) {
       step.note("libvirt has no VMs to back up");
     }
@@ -296,7 +298,6 @@ public final class NightlyJob {
         step.out(MessageLine.safe(vm.name() + ": skipped, because the settings exclude it"));
       }
     }
-    checkSettings(step, store, vms);
     Map<String, Long> millis = durationsInStoppedRun(store);
     vms.sort(Comparator.comparing(vm -> millis.getOrDefault(vm.uuid(), 0L)));
   }
@@ -317,7 +318,7 @@ public final class NightlyJob {
   private void checkSettings(Step step, StoreConnection store, List<Vm> vms) {
     new RecentBackups(settings, host, store, vms).rememberTransientVms(step);
     SettingsCheck check = new SettingsCheck(settings, host, store);
-    check.run(vms);
+    check.run(vms).remember(step::note);
     check.respectOtherJobs(
         vms, isPartial() || recorder.wasRecorded() || !settings.store().isRemote());
     if (check.isFirstUse()) {
@@ -380,11 +381,24 @@ public final class NightlyJob {
     if (store != null && (notifier.isConfigured() || settings.general().afterJob() != null)) {
       recordIfReachable(store);
     }
+    remember();
     NightlyRun run = recorder.snapshot();
     if (run.state().isFailure()) {
       output.note((isPartial() ? "the backup " : "the nightly job ") + run.summary());
     }
     return new Result(run, recorder.exitStatus());
+  }
+
+  /** The cleanup after a killed run is not a run of its own. */
+  private void remember() {
+    NightlyRun run = recorder.snapshot();
+    try {
+      if (!isPartial() && run.state() != State.KILLED) {
+        new HostRuns(settings).remember(run);
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot remember the run on this host", e);
+    }
   }
 
   private void recordIfReachable(StoreConnection store) {

@@ -1,8 +1,10 @@
 package io.intarsia.nightly;
 
-import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.command.lifecycle.DueTimes;
+import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
@@ -10,12 +12,12 @@ import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds the VMs that go without backups although no step fails: those that have vanished from
@@ -87,54 +89,50 @@ final class RecentBackups {
    * @param skipped the listed VMs that had nothing to back up on this host
    */
   List<Finding> find(List<Vm> skipped) throws IOException {
-    List<Finding> findings = new ArrayList<>();
     List<BackupStatus> all = statuses();
+    Set<String> here = listed.stream().map(Vm::uuid).collect(Collectors.toSet());
+    if (skipped.isEmpty() && all.stream().allMatch(each -> here.contains(each.uuid()))) {
+      return List.of();
+    }
+    List<Finding> findings = new ArrayList<>();
     List<String> mayEnd = new HostState(settings).transientVms();
-    for (Vm vm : skipped) {
-      List<BackupStatus> own = all.stream().filter(each -> vm.is(each.uuid())).toList();
-      if (!own.isEmpty()
+    HostVms vms = new HostVms(settings, HostVms.Libvirt.of(host, listed), dueTimes());
+    for (VmLife vm : vms.lives(all, Map.of(), null)) {
+      if (vm.stage() == VmLife.Stage.DELETED && vm.needsAttention()) {
+        boolean isUnique = all.stream().filter(each -> each.vm().equals(vm.name())).count() == 1;
+        String text =
+            ("libvirt no longer has this VM, and %s. If it is gone for good, retire it in Cockpit, or run"
+                    + " 'intarsia backups --forget %s' on the job's store")
+                .formatted(lastBackup(vm), ShellQuoting.of(isUnique ? vm.name() : vm.uuid()));
+        findings.add(new Finding(vm.name(), text, vm.isOverdue()));
+      } else if (vm.isOverdue()
           && !mayEnd.contains(vm.uuid())
-          && own.stream().allMatch(each -> isOverdue(each, vm))) {
+          && skipped.stream().anyMatch(each -> each.is(vm.uuid()))) {
         String text =
             "the VM is skipped, and %s; fix the cause, or set skip = true for it"
-                .formatted(lastBackup(own.getFirst()));
+                .formatted(lastBackup(vm));
         findings.add(new Finding(vm.name(), text, true));
       }
     }
-    List<BackupStatus> absent =
-        all.stream()
-            .filter(each -> listed.stream().noneMatch(vm -> vm.is(each.uuid())))
-            .filter(each -> !mayEnd.contains(each.uuid()))
-            .toList();
-    String here = absent.isEmpty() ? "" : host.libvirtHostname();
-    for (BackupStatus status : absent) {
-      Vm vm = new Vm(status.uuid(), status.vm());
-      if (OtherHost.isSame(status.host(), here) && !settings.of(vm).skip()) {
-        boolean isUnique = all.stream().filter(each -> each.vm().equals(vm.name())).count() == 1;
-        String text =
-            ("libvirt no longer has this VM, and %s. If it is gone for good, run 'intarsia backups"
-                    + " --forget %s' on the job's store")
-                .formatted(lastBackup(status), ShellQuoting.of(isUnique ? vm.name() : vm.uuid()));
-        findings.add(new Finding(vm.name(), text, isOverdue(status, vm)));
-      }
-    }
     return findings;
+  }
+
+  private DueTimes dueTimes() {
+    DueTimes.History history = name -> store.call(library -> library.backups().runsOn(name));
+    try {
+      return new DueTimes(store.call(library -> library.backups().latestRuns()), history);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot read the runs", e); // the server may be of an older release
+      return new DueTimes(List.of(), history);
+    }
   }
 
   private List<BackupStatus> statuses() throws IOException {
     return store.call(library -> library.backups().list());
   }
 
-  /** Skipping a VM does not renew the time of its latest attempt. */
-  private boolean isOverdue(BackupStatus status, Vm vm) {
-    BackupStatus.GoodBackup good = status.lastGood();
-    Instant now = Objects.requireNonNullElseGet(status.listed(), Instant::now);
-    Instant since = good == null ? status.tried() : good.time();
-    return status.isDatedInFuture() || since.isBefore(now.minus(settings.of(vm).maxAge()));
-  }
-
-  private static String lastBackup(BackupStatus status) {
-    BackupStatus.GoodBackup good = status.lastGood();
+  private static String lastBackup(VmLife vm) {
+    BackupStatus.GoodBackup good = vm.status() == null ? null : vm.status().lastGood();
     return good == null
         ? "it has no good backup"
         : "its last good backup is from " + Times.withZone(good.time());

@@ -3,6 +3,8 @@ package io.intarsia.nightly;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.nightly.settings.JobSettings;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
@@ -14,9 +16,9 @@ import java.util.function.Consumer;
 record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection store) {
 
   /** Compares the settings with the host's VMs. */
-  void run(List<Vm> vms) {
-    settings.checkSkipped(vms);
-    settings.checkVms(withVmsOfOtherHosts(vms));
+  VmTables run(List<Vm> vms) {
+    VmTables tables = new VmTables(settings, vms, listed());
+    tables.check();
     for (Vm vm : vms) {
       if (!settings.of(vm).skip() && !settings.of(vm).excludedDisks().isEmpty()) {
         try {
@@ -27,6 +29,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
         }
       }
     }
+    return tables;
   }
 
   /**
@@ -67,12 +70,12 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
         : "move the store to another disk, unless one of its copies is already on one";
   }
 
-  private List<Vm> withVmsOfOtherHosts(List<Vm> own) {
+  private List<BackupStatus> listed() {
     try {
-      return Vm.known(own, store.call(it -> it.backups().list()));
+      return store.call(it -> StoredBackups.listBriefly(it.backups()));
     } catch (IOException e) {
       DebugLog.ignored("cannot list the VMs of other hosts", e);
-      return own; // the others' settings then count as wrong, which only suspends retention
+      return List.of(); // the others' settings then count as wrong, which only suspends retention
     }
   }
 }

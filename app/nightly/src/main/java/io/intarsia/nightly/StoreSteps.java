@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.BootRotation;
@@ -13,6 +14,7 @@ import io.intarsia.nightly.settings.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -61,7 +63,19 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   private Map<String, Step.Work> pushes() {
     List<String> destinations = new ArrayList<>(settings.general().push().destinations());
     Collections.shuffle(destinations);
-    return steps(Key.PUSH, destinations, to -> step -> commands.require(step, commands.push(to)));
+    return steps(Key.PUSH, destinations, to -> step -> push(step, to));
+  }
+
+  /** The store remembers only each VM's last push, whatever its destination. */
+  private void push(Step step, String destination) throws IOException {
+    Instant start = Instant.now();
+    if (commands.require(step, commands.push(destination)) == ExitStatus.DONE) {
+      try {
+        new HostState(settings).setPushed(destination, start);
+      } catch (IOException e) {
+        DebugLog.ignored("cannot remember the push", e);
+      }
+    }
   }
 
   private Map<String, Step.Work> mirrors(boolean isPrepared) {

@@ -48,7 +48,7 @@ final class VmSteps {
   /**
    * Plans a step for each VM.
    *
-   * @param isCancelled whether the user has cancelled backups that were not scheduled
+   * @param isCancelled whether a signal has stopped the run
    */
   VmSteps(
       List<Vm> vms,
@@ -146,7 +146,13 @@ final class VmSteps {
     }
     switch (outcome.kind()) {
       case BACKED_UP -> {}
-      case SKIPPED, GONE -> step.skip(outcome.whySkipped());
+      case SKIPPED, GONE -> {
+        if (recorder.isPartial()) {
+          step.fail("no backup was made: " + outcome.whySkipped().replaceFirst("^skipped: ", ""));
+        } else {
+          step.skip(outcome.whySkipped());
+        }
+      }
       case FAILED -> step.fail(String.valueOf(outcome.error()));
     }
     if (outcome.foundDamage() && !hasFoundDamage.getAndSet(true)) {
@@ -168,11 +174,13 @@ final class VmSteps {
     } catch (IOException e) {
       outcome = BackupOutcome.failed(vm, host.name(), message(e));
     }
-    boolean wasCancelled =
-        isCancelled.getAsBoolean() && outcome.result() == null && !outcome.foundDamage();
+    boolean wasCancelled = isCancelled.getAsBoolean() && !outcome.foundDamage();
+    if (wasCancelled) {
+      outcome = outcome.cancelled();
+    }
     try {
       hooks.after(vm, outcome.kind());
-      return new Attempt(outcome, wasCancelled);
+      return new Attempt(outcome, wasCancelled && outcome.result() == null);
     } catch (IOException e) {
       return new Attempt(outcome.withError(message(e)), false);
     }

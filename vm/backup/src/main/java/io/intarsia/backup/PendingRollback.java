@@ -22,6 +22,11 @@ public final class PendingRollback {
     return domain.first("metadata/intarsia:rollback");
   }
 
+  /** Like {@link #of}, but parses only a definition that may have a record. */
+  public static @Nullable Xml in(String definition) throws IOException {
+    return definition.contains("intarsia:rollback") ? of(Xml.parse(definition)) : null;
+  }
+
   /** Replaces the record in a definition; null removes it. */
   public static void set(Xml domain, @Nullable Xml record) throws IOException {
     domain.all("metadata/intarsia:rollback").forEach(Xml::remove);

@@ -250,6 +250,10 @@ final class BackupCommand extends LibraryCommand {
         outcomes,
         outcomes.stream().allMatch(each -> each.removed().isEmpty()) ? null : gcIfDue(library));
     boolean hasFailed = outcomes.stream().anyMatch(each -> each.kind() == Kind.FAILED);
+    if (!all.get() && !hasFailed && outcomes.stream().allMatch(each -> each.result() == null)) {
+      program.note("no backup of " + vm.get() + " was made");
+      return ExitStatus.FAILED;
+    }
     return hasFailed || misconfigured ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 

@@ -87,7 +87,13 @@ final class NightlyCommand extends Subcommand {
           "Accept a new store in place of the one that this host has backed up to. Without this option, the job"
               + " fails, because the store's disk may not be mounted.");
   private final Argument<Boolean> status =
-      flag("--status", "Show the store, the timer, the last run and each VM's backups.");
+      flag(
+          "--status",
+          "Show the store, the timer, the last run and each VM's backups. If you name VMs, list their restore points.");
+
+  private final Argument<Boolean> brief =
+      flag(
+          "--brief", "With --status, only count the restore points. This is faster with many VMs.");
   private final Argument<List<String>> changes =
       options(
           "--set",
@@ -121,6 +127,7 @@ final class NightlyCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
+    refuseIf(brief.get() && !status.get(), "--brief requires --status");
     if (status.get() || !changes.get().isEmpty()) {
       return statusOrSet();
     }
@@ -264,7 +271,7 @@ final class NightlyCommand extends Subcommand {
   private int statusOrSet() throws IOException {
     refuseIf(
         Stream.of(dryRun, cleanup, newStore, test).anyMatch(Argument::get)
-            || selection() != null
+            || (selection() != null && !status.get())
             || !jobs.isAbsent()
             || (status.get() && !changes.get().isEmpty()),
         "--status and --set cannot be used with each other, or with the arguments for running the job");
@@ -274,7 +281,7 @@ final class NightlyCommand extends Subcommand {
   private int printStatus() throws IOException {
     NightlySettings settings = settings();
     selectStore(settings);
-    JobStatus found = new JobStatus(host(settings, null));
+    JobStatus found = new JobStatus(settings, host(settings, null), vms.get(), brief.get());
     settings.warnings().forEach(program::note);
     printResult(found::json, found::text);
     found.problems().forEach(program.progress()::inform);

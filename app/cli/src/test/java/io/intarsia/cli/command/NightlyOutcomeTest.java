@@ -117,6 +117,53 @@ class NightlyOutcomeTest {
   }
 
   @Test
+  void aPauseInTheScheduleMakesNoBackupOverdue() throws IOException {
+    Instant friday = now.plus(Duration.ofDays(1));
+    host.nextRun = friday.plus(Duration.ofDays(3));
+    runJob("");
+    stores.start(friday.plus(Duration.ofHours(71)), Long.MAX_VALUE);
+    assertThat(run("backups")).isZero();
+    assertThat(run("backups", "--max-age", "36h")).isOne();
+
+    now = friday.plus(Duration.ofDays(2));
+    host.nextRun = friday.plus(Duration.ofDays(4));
+    Thread job = Thread.currentThread();
+    host.interceptor =
+        _ -> {
+          job.interrupt();
+          awaitInterrupt();
+          throw new InterruptedIOException("interrupted");
+        };
+    runJob("");
+    for (int hours : List.of(83, 85)) {
+      stores.start(friday.plus(Duration.ofHours(hours)), Long.MAX_VALUE);
+      run("backups");
+      assertThat(printed)
+          .anyMatch(line -> line.matches("web +kvm1 +" + (hours < 84 ? "good" : "old") + " .*"));
+    }
+  }
+
+  @Test
+  void theBackupListFollowsTheJobsMaximumAge() throws IOException {
+    runJob("max-age = '2h'\n[vm.web]\nmax-age = '8d'");
+    stores.start(now.plus(Duration.ofDays(7)), Long.MAX_VALUE);
+    assertThat(run("backups")).isZero();
+    stores.start(now.plus(Duration.ofDays(9)), Long.MAX_VALUE);
+    assertThat(run("backups")).isOne();
+  }
+
+  @Test
+  void askingForOneVmFailsUnlessItIsBackedUp() throws IOException {
+    SimulatedHost other = new SimulatedHost("kvm2", stores);
+    other.guests.put(WEB, RUNNING);
+    runJob(other, "nightly.toml", "");
+    host.guests.put(WEB, new Guest(new byte[4096], false));
+    assertThat(run("backup", "--all")).isZero();
+    assertThat(run("backup", "web")).isOne();
+    assertThat(run("backups")).as("its state is unchanged").isZero();
+  }
+
+  @Test
   void refusesANewStoreUntilTheOldOneIsForgotten() throws IOException {
     runJob("");
     Path first = Files.move(home.resolve("store"), home.resolve("first"));

@@ -48,6 +48,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,6 +83,7 @@ public final class SimulatedHost implements VmHost {
   public final List<String> log = new CopyOnWriteArrayList<>();
 
   public volatile @Nullable String sharedDiskWarning;
+  public volatile @Nullable Instant nextRun;
   public volatile Interceptor interceptor = _ -> {};
 
   private final String name;
@@ -116,6 +118,11 @@ public final class SimulatedHost implements VmHost {
       @Override
       public List<Vm> vms() {
         return SimulatedHost.this.vms();
+      }
+
+      @Override
+      public @Nullable Instant nextRun() {
+        return nextRun;
       }
 
       @Override

@@ -26,6 +26,10 @@ final class UnreliableStores implements Function<Path, StoreLocation> {
     accessesLeft.set(accesses);
   }
 
+  long accessesLeft() {
+    return accessesLeft.get();
+  }
+
   boolean hasDied() {
     return accessesLeft.get() < 0;
   }

@@ -18,16 +18,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The backup list as text and as JSON.
  *
  * @param runs the latest run of each nightly job
- * @param maxAge the age at which a backup becomes too old
+ * @param maxAge how long a run counts as recent
+ * @param states gives the state of each VM
  */
 public record BackupsReport(
-    List<BackupStatus> vms, List<NightlyRun> runs, List<MirrorStatus> mirrors, Duration maxAge) {
+    List<BackupStatus> vms,
+    List<NightlyRun> runs,
+    List<MirrorStatus> mirrors,
+    Duration maxAge,
+    Function<BackupStatus, BackupStatus.State> states) {
 
   /**
    * A failure lasts until its job succeeds, whatever other jobs do. That of a host that has been
@@ -44,7 +50,11 @@ public record BackupsReport(
   }
 
   private boolean isRecent(NightlyRun run) {
-    return Duration.between(run.updated(), now()).abs().compareTo(maxAge) <= 0;
+    return Duration.between(run.updated(), now()).abs().compareTo(maxAge) <= 0
+        || (run.next() != null
+            && run.isCurrent(runs)
+            && run.updated().isBefore(now())
+            && run.next().isAfter(now()));
   }
 
   private Instant now() {
@@ -73,7 +83,7 @@ public record BackupsReport(
     new Columns<BackupStatus>()
         .left("VM", vm -> MessageLine.of(vm.vm()))
         .left("HOST", vm -> MessageLine.of(vm.host()))
-        .left("STATE", vm -> BackupCheck.text(vm.state(maxAge)))
+        .left("STATE", vm -> BackupCheck.text(states.apply(vm)))
         .left("LAST GOOD", vm -> lastGood(vm.lastGood()))
         .left("TIME (UTC)", vm -> vm.lastGood() == null ? "-" : Times.text(vm.lastGood().time()))
         .left(
@@ -141,7 +151,7 @@ public record BackupsReport(
         .put("uuid", vm.uuid())
         .put("host", vm.host())
         .put("image", vm.image())
-        .put("state", BackupCheck.text(vm.state(maxAge)))
+        .put("state", BackupCheck.text(states.apply(vm)))
         .put("tried", vm.tried().toString())
         .put("good", good == null ? null : good.image() + "@" + good.version())
         .put("goodTime", good == null ? null : good.time().toString())

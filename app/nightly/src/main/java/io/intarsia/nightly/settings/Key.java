@@ -78,7 +78,7 @@ public enum Key {
   /** A retention policy, in the order of {@link Retention#RULES}. */
   public static final List<Key> KEEP = rules("keep-");
 
-  static final List<Key> PUSH_KEEP = rules("push-keep-");
+  public static final List<Key> PUSH_KEEP = rules("push-keep-");
 
   private static List<Key> rules(String prefix) {
     return Retention.RULES.stream()

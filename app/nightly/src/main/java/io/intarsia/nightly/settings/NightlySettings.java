@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ public final class NightlySettings {
   private final List<String> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> requiredVms = new LinkedHashMap<>();
+  private final List<StaleTable> staleTables = new ArrayList<>();
   private final Map<String, String> environment;
   private final List<String> inherited = new ArrayList<>();
   private final String job;
@@ -153,16 +155,63 @@ public final class NightlySettings {
     problems.add(text);
   }
 
+  /** The names and UUIDs that have settings of their own. */
+  public List<String> vmTables() {
+    return List.copyOf(requiredVms.keySet());
+  }
+
+  public List<StaleTable> staleTables() {
+    return List.copyOf(staleTables);
+  }
+
+  private List<Assignment> table(String name) {
+    return all.stream().filter(each -> name.equals(each.vm())).toList();
+  }
+
+  private String stale(String name, String message, @Nullable Vm renamed) {
+    staleTables.add(
+        new StaleTable(name, table(name).stream().map(Assignment::key).toList(), message, renamed));
+    return message;
+  }
+
+  /** Applies the table of a VM's former name to the VM. */
+  public void follow(String former, Vm vm) {
+    boolean hasOwn = vmTables().stream().anyMatch(vm::is);
+    String text =
+        "the VM '%s' is now named '%s'; update its settings, or they will pass to any new VM with the old name"
+            .formatted(former, vm.name());
+    warnings.add(stale(former, text, hasOwn ? null : vm));
+    requiredVms.putIfAbsent(vm.name(), Objects.requireNonNull(requiredVms.remove(former)));
+    all.replaceAll(each ->
+        former.equals(each.vm())
+            ? new Assignment(vm.name(), each.key(), each.values(), each.source())
+            : each);
+    byVm.clear();
+  }
+
   /**
-   * Checks that the settings name only VMs that exist.
+   * Checks that the settings name only VMs that exist. A misspelled name could cost a VM the
+   * backups that its table was to keep, unless the table only skips it.
    *
    * @param known the VMs of this host, and those of other hosts that use the store
+   * @param seen the tables that have matched a VM before, and so are not misspelled
    */
-  public void checkVms(List<Vm> known) {
+  public void checkVms(List<Vm> known, Set<String> seen) {
     List<String> names = known.stream().map(Vm::name).toList();
     requiredVms.forEach((vm, source) -> {
-      if (known.stream().noneMatch(each -> each.is(vm))) {
-        problems.add(source + ": there is no VM '" + vm + "'" + NearestName.question(vm, names));
+      if (known.stream().anyMatch(each -> each.is(vm))) {
+        return;
+      }
+      String text = "there is no VM '" + vm + "'";
+      boolean onlySkips =
+          table(vm).stream().map(Assignment::key).toList().equals(List.of(Key.SKIP))
+              && isOn(Key.SKIP, new Vm("", vm));
+      if (seen.contains(vm)) {
+        warnings.add(stale(vm, text + " any more; you can remove its settings", null));
+      } else if (onlySkips) {
+        warnings.add(stale(vm, text + " to skip" + NearestName.question(vm, names), null));
+      } else {
+        problems.add(stale(vm, source + ": " + text + NearestName.question(vm, names), null));
       }
     });
     for (Assignment each : all) {
@@ -248,6 +297,11 @@ public final class NightlySettings {
 
   public boolean isSet(Key key) {
     return !find(key, null).isEmpty();
+  }
+
+  /** Whether a VM has this setting, of its own or from the job. */
+  public boolean isSet(Key key, Vm vm) {
+    return !find(key, vm).isEmpty();
   }
 
   public boolean isDefault(Key key) {

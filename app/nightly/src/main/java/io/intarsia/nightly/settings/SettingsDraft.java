@@ -119,6 +119,14 @@ public final class SettingsDraft {
     return checked.valid.getFirst().values();
   }
 
+  /** Gives the table of a VM's former name its current one, unless it has such a table. */
+  public void renameTable(String former, Vm vm) throws LibraryException {
+    if (!hasTable(vm) && hasTable(new Vm("", former))) {
+      editor.renameTable(former, vm);
+      changed.add("vm." + vm.name());
+    }
+  }
+
   /** Whether the file mentions a VM. */
   public boolean hasTable(Vm vm) {
     return !editor.table(vm).isEmpty();

@@ -138,11 +138,24 @@ final class TomlEditor {
     if (!lines.isEmpty() && !lines.getLast().isBlank()) {
       lines.add("");
     }
-    lines.add("[vm." + (vm.name().matches("[\\w-]+") ? vm.name() : quoted(vm.name())) + "]");
+    lines.add(header(vm));
     return lines.size();
   }
 
-  /** Even an empty table fails the job once its VM is gone. */
+  private static String header(Vm vm) {
+    return "[vm." + (vm.name().matches("[\\w-]+") ? vm.name() : quoted(vm.name())) + "]";
+  }
+
+  void renameTable(String former, Vm vm) throws LibraryException {
+    for (Position at : table(new Vm("", former))) {
+      requirePlain(at);
+      if (at.name() == null) {
+        replace(at, header(vm));
+      }
+    }
+  }
+
+  /** Even an empty table is reported once its VM is gone. */
   private void removeEmptyTable(Vm vm) throws LibraryException {
     List<Position> table = table(vm);
     if (table.size() == 1 && table.getFirst().name() == null) {

@@ -1,37 +1,51 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.backup.PendingRollback;
-import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.command.lifecycle.DueTimes;
+import io.intarsia.command.lifecycle.RestorePoints;
+import io.intarsia.command.lifecycle.VmLife;
+import io.intarsia.command.report.MirrorsReport;
 import io.intarsia.command.report.NightlyRunReport;
-import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Times;
-import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
-import io.intarsia.library.backup.SafetyImage;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.mirror.MirrorStatus;
+import io.intarsia.library.overview.StoreUse;
+import io.intarsia.library.overview.UsageHistory;
+import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.ExpectedStore;
-import io.intarsia.nightly.LocalHost;
+import io.intarsia.nightly.HostRuns;
+import io.intarsia.nightly.HostVms;
+import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
+import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.StaleTable;
 import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.alert.DiskSpace;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code nightly --status}. A part that cannot be read becomes a problem. */
@@ -48,29 +62,51 @@ public final class JobStatus {
   }
 
   private final NightlySettings settings;
-  private final LocalHost host;
+  private final NightlyHost host;
+  private final List<String> selection;
+  private final boolean isBrief;
   private final List<String> problems = new ArrayList<>();
-  private final List<Vm> defined = new ArrayList<>();
-  private final List<String> running = new ArrayList<>();
   private final List<BackupStatus> backups = new ArrayList<>();
-  private final Map<Vm, List<VersionSummary>> points = new HashMap<>();
+  private final List<NightlyRun> latest = new ArrayList<>();
+  private final List<MirrorStatus> mirrors = new ArrayList<>();
+  private final List<VmRow> rows = new ArrayList<>();
+  private final List<Destination> copies = new ArrayList<>();
+  private final List<Destination> overdueCopies = new ArrayList<>();
+  private final List<NightlyRun> runs = new ArrayList<>();
   private Schedule schedule = Schedule.NONE;
   private String storeState = "unavailable";
-  private boolean hasLibvirt;
   private boolean isEncrypted;
+  private HostVms.@Nullable Libvirt libvirt;
+  private @Nullable RestorePoints points;
+  private @Nullable DiskSpace space;
   private @Nullable NightlyRun lastRun;
 
-  public JobStatus(LocalHost host) {
+  /**
+   * @param selection the names or UUIDs of the VMs to show; none for all
+   * @param isBrief whether to leave out what takes a read for each VM or backup
+   */
+  public JobStatus(
+      NightlySettings settings, NightlyHost host, List<String> selection, boolean isBrief) {
     this.host = host;
-    this.settings = host.settings();
-    attempt(this::readVms);
-    attempt(this::readStore);
-    if (problems.isEmpty()) {
-      settings.checkSkipped(defined);
-      settings.checkVms(vms());
+    this.settings = settings;
+    this.selection = selection;
+    this.isBrief = isBrief;
+    attempt(() -> libvirt = HostVms.Libvirt.of(host, host.vms()));
+    List<Vm> stopped = stoppedVms();
+    FutureTask<Map<Vm, String>> rollbacks = new FutureTask<>(() -> host.pendingRollbacks(stopped));
+    Threads.ahead("rollbacks", rollbacks);
+    try (StoreConnection store =
+        new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
+      attempt(() -> readStore(store));
+      checkTables();
+      attempt(() -> schedule = Schedule.of(settings));
+      readRuns();
+      DueTimes due = new DueTimes(latest, name -> store.call(it -> it.backups().runsOn(name)));
+      TimerRuns timer = schedule.isOn() ? new TimerRuns(schedule.times()) : null;
+      attempt(() -> readVms(store, due, timer));
+      attempt(() -> readCopies(due, timer));
     }
-    defined.forEach(vm -> attempt(() -> checkRollback(vm)));
-    attempt(() -> schedule = Schedule.of(settings));
+    attempt(() -> Threads.await(rollbacks).forEach(this::reportRollback));
     problems.addAll(0, settings.problems());
   }
 
@@ -82,48 +118,133 @@ public final class JobStatus {
     }
   }
 
-  private void readVms() throws IOException {
-    defined.addAll(host.vms());
-    hasLibvirt = true;
-    host.virsh().lines("list", "--uuid").forEach(line -> running.add(line.strip()));
+  private boolean isSelected(Vm vm) {
+    return selection.isEmpty() || selection.stream().anyMatch(vm::is);
   }
 
-  private void readStore() throws IOException {
-    try (StoreConnection store =
-        new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
-      ExpectedStore expected = new ExpectedStore(settings, host, store);
-      if (expected.isNew()) {
-        storeState = "new";
-        return;
-      }
-      backups.addAll(store.call(library -> library.backups().list()));
-      isEncrypted = store.call(library -> library.backups().isEncrypted());
-      storeState = "ready";
-      attempt(expected::check);
-      for (Vm vm : vms()) {
-        attempt(() -> points.put(vm, store.call(it -> RestorePoints.of(it, vm, status(vm)))));
-      }
-      for (NightlyRun each : store.call(library -> library.backups().latestRuns())) {
-        NightlyRun run = each.checkedOnThisHost();
-        backups.replaceAll(run::applyTo);
-        if (run.host().equals(host.name()) && run.job().equals(settings.job())) {
-          lastRun = run;
-        }
+  private List<Vm> stoppedVms() {
+    HostVms.Libvirt found = libvirt;
+    return found == null
+        ? List.of()
+        : found.defined().stream()
+            .filter(vm -> isSelected(vm) && !found.running().contains(vm.uuid()))
+            .toList();
+  }
+
+  private void readStore(StoreConnection store) throws IOException {
+    ExpectedStore expected = new ExpectedStore(settings, host, store);
+    if (expected.isNew()) {
+      storeState = "new";
+      return;
+    }
+    backups.addAll(
+        store.call(it -> isBrief ? StoredBackups.listBriefly(it.backups()) : it.backups().list()));
+    isEncrypted = store.call(library -> library.backups().isEncrypted());
+    storeState = "ready";
+    attempt(expected::check);
+    attempt(() -> points = store.call(library -> new RestorePoints(library, backups)));
+    attempt(() -> space = store.call(library -> space(library.backups())).orElse(null));
+    if (settings.isOn(Key.MIRROR)) {
+      attempt(() -> mirrors.addAll(store.call(library -> library.backups().mirrors())));
+    }
+    store
+        .call(library -> library.backups().latestRuns())
+        .forEach(run -> latest.add(run.checkedOnThisHost()));
+    latest.forEach(run -> backups.replaceAll(run::applyTo));
+  }
+
+  private static Optional<DiskSpace> space(BackupRecords records) throws IOException {
+    if (!(records instanceof StoredBackups local) || local.workspaces().location().isMirror()) {
+      return Optional.empty();
+    }
+    StoreUse use = local.workspaces().call(UsageHistory::withDisk);
+    return Optional.ofNullable(DiskSpace.of(use, LocalDate.now(ZoneOffset.UTC)));
+  }
+
+  /** A table that seems to match no VM may be for one that could not be listed. */
+  private void checkTables() {
+    VmTables tables =
+        new VmTables(settings, libvirt == null ? List.of() : libvirt.defined(), backups);
+    if (problems.isEmpty()) {
+      tables.check();
+    } else {
+      tables.renamed().forEach(settings::follow);
+    }
+  }
+
+  private void readRuns() {
+    NightlyRun stored =
+        latest.stream()
+            .filter(run -> run.host().equals(host.name()) && run.job().equals(settings.job()))
+            .findFirst()
+            .orElse(null);
+    runs.addAll(new HostRuns(settings).with(stored));
+    lastRun = runs.isEmpty() ? null : runs.getFirst();
+  }
+
+  private void readVms(StoreConnection store, DueTimes due, @Nullable TimerRuns timer)
+      throws IOException {
+    RestorePoints found = points;
+    Map<String, String> unlisted = new LinkedHashMap<>();
+    if (found != null) {
+      attempt(() -> unlisted.putAll(store.bounded(found::unlisted)));
+    }
+    for (VmLife vm :
+        new HostVms(settings, libvirt, due)
+            .lives(backups, unlisted, timer == null ? null : timer::after)) {
+      if (isSelected(new Vm(vm.uuid(), vm.name()))) {
+        rows.add(new VmRow(vm, found == null ? 0 : found.count(vm.uuid()), List.of(), List.of()));
       }
     }
+    if (found != null && !isBrief) {
+      readPoints(store, found);
+    }
+  }
+
+  private void readPoints(StoreConnection store, RestorePoints found) {
+    List<String> uuids = rows.stream().map(row -> row.vm().uuid()).toList();
+    Map<String, List<VersionSummary>> removed = new HashMap<>();
+    attempt(() -> removed.putAll(store.bounded(() -> found.removed(uuids))));
+    rows.replaceAll(row -> {
+      String uuid = row.vm().uuid();
+      List<VersionSummary> own = new ArrayList<>();
+      attempt(() -> own.addAll(store.bounded(() -> found.of(uuid))));
+      return new VmRow(row.vm(), own.size(), own, removed.getOrDefault(uuid, List.of()));
+    });
+  }
+
+  /** A copy is overdue by the same rule as a backup. */
+  private void readCopies(DueTimes due, @Nullable TimerRuns timer) throws IOException {
+    copies.addAll(Destination.all(settings, mirrors, backups, lastRun));
+    Instant now = Instant.now();
+    for (Destination copy : copies) {
+      Instant updated = copy.updated();
+      if (updated == null
+          ? !backups.isEmpty()
+          : updated.plus(maxAge(updated, due, timer)).isBefore(now)) {
+        overdueCopies.add(copy);
+      }
+    }
+  }
+
+  private Duration maxAge(Instant updated, DueTimes due, @Nullable TimerRuns timer) {
+    NightlyRun job = lastRun;
+    return settings.isSet(Key.MAX_AGE)
+        ? Durations.parse(settings.get(Key.MAX_AGE))
+        : DueTimes.maxAge(
+            updated,
+            () ->
+                timer != null
+                    ? timer.after(updated)
+                    : job == null ? null : due.runAfter(job, updated),
+            Instant.now());
   }
 
   /** After a reboot, nothing else tells the user about an interrupted rollback. */
-  private void checkRollback(Vm vm) throws IOException {
-    if (running.contains(vm.uuid())) {
-      return;
-    }
-    Xml rollback = PendingRollback.of(Xml.parse(host.virsh().run("dumpxml", vm.uuid())));
-    if (rollback != null) {
-      problems.add(
-          "%s cannot start until its rollback to %s has finished; if that was interrupted, repeat it"
-              .formatted(vm.name(), rollback.get("argument")));
-    }
+  private void reportRollback(Vm vm, String backup) {
+    problems.add(
+        "%s cannot start until its rollback to %s has finished; if that was interrupted, repeat it"
+            .formatted(vm.name(), backup));
   }
 
   /** A VM's failure is left out, because a later backup may have succeeded. */
@@ -141,52 +262,33 @@ public final class JobStatus {
     return problems.stream().distinct().toList();
   }
 
-  private List<Vm> vms() {
-    return Vm.known(defined, backups).stream().distinct().toList();
-  }
-
-  private @Nullable BackupStatus status(Vm vm) {
-    return backups.stream()
-        .filter(each -> each.uuid().equalsIgnoreCase(vm.uuid()))
-        .max(Comparator.comparing(BackupStatus::tried))
-        .orElse(null);
-  }
-
-  private String state(Vm vm) {
-    BackupStatus status = status(vm);
-    return BackupCheck.text(
-        status == null ? BackupStatus.State.MISSING : status.state(settings.of(vm).maxAge()));
-  }
-
-  private @Nullable Instant goodTime(Vm vm) {
-    BackupStatus status = status(vm);
-    return status == null || status.lastGood() == null ? null : status.lastGood().time();
-  }
-
   public void text(TextOutput text) throws IOException {
     text.line(MessageLine.of("store: %s (%s)".formatted(settings.store().location(), storeState)));
+    if (space != null) {
+      text.line(
+          "free space: "
+              + Sizes.text(space.freeBytes())
+              + (space.full() == null ? "" : ", until about " + space.full()));
+    }
+    for (Destination copy : copies) {
+      String age =
+          copy.updated() == null
+              ? "no known update"
+              : MirrorsReport.age(copy.updated(), Instant.now(), " old");
+      text.line(MessageLine.of(copy.kind().text() + " " + copy.name() + ": " + age));
+    }
     text.line("timer: " + (schedule.isOn() ? schedule.time() : "off"));
     if (lastRun != null) {
       text.line(NightlyRunReport.headline(lastRun));
     }
-    if (!vms().isEmpty()) {
-      new Columns<Vm>()
-          .left("VM", vm -> MessageLine.of(vm.name()))
-          .left("STATE", this::state)
-          .left("BACKUPS", vm -> "" + points.getOrDefault(vm, List.of()).size())
-          .left(
-              "LAST GOOD (UTC)",
-              vm -> Optional.ofNullable(goodTime(vm)).map(Times::text).orElse("-"))
-          .left("NOTE", this::note)
-          .print(text.line(), vms());
+    if (!rows.isEmpty()) {
+      VmRow.text(text.line(), rows);
     }
-  }
-
-  private String note(Vm vm) {
-    if (hasLibvirt && !defined.contains(vm)) {
-      return "not on this host";
+    for (VmRow row : rows) {
+      if (!selection.isEmpty() && !row.points().isEmpty()) {
+        row.pointsText(text.line());
+      }
     }
-    return settings.of(vm).skip() ? "skipped" : "-";
   }
 
   public void json(JsonOutput json) {
@@ -200,41 +302,45 @@ public final class JobStatus {
         .put(SetupRequest.TIMER, schedule.isOn())
         .endObject();
     json.put("next", schedule.isOn() ? Objects.toString(host.nextRun(), null) : null);
-    json.object("store").put("state", storeState).put("encrypted", isEncrypted).endObject();
-    json.array("storeArguments").add("--store=" + settings.store().location());
-    settings.values(Key.KEY_FILE).forEach(file -> json.add("--key-file=" + file));
-    json.endArray().put("connect", host.virsh().uri());
+    json.object("store")
+        .put("state", storeState)
+        .put("encrypted", isEncrypted)
+        .putOptional("freeBytes", space == null ? null : space.freeBytes())
+        .putOptional("totalBytes", space == null ? null : space.totalBytes())
+        .put("full", space == null ? null : Objects.toString(space.full(), null))
+        .put("low", space != null && (space.isLow() || space.isFullSoon()))
+        .endObject();
+    Actions actions = new Actions(settings, host.libvirtUri());
+    json.put("storeArguments", actions.storeArguments()).put("connect", actions.libvirtUri());
     if (lastRun != null) {
       NightlyRunReport.summary(json.object("lastRun"), lastRun).endObject();
     }
-    json.put("steps", steps()).array("vms", vms(), this::vm).endObject();
-  }
-
-  private void vm(JsonOutput json, Vm vm) {
-    BackupStatus status = status(vm);
-    BackupStatus.BackupError error = status != null && status.failed() ? status.lastError() : null;
-    json.object()
-        .put("vm", vm.name())
-        .put("uuid", vm.uuid())
-        .put("defined", defined.contains(vm))
-        .put("running", running.contains(vm.uuid()))
-        .put("skip", settings.of(vm).skip())
-        .put("host", status == null ? null : status.host())
-        .put("state", state(vm))
-        .put("goodTime", Objects.toString(goodTime(vm), null))
-        .put("error", error == null ? null : error.text())
-        .put("warnings", status == null ? List.of() : status.warnings())
-        .array("points", points.getOrDefault(vm, List.of()), JobStatus::point)
+    json.put("steps", steps())
+        .array("runs", runs, JobStatus::run)
+        .array("copies", copies, this::copy);
+    json.array("notices");
+    for (StaleTable table : settings.staleTables()) {
+      json.object().put("message", table.message());
+      json.array("actions", List.of(actions.of(table)), Actions.Action::json).endObject();
+    }
+    boolean hasStore = !storeState.equals("unavailable");
+    json.endArray()
+        .array("vms", rows, (out, row) -> row.json(out, actions, copies, hasStore))
         .endObject();
   }
 
-  private static void point(JsonOutput json, VersionSummary version) {
+  private static void run(JsonOutput json, NightlyRun run) {
+    var failures = run.failures().stream().map(step -> step.name() + ": " + step.message());
+    NightlyRunReport.summary(json.object(), run).put("failures", failures.toList()).endObject();
+  }
+
+  private void copy(JsonOutput json, Destination copy) {
     json.object()
-        .put("version", version.image() + "@" + version.version())
-        .put("time", version.created())
-        .put("message", Objects.requireNonNullElse(version.message(), ""))
-        .put("damaged", version.lost() > 0)
-        .put("safety", SafetyImage.isNamed(version.image()))
+        .put("kind", copy.kind().text())
+        .put("destination", copy.name())
+        .put("updated", Objects.toString(copy.updated(), null))
+        .put("overdue", overdueCopies.contains(copy))
+        .put("error", copy.error())
         .endObject();
   }
 }

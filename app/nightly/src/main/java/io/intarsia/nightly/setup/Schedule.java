@@ -53,7 +53,7 @@ record Schedule(String properties) {
     return !has("UnitFileState=enabled") && !has("ActiveState=active");
   }
 
-  private List<String> times() {
+  List<String> times() {
     return CALENDAR.matcher(properties).results().map(found -> found.group(1)).sorted().toList();
   }
 

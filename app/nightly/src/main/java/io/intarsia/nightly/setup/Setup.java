@@ -5,6 +5,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
+import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
@@ -85,7 +86,16 @@ public record Setup(
   /** Settings can be removed for any name, but a table for an unknown VM would fail the job. */
   private void setForVms() throws IOException {
     List<Setting> wanted = request.settings().stream().filter(each -> each.vm() != null).toList();
-    List<Vm> known = wanted.isEmpty() ? List.of() : knownVms(draft.settings());
+    if (wanted.isEmpty()) {
+      return;
+    }
+    VmTables tables = tables(draft.settings());
+    for (Map.Entry<String, Vm> table : tables.renamed().entrySet()) {
+      if (wanted.stream().anyMatch(each -> table.getValue().is(String.valueOf(each.vm())))) {
+        draft.renameTable(table.getKey(), table.getValue());
+      }
+    }
+    List<Vm> known = tables.known();
     List<String> names = known.stream().map(Vm::name).toList();
     for (Setting each : wanted) {
       String word = Objects.requireNonNull(each.vm());
@@ -98,9 +108,10 @@ public record Setup(
             "there is no VM '" + word + "'" + NearestName.question(word, names));
       }
     }
+    tables.with(draft.settings()).remember(_ -> {}); // the job warns if it cannot either
   }
 
-  private List<Vm> knownVms(NightlySettings settings) {
+  private VmTables tables(NightlySettings settings) {
     NightlyHost host = hosts.apply(settings);
     List<Vm> own = List.of();
     try {
@@ -110,9 +121,9 @@ public record Setup(
     }
     try (StoreConnection store =
         new StoreConnection(host, settings.store().location(), JobStatus.STORE_TIMEOUT)) {
-      return Vm.known(own, store.call(library -> library.backups().list()));
+      return new VmTables(settings, own, store.call(library -> library.backups().list()));
     } catch (IOException e) {
-      return own; // the store may be new
+      return new VmTables(settings, own, List.of()); // the store may be new
     }
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,7 @@ class NightlySettingsTest {
             Files.writeString(home.resolve("nightly.toml"), toml),
             Files.writeString(home.resolve("variables"), variables),
             environment);
-    settings.checkVms(List.of(DB, WEB, WINDOWS));
+    settings.checkVms(List.of(DB, WEB, WINDOWS), Set.of());
     return settings;
   }
 
@@ -100,10 +101,9 @@ class NightlySettingsTest {
     assertThat(read(sample, "", Map.of()).retentionText(DB))
         .isEqualTo("7 daily, 4 weekly, 6 monthly");
 
-    assertThat(read(sample.replaceAll("(?m)^#(?=\\S)", ""), "", Map.of()).problems())
-        .singleElement()
-        .asString()
-        .endsWith("there is no VM 'test'");
+    NightlySettings all = read(sample.replaceAll("(?m)^#(?=\\S)", ""), "", Map.of());
+    assertThat(all.problems()).isEmpty();
+    assertThat(all.warnings()).containsExactly("there is no VM 'test' to skip");
   }
 
   @ParameterizedTest

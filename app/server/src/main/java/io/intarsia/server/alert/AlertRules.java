@@ -3,6 +3,7 @@ package io.intarsia.server.alert;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.catalog.Image;
+import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
@@ -75,10 +76,12 @@ public final class AlertRules {
   }
 
   /** The cause lasts until the VM has a new good backup, whether attempts fail or never run. */
-  static List<Alert> backups(List<BackupStatus> vms, List<NightlyRun> latest, Instant now) {
+  static List<Alert> backups(
+      List<BackupStatus> vms, List<NightlyRun> latest, DueTimes.History history, Instant now) {
+    DueTimes due = new DueTimes(latest, history);
     List<Alert> alerts = new ArrayList<>();
     for (BackupStatus vm : vms) {
-      BackupStatus.State state = vm.state(now.minus(BackupStatus.USUAL_MAX_AGE));
+      BackupStatus.State state = due.state(vm, now);
       if (state != BackupStatus.State.GOOD) {
         BackupStatus.GoodBackup good = vm.lastGood();
         BackupStatus.BackupError error = vm.lastError();

@@ -29,12 +29,12 @@ public record DiskSpace(
         : new DiskSpace(free, disk.totalBytes(), forecast.full(free), forecast.diskBytesPerDay());
   }
 
-  boolean isFullSoon() {
+  public boolean isFullSoon() {
     return full != null && freeBytes / bytesPerDay <= SOON_DAYS;
   }
 
   /** Does not depend on the store's growth, because other programs can fill the disk too. */
-  boolean isLow() {
+  public boolean isLow() {
     return LowSpace.isLow(freeBytes, totalBytes);
   }
 }

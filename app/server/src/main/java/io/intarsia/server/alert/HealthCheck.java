@@ -70,7 +70,9 @@ public record HealthCheck(
       results.check(
           Kind.BACKUP,
           "The list of backups",
-          () -> AlertRules.backups(Threads.await(vms), runsIfReadable(library), now));
+          () ->
+              AlertRules.backups(
+                  Threads.await(vms), runsIfReadable(library), library.backups()::runsOn, now));
       List<BackupStatus> known =
           results.checked.contains(Kind.BACKUP) ? Threads.await(vms) : List.of();
       results.check(

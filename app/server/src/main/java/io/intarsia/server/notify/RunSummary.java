@@ -21,7 +21,12 @@ public record RunSummary(NightlyRun run, List<String> warnings, boolean isRecord
   private static final int MAX_LOG_LINES = 10;
 
   String title() {
-    String result = run.state().isFailure() ? "failed" : "succeeded";
+    String result =
+        switch (run.state()) {
+          case RUNNING, SUCCEEDED -> "succeeded";
+          case STOPPED -> "was stopped";
+          case FAILED, KILLED -> "failed";
+        };
     String job = run.isDefaultJob() ? "" : " (" + run.job() + ")";
     return MessageLine.of("Intarsia: The nightly backup on " + run.host() + " " + result + job);
   }

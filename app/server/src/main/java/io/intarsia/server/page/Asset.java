@@ -20,6 +20,8 @@ final class Asset {
           "text/css; charset=utf-8",
           "icon.svg",
           "image/svg+xml",
+          "times.js",
+          "text/javascript; charset=utf-8",
           "upload.js",
           "text/javascript; charset=utf-8");
 

@@ -1,5 +1,6 @@
 package io.intarsia.server.start;
 
+import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.server.page.Paginated;
 import io.intarsia.server.page.Visit;
@@ -16,14 +17,15 @@ final class BackupsPage {
   private BackupsPage() {}
 
   static void show(Visit visit) throws IOException {
-    Instant oldest = Instant.now().minus(BackupStatus.USUAL_MAX_AGE);
+    var nightly = visit.library().backups().latestRuns();
+    DueTimes due = new DueTimes(nightly, visit.library().backups()::runsOn);
     var vms =
         visit.library().backups().list().stream()
-            .sorted(Comparator.comparing(vm -> vm.state(oldest) == BackupStatus.State.GOOD))
+            .sorted(Comparator.comparing(vm -> due.state(vm) == BackupStatus.State.GOOD))
             .toList();
     Paginated<BackupStatus> shown = Paginated.of(visit, vms, PAGE_SIZE);
     Nights nights = Nights.of(visit.library(), shown.items(), Instant.now());
-    var nightly = visit.library().backups().latestRuns();
+
     var values = new HashMap<String, Object>(Map.of("vms", shown, "nights", nights));
     values.put("nightly", nightly);
     values.put("mirrors", visit.library().backups().mirrors());

@@ -1,7 +1,8 @@
 package io.intarsia.server.start;
 
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.library.backup.BackupRun;
+import io.intarsia.command.lifecycle.OffsiteCopies;
+import io.intarsia.command.lifecycle.RestorePoints;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -31,7 +32,8 @@ final class VmPage {
   private VmPage() {}
 
   static void show(Visit visit) throws IOException {
-    BackupStatus vm = find(visit);
+    List<BackupStatus> listed = visit.library().backups().list();
+    BackupStatus vm = find(visit, listed);
     if (vm == null) { // it was forgotten, or its backups were pushed here
       visit.redirect(PageUrl.of("images", visit.library().image(visit.part("image")).name()));
       return;
@@ -43,14 +45,11 @@ final class VmPage {
     } catch (NoSuchVersionException e) {
       // All attempts have failed, or all backups were removed.
     }
-    List<BackupRun> runs =
-        nights.runs(vm).stream()
-            .sorted(Comparator.comparing(BackupRun::time).reversed())
-            .filter(run -> versions.containsKey(run.version()) || run.error() != null)
-            .toList();
-    var values =
-        new HashMap<String, Object>(Map.of("vm", vm, "nights", nights, "versions", versions));
-    values.put("runs", Paginated.of(visit, runs, PAGE_SIZE));
+    List<VersionSummary> points = new RestorePoints(visit.library(), listed).of(vm.uuid());
+    var values = new HashMap<String, Object>(Map.of("vm", vm, "nights", nights));
+    values.put(
+        "rows", Paginated.of(visit, BackupRow.of(nights.runs(vm), versions, points), PAGE_SIZE));
+    values.put("copies", new OffsiteCopies(visit.library().backups().mirrors()));
     var nightly = visit.library().backups().latestRuns();
     values.put("nightly", nightly);
     var onItsHost = nightly.stream().filter(run -> run.isOnHostOf(vm)).toList();
@@ -71,7 +70,7 @@ final class VmPage {
   }
 
   static void screenshot(Visit visit) throws IOException {
-    BackupStatus vm = find(visit);
+    BackupStatus vm = find(visit, visit.library().backups().list());
     var boot = vm == null ? null : ((StoredBackups) visit.library().backups()).bootOutput(vm);
     if (boot == null) {
       throw RequestGate.nothingAt(visit.request());
@@ -90,12 +89,17 @@ final class VmPage {
     visit.redirect(PageUrl.of("jobs", job.id()));
   }
 
-  /** The UUID is optional, and distinguishes VMs that share an image. */
-  private static @Nullable BackupStatus find(Visit visit) throws IOException {
+  /** The UUID is optional. It distinguishes VMs that share an image, and finds a renamed one. */
+  private static @Nullable BackupStatus find(Visit visit, List<BackupStatus> listed)
+      throws IOException {
     String uuid = visit.value("uuid");
-    return visit.library().backups().list().stream()
-        .filter(vm -> vm.image().equals(visit.part("image")) && vm.uuid().startsWith(uuid))
-        .max(Comparator.comparing(BackupStatus::tried))
+    String image = visit.part("image");
+    return listed.stream()
+        .filter(
+            vm -> vm.image().equals(image) ? vm.uuid().startsWith(uuid) : vm.uuid().equals(uuid))
+        .max(
+            Comparator.comparing((BackupStatus vm) -> vm.image().equals(image))
+                .thenComparing(BackupStatus::tried))
         .orElse(null);
   }
 }

@@ -7,6 +7,7 @@ import static io.intarsia.server.start.Nights.Outcome.SUCCEEDED;
 import static io.intarsia.server.start.Nights.Outcome.WARNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
 import java.time.Instant;
@@ -36,7 +37,11 @@ class NightsTest {
             run(5, 23, "full"),
             run(6, 9, null),
             run(7, 2, "full"));
-    Nights nights = new Nights(FIRST.datesUntil(FIRST.plusDays(7)).toList(), Map.of(vm, runs));
+    Nights nights =
+        new Nights(
+            FIRST.datesUntil(FIRST.plusDays(7)).toList(),
+            Map.of(vm, runs),
+            new DueTimes(List.of(), _ -> List.of()));
     assertThat(nights.of(vm))
         .containsExactly(NONE, SUCCEEDED, WARNED, MISSED, WARNED, FAILED, NONE);
   }

@@ -28,8 +28,7 @@ record NightlyFiles(Workspace workspace) {
   private static final String LATEST = "nightly-latest/";
   private static final String EARLIER = "nightly-earlier/";
   private static final String PARTIAL = "nightly-partial/";
-  private static final EntryList<NightlyRun> LIST =
-      new EntryList<>("nightly runs", StoredRun::write, StoredRun::read);
+  private static final EntryList<NightlyRun> LIST = StoredRun.LIST;
   private static final int MAX_EARLIER_RUNS = 34;
   private static final int MAX_FILE_BYTES = 2 << 20;
   private static final int MAX_JOBS = 32;

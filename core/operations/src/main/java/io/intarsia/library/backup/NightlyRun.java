@@ -196,8 +196,8 @@ public record NightlyRun(
         .orElse(null);
   }
 
-  /** A run that failed before it had listed the VMs may concern any of them. */
-  private boolean leavesOut(BackupStatus vm) {
+  /** Whether this run backs up only other VMs. One that has not listed the VMs may concern any. */
+  public boolean leavesOut(BackupStatus vm) {
     return stepOf(vm.uuid()) == null && steps.stream().anyMatch(step -> step.vm() != null);
   }
 
@@ -212,10 +212,10 @@ public record NightlyRun(
     return steps.stream().filter(step -> uuid.equalsIgnoreCase(step.vm())).findFirst().orElse(null);
   }
 
-  /** Marks a VM as failed if this run ended before it could record the VM's backup. */
+  /** Marks a VM as failed if this run was killed before it could record the VM's backup. */
   public BackupStatus applyTo(BackupStatus vm) {
     NightlyStep step = isOnHostOf(vm) ? stepOf(vm.uuid()) : null;
-    if ((state != State.KILLED && state != State.STOPPED)
+    if (state != State.KILLED
         || step == null
         || step.outcome() != NightlyStep.Outcome.FAILED
         || vm.tried().isAfter(started)) {

@@ -2,6 +2,7 @@ package io.intarsia.library.backup;
 
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.manifest.Texts;
+import io.intarsia.library.service.EntryList;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
@@ -9,7 +10,10 @@ import java.time.Instant;
 import java.util.List;
 
 /** The encoding of a {@link NightlyRun}. Specified in docs/internals/formats/nightly.md. */
-final class StoredRun {
+public final class StoredRun {
+  public static final EntryList<NightlyRun> LIST =
+      new EntryList<>("nightly runs", StoredRun::write, StoredRun::read);
+
   private StoredRun() {}
 
   static int bytes(NightlyRun run) {

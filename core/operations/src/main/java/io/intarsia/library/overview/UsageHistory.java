@@ -34,6 +34,11 @@ public final class UsageHistory {
     void recordUsage();
   }
 
+  /** Only the disk and the samples, which cost the same in a store of any size. */
+  public static StoreUse withDisk(Workspace workspace) throws IOException {
+    return new StoreUse(List.of(), StoreUse.Disk.of(workspace.location()), 0, read(workspace));
+  }
+
   /** Oldest first; empty if unreadable, so that this never hides the state of a damaged store. */
   static List<UsageSample> read(Workspace workspace) {
     try {

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.catalog.Version;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.NotFoundException;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,14 +55,19 @@ public final class AttachedDisks implements BackupDisks {
         (version, attachment) -> {
           Fingerprint manifest =
               VersionFinder.version(workspace, workspace.intactCatalog(), version).manifest();
-          Fingerprint tree = ImageManifest.get(workspace.objects(), manifest).attachments();
-          return tree == null
-              ? ""
-              : DiskNames.read(
-                  workspace.store().reader(),
-                  FileSystemManifest.get(workspace.objects(), tree),
-                  attachment);
+          return text(workspace, manifest, attachment);
         });
+  }
+
+  private static String text(Workspace workspace, Fingerprint manifest, String attachment)
+      throws IOException {
+    Fingerprint tree = ImageManifest.get(workspace.objects(), manifest).attachments();
+    return tree == null
+        ? ""
+        : DiskNames.read(
+            workspace.store().reader(),
+            FileSystemManifest.get(workspace.objects(), tree),
+            attachment);
   }
 
   /** Reads through a library, which may be that of a server. */
@@ -73,6 +80,13 @@ public final class AttachedDisks implements BackupDisks {
           library.cat(new PathReference(version, StoredFileSystems.ATTACHMENTS, path), bytes);
           return bytes.size() > Attachment.MAX_BYTES ? "" : bytes.toString(StandardCharsets.UTF_8);
         });
+  }
+
+  /** Like {@link #vm(int)}, for a version that may have been removed. */
+  public static String vm(Workspace workspace, Version version) throws IOException {
+    Fingerprint manifest = Fingerprint.read(version.manifest(), 0);
+    return new AttachedDisks("removed", (_, attachment) -> text(workspace, manifest, attachment))
+        .vm((int) version.id().number());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.intarsia.backup.policy;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.Vm;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,16 @@ public record BackupOutcome(
     String all = error == null ? text : error + "; " + text;
     return new BackupOutcome(
         vm, host, image, Kind.FAILED, result, removed, all, warnings, foundDamage);
+  }
+
+  /** A backup that was stored before its run was cancelled is good. Its error becomes a warning. */
+  public BackupOutcome cancelled() {
+    if (result == null || error == null || result.error() != null) {
+      return this;
+    }
+    List<String> all = Stream.concat(warnings.stream(), Stream.of(error)).toList();
+    return new BackupOutcome(
+        vm, host, image, Kind.BACKED_UP, result, removed, null, all, foundDamage);
   }
 
   public BackupOutcome withDamageFound() {

@@ -16,7 +16,15 @@ import org.jspecify.annotations.Nullable;
  * a migration left behind, or shared and in use there.
  */
 public final class OtherHost {
+  private static final String WARNING =
+      "skipped: the VM is off here, and its newest backup came from host ";
+
   private OtherHost() {}
+
+  /** Whether the host that the backup list names for a VM has skipped it as another host's. */
+  public static boolean isDisowned(BackupStatus vm) {
+    return vm.warnings().stream().anyMatch(warning -> warning.startsWith(WARNING));
+  }
 
   /** The warning with which a stopped VM is skipped; null if it is to be backed up. */
   public static @Nullable String warning(Library library, BackupRequest request)
@@ -25,7 +33,7 @@ public final class OtherHost {
         request.adopt() ? null : of(library, request.image(), request.vm(), request.host());
     return other == null
         ? null
-        : "skipped: the VM is off here, and its newest backup came from host "
+        : WARNING
             + other
             + ", so its disks here may be stale or in use there. If the VM has moved here, start it"
             + " or run 'intarsia backup "

@@ -1,0 +1,129 @@
+package io.intarsia.nightly.setup;
+
+import io.intarsia.backup.take.Vm;
+import io.intarsia.command.lifecycle.VmLife;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.nightly.settings.Key;
+import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.StaleTable;
+import io.intarsia.nightly.settings.VmSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that remedy what the status reports. */
+record Actions(NightlySettings settings, String libvirtUri) {
+  /**
+   * @param arguments the whole command line after the program's name
+   */
+  record Action(String action, String label, List<String> arguments) {
+    static void json(JsonOutput json, Action each) {
+      json.object()
+          .put("action", each.action)
+          .put("label", each.label)
+          .put("arguments", each.arguments)
+          .endObject();
+    }
+  }
+
+  List<String> storeArguments() {
+    List<String> words = new ArrayList<>(List.of("--store=" + settings.store().location()));
+    settings.values(Key.KEY_FILE).forEach(file -> words.add("--key-file=" + file));
+    return words;
+  }
+
+  /** What to do about a VM; null if it needs no attention. */
+  static @Nullable String advice(VmLife vm) {
+    if (!vm.needsAttention()) {
+      return null;
+    }
+    return switch (vm.stage()) {
+      case DELETED ->
+          "This host no longer has the VM. Restore it, or retire it to keep its backups without expecting new ones.";
+      case ELSEWHERE ->
+          vm.isDefined()
+              ? "The VM is shut off here, and another host made its last backup. Adopt it if its current disks are here. Otherwise, skip it."
+              : "Another host backs up this VM. Check the job there, or retire the VM if it no longer exists.";
+      case ACTIVE ->
+          switch (vm.state()) {
+            case FAILED -> "Correct the cause of the error, and back up the VM again.";
+            case DAMAGED -> "Back up the VM again, and check the store's disk.";
+            case UNBOOTABLE -> "Restore the backup as a new VM to see why it does not boot.";
+            case MISSING, OLD, GOOD -> "Back up the VM now, or skip it if it needs no backups.";
+          };
+      case SKIPPED, RETIRED, UNKNOWN -> null;
+    };
+  }
+
+  /** The most likely remedy comes first. */
+  List<Action> of(VmLife vm) {
+    return switch (vm.stage()) {
+      case DELETED, RETIRED -> vm.status() == null ? List.of() : List.of(retire(vm));
+      case ELSEWHERE ->
+          vm.isDefined()
+              ? List.of(adopt(vm), skip(vm))
+              : vm.isOverdue() ? List.of(retire(vm)) : List.of();
+      case ACTIVE -> vm.needsAttention() ? List.of(backUp(vm), skip(vm)) : List.of();
+      case SKIPPED, UNKNOWN -> List.of();
+    };
+  }
+
+  /** Saving any setting of a renamed VM also renames its table. */
+  Action of(StaleTable table) {
+    Vm vm = table.renamed();
+    if (vm != null) {
+      return new Action(
+          "rename-settings",
+          "Update settings",
+          nightly(List.of(setSkip(vm.uuid(), settings.of(vm).skip()))));
+    }
+    List<Key> keys = table.keys().isEmpty() ? List.of(Key.SKIP) : table.keys();
+    var words =
+        keys.stream().distinct().map(key -> "--set=vm." + table.name() + "." + key.text() + "=");
+    return new Action("remove-settings", "Remove settings", nightly(words.toList()));
+  }
+
+  private Action backUp(VmLife vm) {
+    return new Action("back-up", "Back up now", nightly(List.of("--", vm.uuid())));
+  }
+
+  private Action adopt(VmLife vm) {
+    List<String> words = storeArguments();
+    words.addAll(List.of("backup", "--connect=" + libvirtUri, "--adopt"));
+    VmSettings own = settings.of(new Vm(vm.uuid(), vm.name()));
+    own.excludedDisks().forEach(disk -> words.add("--exclude=" + vm.uuid() + ":" + disk));
+    settings
+        .list(Key.DROP, new Vm(vm.uuid(), vm.name()))
+        .forEach(what -> words.add("--drop=" + what));
+    words.addAll(List.of("--", vm.uuid()));
+    return new Action("adopt", "Adopt and back up", words);
+  }
+
+  private Action skip(VmLife vm) {
+    return new Action("skip", "Skip", nightly(List.of(setSkip(vm.uuid(), true))));
+  }
+
+  private static String setSkip(String uuid, boolean isSkipped) {
+    return "--set=vm." + uuid + ".skip=" + isSkipped;
+  }
+
+  private Action retire(VmLife vm) {
+    List<String> words = storeArguments();
+    words.addAll(List.of("backups", "--forget=" + vm.uuid()));
+    return new Action("retire", "Retire", words);
+  }
+
+  /** A job's name is its settings file, followed by any unusual file of variables. */
+  private List<String> nightly(List<String> arguments) {
+    List<String> words = new ArrayList<>(List.of("nightly"));
+    if (!settings.job().equals(NightlyRun.DEFAULT_JOB)) {
+      String[] files = settings.job().split("\\+(?=/)", 2);
+      words.add("--config=" + files[0]);
+      Stream.of(files).skip(1).forEach(file -> words.add("--env-file=" + file));
+    }
+    words.addAll(arguments);
+    return words;
+  }
+}
