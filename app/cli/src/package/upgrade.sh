@@ -33,13 +33,12 @@ eventually() { timeout 600 sh -c "until $1; do sleep 2; done" >/dev/null 2>&1; }
 # Without a terminal, a question about a conffile makes dpkg fail.
 install_deb() { apt-get install -qq --reinstall --allow-downgrades --no-install-recommends "$1" </dev/null >/dev/null; }
 job() { systemctl show --value -p "$1" intarsia-backup.service; }
-lacks() { ! intarsia show "$1"; }
 is_stopped() { [ "$(systemctl is-active intarsia.service intarsia-backup.timer | sort -u)" = inactive ]; }
 url=http://127.0.0.1:8470
 settings=/etc/intarsia/nightly.toml
 eventually 'virsh uri'
 
-# This installation keeps all backups. The sample's retention would keep only one per day.
+# This installation keeps all backups.
 install_deb ./old.deb
 sed -i '/^keep-/d' $settings
 echo "post-command = 'touch /root/post-command'" >>$settings
@@ -116,17 +115,17 @@ install_deb ./new.deb
 systemctl start intarsia-backup.service
 export INTARSIA_STORE=/var/lib/intarsia
 intarsia show vm@3
-lacks vm@2
+intarsia nightly --dry-run | grep -E '^vm +7 daily'
 apt-get purge -qq intarsia </dev/null >/dev/null
 
-# check_services VERSION: a new installation serves the store, and its job replaces the day's backup with that version.
+# check_services VERSION: a new installation serves the store, and its job adds that version to the day's backups.
 check_services() {
   systemctl enable --now intarsia.service intarsia-backup.timer
   eventually "curl -f $url/health"
   curl -fsS -H "Authorization: Bearer $token" $url/files/base/1/base-1.raw | cmp - first.raw
   systemctl start intarsia-backup.service
   intarsia show "vm@$1"
-  lacks "vm@$(($1 - 1))"
+  intarsia show "vm@$(($1 - 1))"
 }
 
 mkdir 'a place'

@@ -51,7 +51,9 @@ final class TrainingNight {
             Long.MAX_VALUE,
             false,
             new Retention(0, 7, 4, 0),
-            List.of());
+            List.of(),
+            false,
+            14);
     byte[] input = JsonText.of(WorkerReplies.TASK, task).getBytes(StandardCharsets.UTF_8);
     try (OutputStream replies = Files.newOutputStream(home().resolve("replies"))) {
       Main.run(

@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.backup.policy.JobRetention;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
@@ -123,14 +124,20 @@ public final class DryRun {
     }
     try {
       List<Integer> numbers =
-          RetentionPlan.afterBackup(
-              library.versions(image),
-              library.removed(image),
-              AttachedDisks.of(library::cat, image),
-              vm.uuid(),
-              Set.copyOf(settings.of(vm).excludedDisks()),
+          JobRetention.predict(
+              library,
+              image,
               settings.retention(vm),
-              Instant.now());
+              settings.manualDays(vm),
+              policy ->
+                  RetentionPlan.afterBackup(
+                      library.versions(image),
+                      library.removed(image),
+                      AttachedDisks.of(library::cat, image),
+                      vm.uuid(),
+                      Set.copyOf(settings.of(vm).excludedDisks()),
+                      policy,
+                      Instant.now()));
       warnOfNeededBases(library, image, numbers);
       List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();
       return new Plan(vm, plan.retention(), null, removed);

@@ -187,6 +187,11 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
+  public boolean isStartedByHand() {
+    return SystemdTimer.isStartedByHand();
+  }
+
+  @Override
   public void setActive(List<Vm> vms) {
     if (lock != null) {
       lock.markRunning(vms);

@@ -85,6 +85,11 @@ public interface NightlyHost {
     return null;
   }
 
+  /** Whether this run is known not to be a scheduled one. */
+  default boolean isStartedByHand() {
+    return false;
+  }
+
   /** Learns which VMs need cleaning up if the job is killed now. */
   default void setActive(List<Vm> vms) {}
 }

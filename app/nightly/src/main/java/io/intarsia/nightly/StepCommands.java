@@ -24,7 +24,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     return words;
   }
 
-  BackupTask backup(Vm vm, Retention retention) {
+  BackupTask backup(Vm vm, Retention retention, boolean isManual) {
     VmSettings own = settings.of(vm);
     return new BackupTask(
         vm,
@@ -36,7 +36,9 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
         own.bytesPerSecond(),
         false,
         retention,
-        own.drop());
+        own.drop(),
+        isManual,
+        settings.manualDays(vm));
   }
 
   List<String> push(String destination) {
@@ -46,6 +48,7 @@ record StepCommands(NightlySettings settings, NightlyHost host) {
     option(words, "--from-key-file", push.keyFile());
     option(words, "--verify", push.verify());
     keep(words, settings.pushRetention(destination));
+    words.add("--manual-days=" + settings.pushManualDays(destination));
     return words;
   }
 

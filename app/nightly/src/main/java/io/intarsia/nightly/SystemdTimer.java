@@ -77,6 +77,24 @@ final class SystemdTimer {
     }
   }
 
+  /**
+   * Whether this process belongs to the service, but no timer has started it. Only systemd 252 and
+   * later name the trigger, so the packaged timer is asked too.
+   */
+  static boolean isStartedByHand() {
+    if (!isItsService() || System.getenv("TRIGGER_UNIT") != null) {
+      return false;
+    }
+    try {
+      return output("systemctl", "show", "--property=SubState", "intarsia-backup.timer")
+          .lines()
+          .noneMatch("SubState=running"::equals);
+    } catch (IOException | TimeoutException e) {
+      DebugLog.ignored("cannot query the timer", e);
+      return true; // this removes less
+    }
+  }
+
   /** Whether this process belongs to the service that the timer starts. */
   static boolean isItsService() {
     try {

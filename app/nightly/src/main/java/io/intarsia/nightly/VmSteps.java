@@ -38,6 +38,7 @@ final class VmSteps {
   private final StoreConnection store;
   private final RunRecorder recorder;
   private final BooleanSupplier isCancelled;
+  private final boolean isManual;
   private final Map<Vm, Step> steps = new LinkedHashMap<>();
   private final List<Vm> active = new ArrayList<>();
   private final AtomicBoolean hasFoundDamage = new AtomicBoolean();
@@ -62,6 +63,7 @@ final class VmSteps {
     this.host = host;
     this.store = store;
     this.recorder = recorder;
+    this.isManual = recorder.isPartial() || host.isStartedByHand();
     for (Vm vm : vms) {
       String kept = recorder.isPartial() ? "all" : settings.retentionText(vm);
       steps.put(vm, recorder.add("backup " + vm.name(), vm, kept));
@@ -186,13 +188,10 @@ final class VmSteps {
     }
   }
 
-  /**
-   * A backup on request removes nothing. It may be of a broken VM that is about to be rolled back,
-   * and retention would keep it in place of the same day's good backup.
-   */
+  /** The backup of a single VM removes nothing: the user may be about to roll that VM back. */
   private BackupTask task(Vm vm) {
     return new StepCommands(settings, host)
-        .backup(vm, recorder.isPartial() ? Retention.NOTHING : settings.retention(vm));
+        .backup(vm, recorder.isPartial() ? Retention.NOTHING : settings.retention(vm), isManual);
   }
 
   /** The hooks of a VM that has ended since the job began would probably fail. */

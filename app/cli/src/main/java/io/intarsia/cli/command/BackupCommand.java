@@ -299,7 +299,9 @@ final class BackupCommand extends LibraryCommand {
         limit.orElse(RateLimit.NONE).bytesPerSecond(),
         adopt.get(),
         misconfigured ? Retention.NOTHING : own.retention(retention.get()).in(retention.zone()),
-        drop.get());
+        drop.get(),
+        /* isManual= */ !all.get() || own.retention(retention.get()).equals(Retention.NOTHING),
+        null);
   }
 
   private void print(List<BackupOutcome> outcomes, @Nullable GcResult gc) throws IOException {

@@ -77,6 +77,7 @@ final class TransferCommand extends LibraryCommand {
   private final Supplier<Boolean> backups;
   private final Supplier<Boolean> probe;
   private final Supplier<Retention> retention;
+  private final @Nullable Argument<Integer> manualDays;
   private final Supplier<Double> verifyPercent;
 
   private TransferCommand(
@@ -118,6 +119,15 @@ final class TransferCommand extends LibraryCommand {
                 ::get
             : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
+    manualDays =
+        isPush
+            ? option(
+                OptionSpec.builder("--manual-days")
+                    .type(Integer.class)
+                    .paramLabel("N")
+                    .hidden(true)
+                    .description("Apply the --keep options as the nightly job does."))
+            : null;
     verifyPercent = isPush ? verifyOption() : () -> 0.0;
     synopsis("[NAME[@V]] STORE");
     examples(examples);
@@ -211,7 +221,10 @@ final class TransferCommand extends LibraryCommand {
           return ExitStatus.DONE;
         }
         status =
-            switch (copy.run(retention.get(), verifyPercent.get())) {
+            switch (copy.run(
+                retention.get(),
+                manualDays == null ? null : manualDays.orNull(),
+                verifyPercent.get())) {
               case DONE -> ExitStatus.DONE;
               case FAILED -> ExitStatus.FAILED;
               case DAMAGE_FOUND -> ExitStatus.DAMAGE_FOUND;

@@ -19,7 +19,6 @@ import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -85,6 +84,7 @@ public final class SimulatedHost implements VmHost {
   public volatile @Nullable String sharedDiskWarning;
   public volatile @Nullable Instant nextRun;
   public volatile Interceptor interceptor = _ -> {};
+  public volatile boolean isStartedByHand;
 
   private final String name;
   private final Function<Path, StoreLocation> stores;
@@ -133,6 +133,11 @@ public final class SimulatedHost implements VmHost {
       @Override
       public boolean isRunning(Vm vm) {
         return Objects.requireNonNull(guests.get(vm)).isRunning();
+      }
+
+      @Override
+      public boolean isStartedByHand() {
+        return isStartedByHand;
       }
 
       @Override
@@ -335,7 +340,7 @@ public final class SimulatedHost implements VmHost {
                 Set.of(),
                 true,
                 List.of(),
-                BackupRun.MESSAGE + vm.name() + ", " + consistency.description()),
+                request.versionMessage(vm.name(), consistency)),
             progress);
     long bytes = guest.disk().length;
     return new BackupResult(

@@ -27,6 +27,7 @@ public enum Key {
   GC(Scope.JOB, Values.NO, Values::yesOrNo),
   TIME_ZONE(Scope.JOB, "UTC", Values::zone),
 
+  MANUAL_DAYS(Scope.BOTH, "14", Values::count),
   KEEP_LAST(Scope.BOTH, "", Values::count),
   KEEP_HOURLY(Scope.BOTH, "", Values::count),
   KEEP_DAILY(Scope.BOTH, "", Values::count),

@@ -378,6 +378,22 @@ public final class NightlySettings {
         Key.KEEP.stream().map(key -> hasOwn && own(key, vm).isEmpty() ? "" : get(key, vm)));
   }
 
+  /** For how many days a VM's manual backups are kept, by this job or by another. */
+  public int manualDays(Vm vm) {
+    return otherJobs.jobs().stream()
+        .filter(other -> other.backsUp(vm))
+        .mapToInt(other -> other.manualDays(vm))
+        .reduce(number(get(Key.MANUAL_DAYS, vm)), Math::max);
+  }
+
+  /** Like {@link #manualDays}, for all VMs in one of the stores that {@link Key#PUSH} names. */
+  public int pushManualDays(String destination) {
+    return otherJobs.jobs().stream()
+        .filter(other -> other.pushesTo(destination))
+        .mapToInt(other -> other.pushManualDays(destination))
+        .reduce(number(get(Key.MANUAL_DAYS)), Math::max);
+  }
+
   /** A VM's policy in words, such as {@code 7 daily, 4 weekly}. */
   public String retentionText(Vm vm) {
     Retention kept = retention(vm);

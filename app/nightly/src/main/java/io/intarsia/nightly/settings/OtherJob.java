@@ -27,6 +27,7 @@ final class OtherJob {
       String vm = dot > "vm".length() ? each.name().substring("vm.".length(), dot) : null;
       String key = each.name().substring(dot + 1);
       if (key.contains("keep-")
+          || key.equals(Key.MANUAL_DAYS.text())
           || key.equals(Key.SKIP.text())
           || key.equals(Key.TIME_ZONE.text())) {
         found.add(vm, key, List.of(each.value()), each.source());
@@ -52,10 +53,22 @@ final class OtherJob {
   }
 
   Retention retention(Vm vm) {
+    return settings.retention(asKnown(vm));
+  }
+
+  int manualDays(Vm vm) {
+    return settings.manualDays(asKnown(vm));
+  }
+
+  int pushManualDays(String destination) {
+    return settings.pushManualDays(destination);
+  }
+
+  private Vm asKnown(Vm vm) {
     NightlyStep step = run.stepOf(vm.uuid());
     // The job's settings know a renamed VM by the name that it had then.
     String name = step == null ? vm.name() : step.name().replaceFirst("^backup ", "");
-    return settings.retention(new Vm(vm.uuid(), name));
+    return new Vm(vm.uuid(), name);
   }
 
   boolean pushesTo(String destination) {

@@ -63,7 +63,9 @@ class SupervisedWorkerTest {
             1,
             false,
             Retention.NOTHING,
-            List.of());
+            List.of(),
+            false,
+            null);
     return worker.backUp(task, pids::add, _ -> {}, _ -> {});
   }
 

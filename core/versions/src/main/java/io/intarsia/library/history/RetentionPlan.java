@@ -155,6 +155,15 @@ public final class RetentionPlan {
         .expired();
   }
 
+  /** Whether a new version's date fits the existing and removed versions before it. */
+  public static boolean isPlausible(
+      List<VersionSummary> versions, List<VersionSummary> removed, Instant date) {
+    List<Instant> times = new ArrayList<>();
+    interleaved(versions, removed).forEach(each -> times.add(Instant.parse(each.created())));
+    times.add(date);
+    return new Timeline(times, date).reliable(Timeline.MONTH).get(times.size() - 1);
+  }
+
   /** Merges two lists by number, and keeps the order of each. */
   private static List<VersionSummary> interleaved(List<VersionSummary> a, List<VersionSummary> b) {
     List<VersionSummary> all = new ArrayList<>();

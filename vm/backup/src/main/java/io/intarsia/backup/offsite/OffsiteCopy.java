@@ -1,5 +1,6 @@
 package io.intarsia.backup.offsite;
 
+import io.intarsia.backup.policy.JobRetention;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupCheck;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of {@code push --backups}. Sending, verifying and repairing need only permission to add
@@ -81,9 +83,11 @@ public final class OffsiteCopy {
   /**
    * Copies the backups of every VM. A VM that fails does not stop the others.
    *
+   * @param manualDays for {@link JobRetention}; null to apply the policy to all backups alike
    * @param verifyPercent the share of the VMs whose copies to verify
    */
-  public Result run(Retention retention, double verifyPercent) throws IOException {
+  public Result run(Retention retention, @Nullable Integer manualDays, double verifyPercent)
+      throws IOException {
     requireAnotherStore();
     List<BackupStatus> vms = new ArrayList<>(from.backups().list());
     if (vms.isEmpty()) {
@@ -102,7 +106,7 @@ public final class OffsiteCopy {
       }
       try {
         copy(vm, good, sample.contains(vm));
-        expire(good.image(), retention);
+        expire(good.image(), retention, manualDays);
       } catch (InterruptedIOException e) {
         throw e;
       } catch (IOException e) {
@@ -250,7 +254,8 @@ public final class OffsiteCopy {
     return join(verify(failed), read(image.name()).damagedCopies());
   }
 
-  private void expire(String name, Retention retention) throws IOException {
+  private void expire(String name, Retention retention, @Nullable Integer manualDays)
+      throws IOException {
     if (retention.equals(Retention.NOTHING)) {
       return;
     }
@@ -262,7 +267,10 @@ public final class OffsiteCopy {
           "no copies were removed, because the destination would remove that of a protected"
               + " version; upgrade Intarsia there");
     }
-    RemoveResult result = to.removeAllBut(name, policy, false);
+    RemoveResult result =
+        manualDays == null
+            ? to.removeAllBut(name, policy, false)
+            : JobRetention.apply(to, name, policy, manualDays);
     result.warnings().forEach(warning -> progress.note("at the destination: " + warning));
     report.removed().add(result);
   }

@@ -13,12 +13,16 @@ public final class BackupRetention {
 
   /** Returns the versions that were removed. */
   public static List<Integer> apply(
-      Library library, String image, Retention policy, Progress warnings) throws IOException {
-    Retention kept = policy.withGrace();
+      Library library, String image, BackupTask task, Progress warnings) throws IOException {
+    Retention kept = task.retention().withGrace();
     if (kept.equals(Retention.NOTHING)) {
       return List.of();
     }
-    RemoveResult removal = library.removeAllBut(image, kept, false);
+    Integer days = task.manualDays();
+    RemoveResult removal =
+        days == null
+            ? library.removeAllBut(image, kept, false)
+            : JobRetention.apply(library, image, kept, days);
     removal.warnings().forEach(warnings::note);
     return removal.versions();
   }

@@ -72,7 +72,7 @@ public record BackupRunner(
         if (unprotected != null) {
           throw unprotected;
         }
-        removed = BackupRetention.apply(library, image, task.retention(), warnings);
+        removed = BackupRetention.apply(library, image, task, warnings);
         error = result.error();
       }
     } catch (IOException | UncheckedIOException e) {
@@ -123,7 +123,8 @@ public record BackupRunner(
         line -> log.accept(task.vm().name() + ": " + line),
         task.adopt(),
         message,
-        Set.copyOf(task.drop()));
+        Set.copyOf(task.drop()),
+        task.isManual());
   }
 
   private boolean isGone(Vm vm) {

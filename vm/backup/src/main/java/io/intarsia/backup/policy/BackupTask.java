@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param adopt whether to back up a stopped VM whose newest backup came from another host
  * @param retention applied once the new backup is stored
  * @param drop what to store as zeros
+ * @param manualDays for {@link JobRetention}; null to apply the policy to all backups alike
  */
 public record BackupTask(
     Vm vm,
@@ -27,4 +28,6 @@ public record BackupTask(
     long limitBytesPerSecond,
     boolean adopt,
     Retention retention,
-    List<Junk> drop) {}
+    List<Junk> drop,
+    boolean isManual,
+    @Nullable Integer manualDays) {}

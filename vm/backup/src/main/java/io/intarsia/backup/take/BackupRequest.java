@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.bytes.RateLimit;
+import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.checkin.plan.Junk;
 import java.nio.file.Path;
 import java.util.Set;
@@ -32,7 +33,8 @@ public record BackupRequest(
     Consumer<String> log,
     boolean adopt,
     String message,
-    Set<Junk> drop) {
+    Set<Junk> drop,
+    boolean isManual) {
 
   /** A request that leaves the stopped VMs of other hosts alone. */
   public BackupRequest(
@@ -45,7 +47,23 @@ public record BackupRequest(
       boolean freeze,
       RateLimit limit,
       Consumer<String> log) {
-    this(vm, host, image, excluded, scratch, tracking, freeze, limit, log, false, "", Set.of());
+    this(
+        vm, host, image, excluded, scratch, tracking, freeze, limit, log, false, "", Set.of(),
+        false);
+  }
+
+  /**
+   * The message of the new version.
+   *
+   * @param name the VM's current name
+   */
+  public String versionMessage(String name, BackupResult.Consistency consistency) {
+    return BackupRun.MESSAGE
+        + name
+        + ", "
+        + consistency.description()
+        + (isManual ? ManualMark.TEXT : "")
+        + (message.isEmpty() ? "" : ": " + message);
   }
 
   public enum Tracking {

@@ -8,7 +8,6 @@ import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -223,10 +222,6 @@ record JobCheckIn(
         Set.of(),
         true,
         List.of(),
-        BackupRun.MESSAGE
-            + vm.vm().name()
-            + ", "
-            + consistency.description()
-            + (backup.message().isEmpty() ? "" : ": " + backup.message()));
+        backup.versionMessage(vm.vm().name(), consistency));
   }
 }

@@ -51,7 +51,8 @@ public final class SafetyBackup {
             _ -> {},
             true,
             "",
-            Set.of());
+            Set.of(),
+            false);
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(
