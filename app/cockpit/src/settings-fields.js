@@ -15,6 +15,9 @@ let saved = {};
 /** @type {Settings} The host's settings when the form was filled. */
 let original = {};
 
+/** The fields as they were first shown, including the proposals for a new host. */
+let shown = '';
+
 /**
  * @param {Settings[string] | undefined} one
  * @param {Settings[string] | undefined} other
@@ -148,6 +151,11 @@ export function fillFields(status) {
     delete saved.store;
     find('input', '#enabled').checked = true;
   }
+  shown = JSON.stringify(readFields());
+}
+
+export function hasEdits() {
+  return JSON.stringify(readFields()) !== shown;
 }
 
 for (const [key, label] of Object.entries(DESTINATIONS)) {

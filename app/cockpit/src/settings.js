@@ -3,7 +3,7 @@
 import { badge, element, find, showDialog, spinner } from './dom.js';
 import { saveSettings, testSettings } from './intarsia.js';
 import { messageOf, showProblems } from './problems.js';
-import { changedSettings, conflictingKeys, fillFields } from './settings-fields.js';
+import { changedSettings, conflictingKeys, fillFields, hasEdits } from './settings-fields.js';
 import { exchangeKeys } from './ssh.js';
 import { refreshStatus } from './status.js';
 
@@ -135,12 +135,24 @@ function leave() {
   cockpit.location.go([]);
 }
 
+async function confirmAndLeave() {
+  if (hasEdits()) {
+    const dialog = find('dialog', '#discard');
+    dialog.returnValue = '';
+    await showDialog(dialog);
+    if (dialog.returnValue !== 'discard') {
+      return;
+    }
+  }
+  leave();
+}
+
 form.addEventListener('submit', event => {
   event.preventDefault();
   void perform(() => save().then(leave));
 });
 find('button', '#test').onclick = () => perform(() => save().then(test));
-find('button', '#settings-close').onclick = leave;
+find('button', '#settings-close').onclick = confirmAndLeave;
 find('div', '#push').onclick = ({ target }) => {
   if (target instanceof HTMLButtonElement && target.matches('.ssh')) {
     void perform(() => save(target.value));

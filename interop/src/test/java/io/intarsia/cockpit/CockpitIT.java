@@ -134,6 +134,7 @@ class CockpitIT {
     assertThat(settings()).isEqualTo(before);
     page.checkLayouts("invalid-settings");
     page.click("#settings-close");
+    page.click("#discard-confirm");
   }
 
   @Test
@@ -330,6 +331,7 @@ class CockpitIT {
     assertThat(page.text("#settings-error")).contains("changed elsewhere: keep-last");
     assertThat(settings()).contains("\nkeep-last = 30\n");
     page.click("#settings-close");
+    page.click("#discard-confirm");
   }
 
   @Test

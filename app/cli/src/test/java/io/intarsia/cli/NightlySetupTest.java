@@ -173,6 +173,7 @@ class NightlySetupTest {
   @CsvSource({
     "keep-dayly=1, keep-daily",
     "keep-daily=x, whole number",
+    "mirror=s3://bucket/vms, rclone config",
     "mirror=usb, absolute path",
     "vm.tset.skip=true, no VM 'tset'",
     "vm.test.gc=true, whole job",

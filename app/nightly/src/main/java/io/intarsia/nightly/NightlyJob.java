@@ -14,6 +14,7 @@ import io.intarsia.library.reference.NearestName;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.process.SupervisedProcess;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsProblem;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -348,7 +349,7 @@ public final class NightlyJob {
     settings.warnings().forEach(step::note);
     for (String problem : settings.problems()) {
       step.note(problem);
-      step.failQuietly(problem, ExitStatus.FAILED);
+      step.failQuietly(SettingsProblem.sentence(problem), ExitStatus.FAILED);
     }
     if (!settings.problems().isEmpty()) {
       step.note("no backups are removed until the settings are corrected");

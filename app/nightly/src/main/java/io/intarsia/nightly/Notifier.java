@@ -16,6 +16,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -105,10 +106,12 @@ final class Notifier {
       checks.run(
           "mail",
           "sent a test message to " + channel.target(),
-          _ ->
-              "check that the mail server "
-                  + channel.server()
-                  + " is running, and check the settings 'smtp', 'smtp-password-file', 'mail-from' and 'mail'",
+          failure ->
+              Objects.requireNonNullElse(
+                  Mail.remedy(failure),
+                  "check that the mail server "
+                      + channel.server()
+                      + " is running, and check the settings 'smtp', 'smtp-password-file', 'mail-from' and 'mail'"),
           withDeadline(_ -> channel.send(message, outward)));
     }
     if (settings.isOn(Key.WEBHOOK)) {
@@ -139,7 +142,7 @@ final class Notifier {
   }
 
   private String urlRemedy(Key key) {
-    return "check the URL at " + settings.source(key) + ", and that this host can reach it";
+    return "check the URL in the setting '" + key.text() + "', and that this host can reach it";
   }
 
   /** Healthchecks and compatible services treat a request for URL/fail as a failure. */

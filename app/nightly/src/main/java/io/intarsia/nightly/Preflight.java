@@ -11,6 +11,7 @@ import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.nightly.Checklist.Status;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsProblem;
 import io.intarsia.nightly.settings.VmSettings;
 import io.intarsia.remote.client.StoreProbe;
 import io.intarsia.remote.protocol.Failure;
@@ -210,7 +211,8 @@ public final class Preflight {
 
   private void reportSettings() {
     for (String problem : settings.problems()) {
-      checks.add("settings", Status.FAILED, problem, "correct or remove this setting");
+      SettingsProblem found = SettingsProblem.of(problem);
+      checks.add("settings", Status.FAILED, found.cause(), found.remedy());
     }
     settings.warnings().forEach(text -> checks.add("settings", Status.WARNING, text, null));
     if (settings.problems().isEmpty()) {

@@ -23,30 +23,37 @@ final class SystemdTimer {
   private static final Path SYSTEMD = Path.of("/run/systemd/system");
   private static final Pattern CALENDAR = Pattern.compile("OnCalendar=(.*?) ;");
   private static final Pattern TIME = Pattern.compile("([\\d-]{10}) ([\\d:]{8}) UTC");
+  private static final Pattern PLANNED = Pattern.compile("NextElapseUSecRealtime=\\S+ " + TIME);
 
   private SystemdTimer() {}
 
-  /** The time before the timer's random delay; null if the timer is not active. */
+  /** Null if the timer is not active. While its own run lasts, the random delay is left out. */
   static @Nullable Instant nextRun() {
     if (!Files.isDirectory(SYSTEMD)) {
       return null;
     }
     try {
-      // A timer does not compute its next time while its service is running.
       String timer =
           output(
+              "env",
+              "TZ=UTC",
               "systemctl",
               "show",
-              "--property=ActiveState,TimersCalendar",
+              "--property=ActiveState,SubState,NextElapseUSecRealtime,TimersCalendar",
               "intarsia-backup.timer");
       if (timer.lines().noneMatch("ActiveState=active"::equals)) {
         return null;
       }
+      Matcher planned = PLANNED.matcher(timer);
+      if (timer.lines().anyMatch("SubState=waiting"::equals) && planned.find()) {
+        return instant(planned);
+      }
+      // A timer does not compute its next time while its service is running.
       List<Instant> times = new ArrayList<>();
       for (MatchResult calendar : CALENDAR.matcher(timer).results().toList()) {
         Matcher time = TIME.matcher(output("systemd-analyze", "calendar", calendar.group(1)));
         while (time.find()) {
-          times.add(Instant.parse(time.group(1) + "T" + time.group(2) + "Z"));
+          times.add(instant(time));
         }
       }
       return times.stream().min(Comparator.naturalOrder()).orElse(null);
@@ -54,6 +61,10 @@ final class SystemdTimer {
       DebugLog.ignored("cannot query the timer", e);
       return null;
     }
+  }
+
+  private static Instant instant(MatchResult time) {
+    return Instant.parse(time.group(1) + "T" + time.group(2) + "Z");
   }
 
   static boolean isEnabled() {

@@ -110,7 +110,7 @@ class MailTest {
     "none, smtp://me@127.0.0.1, true, STARTTLS",
     "starttls, smtp://me@127.0.0.1, false, SSL_CERT_FILE",
     "starttls, smtp://me@localhost, true, localhost",
-    "smtps, smtps://me@127.0.0.1, false, SSL_CERT_FILE"
+    "smtps, smtps://me@127.0.0.1, false, update-ca-certificates"
   })
   void sendsThePasswordOnlyOverVerifiedTls(
       String offered, String address, boolean isTrusted, String reason) {

@@ -270,7 +270,12 @@ class VmLifeCycleTest {
   }
 
   private void expire(Machine machine, int keep) {
-    machine.backups.reversed().stream().skip(keep).forEach(machine.expendable::add);
+    List<Backup> all = machine.backups.reversed();
+    all.stream().filter(it -> !it.isManual()).skip(keep).forEach(machine.expendable::add);
+    all.stream()
+        .skip(keep)
+        .filter(it -> it.isManual() && !it.time().plus(Duration.ofDays(14)).isAfter(now))
+        .forEach(machine.expendable::add);
   }
 
   private static JsonNode row(JsonNode status, Machine machine) {

@@ -79,6 +79,10 @@ public final class SettingsDraft {
     if (isInForce && !hasInvalidValue(key)) {
       return;
     }
+    if (key == Key.MIRROR && values.stream().anyMatch(value -> value.matches("\\w+://.*"))) {
+      throw new LibraryException(
+          "a mirror cannot be a URL; define a remote with 'rclone config', and enter its name and a path, such as s3:bucket/vms");
+    }
     String text = editor.text();
     editor.set(vm, key, isSkip && values.equals(before.values(key)) ? List.of() : values);
     String override = withoutHostStore().overridingSource(key, vm);
@@ -146,8 +150,10 @@ public final class SettingsDraft {
     if (!editor.parsed().found.problems.isEmpty()) {
       // The draft's line numbers are not those that the user sees.
       throw new LibraryException(
-          "nothing was changed, because the file has errors: "
-              + String.join("; ", TomlFile.read(path).problems));
+          "nothing was changed, because "
+              + String.join(
+                  "; ",
+                  TomlFile.read(path).problems.stream().map(SettingsProblem::sentence).toList()));
     }
     if (!changed.isEmpty()) {
       file.requireWritable();

@@ -30,6 +30,7 @@ import io.intarsia.nightly.StoreConnection;
 import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.SettingsProblem;
 import io.intarsia.nightly.settings.StaleTable;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.alert.DiskSpace;
@@ -53,7 +54,13 @@ public final class JobStatus {
   static final Duration STORE_TIMEOUT = Duration.ofMinutes(1);
 
   private static final List<Key> TEXTS =
-      List.of(Key.STORE, Key.KEY_FILE, Key.MAIL_FROM, Key.NOTIFY, Key.SMTP_PASSWORD_FILE);
+      List.of(
+          Key.STORE,
+          Key.KEY_FILE,
+          Key.MAIL_FROM,
+          Key.NOTIFY,
+          Key.SMTP_PASSWORD_FILE,
+          Key.MANUAL_DAYS);
   private static final List<Key> LISTS = List.of(Key.PUSH, Key.MIRROR, Key.MAIL);
 
   @FunctionalInterface
@@ -107,7 +114,7 @@ public final class JobStatus {
       attempt(() -> readCopies(due, timer));
     }
     attempt(() -> Threads.await(rollbacks).forEach(this::reportRollback));
-    problems.addAll(0, settings.problems());
+    problems.addAll(0, settings.problems().stream().map(SettingsProblem::sentence).toList());
   }
 
   private void attempt(Part part) {
@@ -320,7 +327,7 @@ public final class JobStatus {
         .array("copies", copies, this::copy);
     json.array("notices");
     for (StaleTable table : settings.staleTables()) {
-      json.object().put("message", table.message());
+      json.object().put("message", SettingsProblem.sentence(table.message()));
       json.array("actions", List.of(actions.of(table)), Actions.Action::json).endObject();
     }
     boolean hasStore = !storeState.equals("unavailable");

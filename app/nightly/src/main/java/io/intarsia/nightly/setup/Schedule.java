@@ -2,14 +2,19 @@ package io.intarsia.nightly.setup;
 
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.nightly.settings.EditedFile;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +29,9 @@ record Schedule(String properties) {
 
   /** The file of {@code systemctl edit}. */
   private static final Path DROP_IN = Path.of("/etc/systemd/system", UNIT + ".d", "override.conf");
+
+  /** Its modification time tells a persistent timer when it last elapsed. */
+  private static final Path STAMP = Path.of("/var/lib/systemd/timers/stamp-" + UNIT);
 
   private static final Pattern CALENDAR = Pattern.compile("OnCalendar=(.*?) ;");
   private static final String ASSIGNMENT = "\\s*OnCalendar\\s*=.*";
@@ -103,14 +111,30 @@ record Schedule(String properties) {
   /**
    * @param time empty for the packaged time
    */
-  static void setTime(String time) throws IOException {
+  static void setTime(String time, Consumer<String> warnings) throws IOException {
+    forgetMissedRuns();
     EditedFile file = new EditedFile(DROP_IN);
     file.save(withTime(file.text(), time), "rw-r--r--");
     HostProgram.run(List.of("systemctl", "daemon-reload"));
-    if (!time.isEmpty() && !current().times().equals(List.of(normalized(time)))) {
+    List<String> times = current().times();
+    if (!time.isEmpty() && !times.equals(List.of(normalized(time)))) {
       throw new LibraryException(
           "another file also sets the time; 'systemctl cat " + UNIT + "' shows which");
     }
+    for (String each : times) {
+      Optional.ofNullable(SkippedHour.warning(each, Retention.zone("local"))).ifPresent(warnings);
+    }
+  }
+
+  /**
+   * systemd starts the job at once if its time has occurred since the last run, even if that time
+   * is new. A timer reads its stamp only when it starts. A running job is not affected.
+   */
+  private static void forgetMissedRuns() throws IOException {
+    if (Files.exists(STAMP)) {
+      Files.setLastModifiedTime(STAMP, FileTime.from(Instant.now()));
+    }
+    HostProgram.run(List.of("systemctl", "try-restart", UNIT));
   }
 
   static String withTime(String dropIn, String time) {
@@ -130,6 +154,9 @@ record Schedule(String properties) {
   }
 
   static void enable(boolean isOn) throws IOException {
+    if (isOn) {
+      forgetMissedRuns();
+    }
     HostProgram.run(List.of("systemctl", isOn ? "enable" : "disable", "--now", UNIT));
   }
 }

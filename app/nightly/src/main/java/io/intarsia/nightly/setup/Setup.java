@@ -163,11 +163,11 @@ public record Setup(
     return keys;
   }
 
-  /** The timer comes last, because it may start the job at once. */
+  /** The timer comes last, so that no run has the old settings. */
   private void setTimer(List<String> wanted, List<String> changed) throws IOException {
     for (String name : wanted) {
       if (name.equals(SetupRequest.TIME)) {
-        Schedule.setTime(request.text(name));
+        Schedule.setTime(request.text(name), warnings);
       } else {
         Schedule.enable(request.isTrue(name));
       }

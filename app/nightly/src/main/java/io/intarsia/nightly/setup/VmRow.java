@@ -1,5 +1,6 @@
 package io.intarsia.nightly.setup;
 
+import io.intarsia.backup.take.ManualMark;
 import io.intarsia.command.lifecycle.BackupMessage;
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.Columns;
@@ -105,6 +106,7 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
                 .toList())
         .put("removed", version.removed())
         .put("damaged", version.lost() > 0)
+        .put("manual", ManualMark.isOn(version))
         .put("safety", SafetyImage.isNamed(version.image()))
         .endObject();
   }

@@ -139,7 +139,9 @@ class SettingsDraftTest {
   void savesAnInvalidFileOnlyOnceItIsFixed() throws IOException {
     SettingsDraft draft = draft("gc = 2\n");
     draft.set(Key.JOBS, "2");
-    assertThatThrownBy(draft::save).hasMessageContaining("nightly.toml:1: gc");
+    assertThatThrownBy(draft::save)
+        .hasMessageContainingAll(
+            "the setting 'gc' is wrong", "correct or remove it", "nightly.toml (line 1)");
     draft.set(Key.GC, "false");
     assertThat(saved(draft)).isEqualTo("gc = false\njobs = 2\n");
   }

@@ -15,6 +15,9 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Mail(List<String> to, String from, String server, @Nullable String password)
     implements Channel {
+  private static final String REFUSED = "the mail server did not accept the message: ";
+
   /** Only some recipients were accepted. */
   static final class PartlySentException extends IOException {
     final Set<String> reached;
@@ -135,7 +140,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
                 .formatted(reason(e), String.join(", ", reached)),
             reached);
       }
-      throw new LibraryException("the mail server did not accept the message: " + reason(e), e);
+      throw new LibraryException(REFUSED + reason(e), e);
     }
   }
 
@@ -169,12 +174,35 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     return all;
   }
 
+  /** The cause, and after a semicolon the remedy. */
+  private static String tlsFailure(SSLException e) {
+    for (Throwable each = e; each != null; each = each.getCause()) {
+      if (each instanceof CertificateExpiredException
+          || each instanceof CertificateNotYetValidException) {
+        return "its certificate has expired or is not valid yet; renew it, or correct this host's clock";
+      } else if (each.getCause() == null && each.getClass() == CertificateException.class) {
+        return "its certificate is for another name (%s); enter the server's name as the certificate has it"
+            .formatted(MessageLine.of(each.getMessage()));
+      }
+    }
+    return e.getCause() instanceof CertificateException
+        ? "its certificate is not signed by a CA that this host trusts; install the CA's certificate with update-ca-certificates or update-ca-trust, or name it in SSL_CERT_FILE"
+        : "TLS failed (%s); use smtps:// for port 465, and smtp:// for other ports"
+            .formatted(MessageLine.of(e.getMessage()));
+  }
+
+  /** The remedy in the message of a failure to set up TLS; null for any other failure. */
+  public static @Nullable String remedy(String failure) {
+    return failure.matches(REFUSED + "(its certificate|TLS failed) .*; .*")
+        ? failure.substring(failure.lastIndexOf("; ") + 2)
+        : null;
+  }
+
   private static String reason(MessagingException e) {
     Throwable last = e;
     for (Throwable each = e; each != null; each = each.getCause()) {
-      if (each instanceof SSLException) {
-        return "TLS failed (%s); if the server uses a private CA, set SSL_CERT_FILE to the CA certificate"
-            .formatted(each.getMessage());
+      if (each instanceof SSLException refused) {
+        return tlsFailure(refused);
       }
       last = each;
     }
