@@ -163,7 +163,7 @@ nfs_in_fips_mode() {
 cockpit() {
   once package debian_package
   interop/cockpit/system.sh "$1" "$scratch/$1"
-  junit interop -Dtest=CockpitIT "-Dintarsia.system=$scratch/$1" "-Dintarsia.package=$scratch/package/intarsia.deb" \
+  junit interop '-Dtest=Cockpit*IT' "-Dintarsia.system=$scratch/$1" "-Dintarsia.package=$scratch/package/intarsia.deb" \
     "-Dintarsia.screenshots=$PWD/target/screenshots/$1"
 }
 

@@ -1,6 +1,7 @@
 // The restore dialog. It starts only the command whose dry run it shows.
 
 import { alertBox, element, find, formatTime, spinner } from './dom.js';
+import { openFiles } from './files.js';
 import { planRestore, restoreCommand } from './intarsia.js';
 import { messageOf, reportFailure } from './problems.js';
 import { launch } from './tasks.js';
@@ -119,6 +120,13 @@ export function openRestore(status, vm) {
   find('div', '#restore-options').oninput = check;
   point.onchange = check;
   retry.onclick = check;
+  find('button', '#restore-files').onclick = () => {
+    const chosen = vm.points.find(each => each.version === point.value);
+    if (chosen) {
+      dialog.close();
+      openFiles(status, vm.vm, chosen);
+    }
+  };
   dialog.showModal();
   void check();
 }

@@ -4,7 +4,7 @@
 
 import { ProcessError, run, spawn } from './process.js';
 
-/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback', title: string, started: string }} TaskHeader */
+/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback' | 'download', title: string, started: string }} TaskHeader */
 /** @typedef {TaskHeader | ProgressLine | MessageLine | { type: 'cancel' } | { type: 'exit', status: string }} TaskEvent */
 
 const DIRECTORY = '/run/intarsia-cockpit';
@@ -36,6 +36,11 @@ function newUnitName(purpose) {
 /** @param {string} unit */
 function logOf(unit) {
   return `${DIRECTORY}/${unit}`;
+}
+
+/** A place for a socket that only root can reach. */
+export function newSocketPath() {
+  return `${DIRECTORY}/${newUnitName('socket')}`;
 }
 
 export async function createLogDirectory() {

@@ -15,6 +15,7 @@ interface CockpitProcess extends PromiseLike<string> {
 
 declare const cockpit: {
   readonly hidden: boolean;
+  readonly transport: { readonly host: string; readonly csrf_token: string };
   readonly location: {
     readonly path: string[];
     readonly options: Record<string, string | string[]>;

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.logging.Level;
@@ -135,6 +136,12 @@ final class Page implements AutoCloseable {
       // The page rebuilds its table whenever the status changes.
       return false;
     }
+  }
+
+  void saveDownloadsIn(Path directory) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
   }
 
   void checkLayouts(String view) throws IOException {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -135,6 +136,56 @@ class GuestPathsTest {
 
   private static String text(String... words) {
     return new String(Run.good(home, words).out(), UTF_8).strip();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void limitsListingsForCockpit(boolean remote) {
+    Run ls = run(remote, "ls", "--max-results=2", "--url-encoded", "web:/my%20data/www");
+    assertThat(ls.status()).as(ls.err()).isZero();
+    assertThat(new String(ls.out(), UTF_8)).hasLineCount(2).contains("/my data/www/index");
+    Run search = run(remote, "search", "--json", "--max-results=1", "--image=web@1", "*");
+    assertThat(search.status()).as(search.err()).isZero();
+    assertThat(new String(search.out(), UTF_8)).containsOnlyOnce("\"path\":\"/").endsWith("]\n");
+    assertThat(run(remote, "ls", "--url-encoded", "web:/%f").err()).contains("invalid path");
+  }
+
+  /** curl exits with 18 after a partial transfer. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, /my%20data/www/index, 0, one",
+    "true, /boot, 0, boot/efi/Loader",
+    "false, /excluded, 18, excluded/",
+    "true, /lost, 18, ''"
+  })
+  void completesDownloadOnlyIfNothingIsMissing(
+      boolean remote, String path, int curlStatus, String content) throws Exception {
+    Path socket = target.resolve("socket");
+    CompletableFuture<Run> task =
+        CompletableFuture.supplyAsync(
+            () -> run(remote, "extract", "--download", "web:" + path, socket.toString()));
+    while (!task.isDone() && !Files.exists(socket)) {
+      Thread.sleep(10);
+    }
+    // The socket exists just before it listens.
+    Process curl =
+        new ProcessBuilder(
+                "curl",
+                "-si",
+                "--retry",
+                "5",
+                "--retry-connrefused",
+                "--noproxy",
+                "*",
+                "--unix-socket",
+                socket.toString(),
+                "http://localhost/")
+            .start();
+    assertThat(new String(curl.getInputStream().readAllBytes(), UTF_8))
+        .contains("application/octet-stream", "attachment", "sandbox", content);
+    assertThat(curl.waitFor()).isEqualTo(curlStatus);
+    assertThat(task.join().status()).isEqualTo(curlStatus == 0 ? 0 : 1);
+    assertThat(socket).doesNotExist();
   }
 
   @ParameterizedTest

@@ -10,7 +10,9 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.ListedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
 final class ExtractCommand extends LibraryCommand {
@@ -35,6 +38,13 @@ final class ExtractCommand extends LibraryCommand {
       flag(
           "--to-file",
           "Extract a single file, and use DIR as its new path. An existing file is replaced.");
+
+  private final Argument<Boolean> download =
+      flag(
+          OptionSpec.builder("--download")
+              .hidden(true)
+              .description(
+                  "Serve one URL-encoded path once on the Unix socket DIR, for the Cockpit page."));
 
   ExtractCommand(Intarsia program) {
     super(
@@ -70,6 +80,9 @@ final class ExtractCommand extends LibraryCommand {
     refuseIf(
         toFile.get() && directory().equals(ARCHIVE),
         "--to-file needs a file name; use 'intarsia cat' to write a file to standard output");
+    refuseIf(
+        download.get() && (others.get().size() > 1 || toFile.get()),
+        "--download takes one path and a socket");
     paths();
   }
 
@@ -117,9 +130,7 @@ final class ExtractCommand extends LibraryCommand {
   /** Extracts into a directory beside the file, so that a rename keeps the metadata. */
   private ExtractResult extractFile(Library library, List<PathReference> paths, Path file)
       throws IOException {
-    List<FileType> types = new ArrayList<>();
-    library.ls(paths.getFirst(), false, entry -> types.add(entry.type()));
-    if (paths.size() > 1 || types.getFirst() == FileType.DIRECTORY) {
+    if (paths.size() > 1 || describe(library, paths.getFirst()).type() == FileType.DIRECTORY) {
       throw new LibraryException("--to-file takes a single file, not several or a directory");
     }
     // A rename would also replace a device, such as /dev/stdout.
@@ -164,8 +175,54 @@ final class ExtractCommand extends LibraryCommand {
     }
   }
 
+  /** Sends a file as it is, or a directory as an archive that must lack nothing. */
+  private int download(Library library) throws IOException {
+    PathReference source = EncodedPaths.decode(path.get());
+    unexamined(library).of(source).withoutMounts().warn();
+    ListedFile file = describe(library, source);
+    long totalBytes = file.type() == FileType.FILE ? file.size() : -1;
+    try (SocketDownload out =
+        SocketDownload.accept(HostFiles.path(directory()), program.progress(), totalBytes)) {
+      if (file.type() == FileType.DIRECTORY) {
+        requireComplete(library.extractTar(List.of(source), out, Progress.none()));
+      } else {
+        library.cat(source, out);
+      }
+      out.complete();
+    }
+    return ExitStatus.DONE;
+  }
+
+  private void requireComplete(ExtractResult result) throws LibraryException {
+    result.notKept().forEach(notKept -> program.note(notKept.toString()));
+    noteDamagedFiles(result);
+    if (result.missing() > 0 || !result.damaged().isEmpty()) {
+      throw new LibraryException(
+          "some files could not be read, so the download was aborted; download the others"
+              + " separately, or copy them with 'intarsia extract'");
+    }
+  }
+
+  private static ListedFile describe(Library library, PathReference path) throws IOException {
+    List<ListedFile> files = new ArrayList<>();
+    ResultLimit.run(
+        1,
+        limit ->
+            library.ls(
+                path,
+                false,
+                file -> {
+                  files.add(file);
+                  limit.count();
+                }));
+    return files.getFirst();
+  }
+
   @Override
   protected int run(Library library) throws IOException {
+    if (download.get()) {
+      return download(library);
+    }
     ExtractResult result = extract(library);
     result.notKept().forEach(notKept -> program.note(notKept.toString()));
     printIfJson(json -> json(json, result));
@@ -203,10 +260,14 @@ final class ExtractCommand extends LibraryCommand {
     json.endArray().put("damagedLeftOut", result.damagedLeftOut()).endObject();
   }
 
-  private void noteDamage(ExtractResult result) {
+  private void noteDamagedFiles(ExtractResult result) {
     for (byte[] damaged : result.damaged()) {
       program.note("damaged: " + new String(damaged, StandardCharsets.UTF_8));
     }
+  }
+
+  private void noteDamage(ExtractResult result) {
+    noteDamagedFiles(result);
     long count = result.damaged().size() + result.damagedLeftOut();
     program.note(
         Counts.text(count, "file is", "files are")

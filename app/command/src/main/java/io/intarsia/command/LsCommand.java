@@ -21,6 +21,8 @@ final class LsCommand extends LibraryCommand {
                   text.matches("[^:/]+:?") ? text.replaceFirst(":?$", ":/") : text),
           "A path in a version. Give only NAME[@V] to list the root directory. PART is a partition or volume from"
               + " 'intarsia show', such as p1; the default is the root file system.");
+  private final Argument<Integer> maxResults = option(ResultLimit.option());
+  private final Argument<Boolean> isEncoded = flag(EncodedPaths.option());
 
   LsCommand(Intarsia program) {
     super(program, "ls", "List files in a version.");
@@ -33,9 +35,13 @@ final class LsCommand extends LibraryCommand {
         "intarsia --json ls -R debian:p1:/");
   }
 
+  private PathReference path() throws IOException {
+    return isEncoded.get() ? EncodedPaths.decode(path.get()) : path.get();
+  }
+
   @Override
   protected int run(Library library) throws IOException {
-    List<Unexamined> warned = unexamined(library).of(path.get()).warn().all();
+    List<Unexamined> warned = unexamined(library).of(path()).warn().all();
     List<Unexamined> unreported = new ArrayList<>(warned);
     printResult(
         json -> {
@@ -57,18 +63,22 @@ final class LsCommand extends LibraryCommand {
   private void list(Library library, List<Unexamined> warned, FileVisitor output)
       throws IOException {
     boolean[] isFirst = {true};
-    library.ls(
-        path.get(),
-        recursive.get(),
-        file -> {
-          String problem = file.mountProblem();
-          if (problem != null
-              && (isFirst[0] || recursive.get())
-              && warned.stream().noneMatch(part -> part.repeats(problem))) {
-            program.note("files may be missing: " + problem);
-          }
-          isFirst[0] = false;
-          output.file(file);
-        });
+    ResultLimit.run(
+        maxResults.orNull(),
+        limit ->
+            library.ls(
+                path(),
+                recursive.get(),
+                file -> {
+                  String problem = file.mountProblem();
+                  if (problem != null
+                      && (isFirst[0] || recursive.get())
+                      && warned.stream().noneMatch(part -> part.repeats(problem))) {
+                    program.note("files may be missing: " + problem);
+                  }
+                  isFirst[0] = false;
+                  output.file(file);
+                  limit.count();
+                }));
   }
 }

@@ -87,6 +87,8 @@ public final class SearchCommand extends LibraryCommand {
               .auxiliaryTypes(PackageCondition.class)
               .converters(text -> Converters.parsed(() -> PackageCondition.parse(text))));
 
+  private final Argument<Integer> maxResults = option(ResultLimit.option());
+
   SearchCommand(Intarsia program) {
     super(
         program,
@@ -137,13 +139,17 @@ public final class SearchCommand extends LibraryCommand {
       Predicate<@Nullable Integer> isSelected,
       SearchVisitor visitor)
       throws IOException {
-    library.search(
-        query,
-        hit -> {
-          if (isSelected.test(hit.version())) {
-            visitor.hit(hit);
-          }
-        });
+    ResultLimit.run(
+        maxResults.orNull(),
+        limit ->
+            library.search(
+                query,
+                hit -> {
+                  if (isSelected.test(hit.version())) {
+                    visitor.hit(hit);
+                    limit.count();
+                  }
+                }));
   }
 
   private void searchPackages(

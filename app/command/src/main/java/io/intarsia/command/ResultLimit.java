@@ -1,0 +1,46 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.Converters;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Ends a listing early, so that the Cockpit page need not wait for millions of files. */
+final class ResultLimit {
+  private long remaining;
+
+  @FunctionalInterface
+  interface Listing {
+    void run(ResultLimit limit) throws IOException;
+  }
+
+  private static final class Reached extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  private ResultLimit(long remaining) {
+    this.remaining = remaining;
+  }
+
+  static OptionSpec.Builder option() {
+    return Command.described("--max-results", "N", "Stop after N files, for the Cockpit page.")
+        .converters(Converters.number(1, "a positive number"))
+        .hidden(true);
+  }
+
+  /** Runs the listing until it has counted the maximum, if there is one. */
+  static void run(@Nullable Integer maximum, Listing listing) throws IOException {
+    try {
+      listing.run(new ResultLimit(maximum == null ? Long.MAX_VALUE : maximum));
+    } catch (Reached expected) {
+      // A visitor has no other way to stop.
+    }
+  }
+
+  /** Call this after each result. */
+  void count() {
+    if (--remaining == 0) {
+      throw new Reached();
+    }
+  }
+}
