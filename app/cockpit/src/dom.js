@@ -40,6 +40,27 @@ export function alertBox(tone, text) {
   return element('p', { class: `alert ${tone}` }, text);
 }
 
+/** @param {string} text */
+export function hint(text) {
+  return element('p', { class: 'hint' }, text);
+}
+
+/**
+ * @param {string} term
+ * @param {(Node | string)[]} description
+ */
+export function fact(term, ...description) {
+  return element('div', {}, element('dt', {}, term), element('dd', {}, ...description));
+}
+
+/**
+ * @param {Tone} tone
+ * @param {string} text
+ */
+export function label(tone, text) {
+  return element('span', { class: `badge ${tone}` }, text);
+}
+
 /** @typedef {Record<string, [Tone, string]>} Badges The tone and the label for each state. */
 
 /**
@@ -47,8 +68,41 @@ export function alertBox(tone, text) {
  * @param {string} state
  */
 export function badge(badges, state) {
-  const [tone, label] = badges[state] ?? ['warning', state];
-  return element('span', { class: `badge ${tone}` }, label);
+  const [tone, text] = badges[state] ?? ['warning', state];
+  return label(tone, text);
+}
+
+/** @type {WeakMap<Element, string>} */
+const builtFrom = new WeakMap();
+
+/** @param {Element} button */
+function identify(button) {
+  return `${button.closest('[data-key]')?.getAttribute('data-key')} ${button.className}`;
+}
+
+/**
+ * Replaces an element's content only if its inputs have changed, because that loses the selection.
+ * The focus moves to the button with the same classes, in the row with the same `data-key`.
+ * @param {Element} parent
+ * @param {unknown[]} inputs
+ * @param {() => Node[]} build
+ */
+export function rebuild(parent, inputs, build) {
+  const json = JSON.stringify(inputs);
+  if (builtFrom.get(parent) !== json) {
+    const focused = document.activeElement;
+    const wanted = focused && parent.contains(focused) && identify(focused);
+    parent.replaceChildren(...build());
+    builtFrom.set(parent, json);
+    if (wanted) {
+      [...parent.querySelectorAll('button')].find(button => identify(button) === wanted)?.focus({ preventScroll: true });
+    }
+  }
+}
+
+/** Moves the focus to the heading of the current view. */
+export function focusHeading() {
+  find('h1', ':not([hidden] *)').focus({ preventScroll: true });
 }
 
 /** @param {string} text */

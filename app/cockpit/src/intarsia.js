@@ -14,9 +14,25 @@ function reportOf(error) {
   throw error;
 }
 
-/** @returns {Promise<HostStatus>} */
+/** @returns {Promise<HostStatus>} without restore points */
 export async function readStatus() {
-  return JSON.parse(await run(['intarsia', 'nightly', '--status', '--json']));
+  return JSON.parse(await run(['intarsia', 'nightly', '--status', '--brief', '--json']));
+}
+
+/**
+ * @param {string} vm its UUID or name
+ * @returns {Promise<HostStatus>} with only this VM, and its restore points
+ */
+export async function readVmStatus(vm) {
+  return JSON.parse(await run(['intarsia', 'nightly', '--status', '--json', '--', vm]));
+}
+
+/**
+ * @param {string[]} words
+ * @returns {Promise<{ warnings?: string[] }>}
+ */
+export async function runChange(words) {
+  return JSON.parse(await runInUnit(['--json', ...words]));
 }
 
 /**

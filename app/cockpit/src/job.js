@@ -14,6 +14,7 @@ export const jobEvents = new EventTarget();
 
 /** The service's ActiveState. A oneshot service is "activating" while it runs. */
 let state = '';
+let isCancelling = false;
 
 export function isJobRunning() {
   return state === 'activating' || state === 'deactivating';
@@ -21,9 +22,9 @@ export function isJobRunning() {
 
 function show() {
   cancel.hidden = !isJobRunning();
-  cancel.disabled = state === 'deactivating';
-  // The store has no record of a run that could not open it.
-  find('p', '#job-failed').hidden = state !== 'failed';
+  cancel.disabled = isCancelling || state === 'deactivating';
+  // Only systemd knows of a run that could not start.
+  find('p', '#job-failed').hidden = isCancelling || state !== 'failed';
   const areFromEarlierRun = isJobRunning() && currentStatus?.lastRun?.state !== 'running';
   const steps = areFromEarlierRun ? [] : (currentStatus?.steps ?? []);
   const box = find('div', '#job-steps');
@@ -51,13 +52,30 @@ export async function refreshJob() {
   }
 }
 
-/** @param {'start' | 'stop'} verb */
-async function control(verb) {
-  await run(['systemctl', verb, '--no-block', SERVICE]);
+export async function startJob() {
+  await run(['systemctl', 'start', '--no-block', SERVICE]);
   await refreshJob();
+  void refreshStatus(); // A short run may have ended already.
 }
 
-find('button', '#back-up-all').onclick = () => reportFailure(control('start'));
-cancel.onclick = () => reportFailure(control('stop'));
+async function cancelJob() {
+  isCancelling = true;
+  show();
+  try {
+    await run(['systemctl', 'stop', SERVICE]);
+    await refreshJob();
+    if (state === 'failed') {
+      // Otherwise, Cockpit would mark Services with an error.
+      await run(['systemctl', 'reset-failed', SERVICE]);
+      await refreshJob();
+    }
+  } finally {
+    isCancelling = false;
+    show();
+  }
+}
+
+find('button', '#back-up-all').onclick = () => reportFailure(startJob());
+cancel.onclick = () => reportFailure(cancelJob());
 find('button', '#open-log').onclick = () => cockpit.jump(`/system/services#/${SERVICE}`);
 statusEvents.addEventListener('change', show);

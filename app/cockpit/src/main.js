@@ -1,15 +1,17 @@
 // Starts the page, and shows the view that its address names.
 
-import { find } from './dom.js';
+import { remedyButton } from './actions.js';
+import { find, focusHeading } from './dom.js';
 import { isJobRunning, refreshJob } from './job.js';
 import { showOverview } from './overview.js';
-import { reportFailure } from './problems.js';
-import { openRestore } from './restore.js';
+import { reportFailure, showRemedies } from './problems.js';
 import { showSettings } from './settings.js';
-import { currentStatus, refreshStatus, statusEvents } from './status.js';
+import { currentStatus, refreshStatus, statusEvents, watchVm } from './status.js';
 import { refreshTasks, taskEvents } from './tasks.js';
 import { followTheme } from './theme.js';
 import { createLogDirectory } from './units.js';
+import { showVm } from './vm-page.js';
+import { restoreVm } from './vm.js';
 
 const TASKS_INTERVAL_MILLIS = 5_000;
 const PROGRESS_INTERVAL_MILLIS = 15_000;
@@ -18,34 +20,49 @@ const STATUS_INTERVAL_MILLIS = 60_000;
 const loading = find('p', '#loading');
 const overview = find('div', '#overview');
 const settings = find('form', '#settings');
+const vmPage = find('div', '#vm');
+const views = [overview, settings, vmPage];
+
+/** @param {HTMLElement} view */
+function switchTo(view) {
+  for (const each of views) {
+    each.hidden = each !== view;
+  }
+  if (view !== settings) {
+    find('header', '', view).after(find('div', '#tasks'), find('div', '#finished-tasks'));
+  }
+  find('main', '').scrollTo(0, 0);
+}
 
 function render() {
   const status = currentStatus;
   if (!status) {
     return;
   }
-  const isFirstView = overview.hidden && settings.hidden;
+  const isFirstView = views.every(each => each.hidden);
   if (isFirstView && status.store.state === 'new') {
     cockpit.location.replace(['settings']);
   }
   const { path, options } = cockpit.location;
-  const [view, other] = path[0] === 'settings' ? [settings, overview] : [overview, settings];
-  showOverview(status);
+  const uuid = path[0] === 'vm' ? path[1] : undefined;
+  const view = uuid ? vmPage : path[0] === 'settings' ? settings : overview;
+  const vmStatus = watchVm(uuid);
+  showRemedies(new Map(status.notices.map(notice => [notice.message, notice.actions.map(each => remedyButton(each, notice))])));
+  if (uuid) {
+    showVm(status, uuid, vmStatus);
+  } else {
+    showOverview(status);
+  }
   if (view.hidden) {
     showSettings(status);
-    view.hidden = false;
-    other.hidden = true;
-    find('main', '').scrollTo(0, 0);
+    switchTo(view);
     if (!isFirstView) {
-      find('h1', '', view).focus();
+      focusHeading();
     }
   }
   if (options.restore) {
     cockpit.location.replace([]);
-    const vm = status.vms.find(each => each.uuid === options.restore || each.vm === options.restore);
-    if (vm?.points.length) {
-      openRestore(status, vm);
-    }
+    void reportFailure(restoreVm(String(options.restore)));
   }
 }
 

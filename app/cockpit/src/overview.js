@@ -1,68 +1,35 @@
-// The summary of the nightly job, and the table of VMs.
+// The table of VMs. Those that need attention come first.
 
-import { badge, element, find, formatTime } from './dom.js';
-import { isJobRunning, jobEvents } from './job.js';
-import { reportFailure } from './problems.js';
-import { openRestore } from './restore.js';
-import { isBackupRunning, launch, taskEvents } from './tasks.js';
+import { element, find, rebuild } from './dom.js';
+import { count, formatAge } from './format.js';
+import { showSummary } from './summary.js';
+import { describe, health, lastGood, stateBadge, vmButtons } from './vm.js';
 
-/** @import { Badges } from './dom.js' */
-
-/** @type {Badges} */
-const VM_STATES = {
-  good: ['good', 'Backed up'],
-  failed: ['bad', 'Failed'],
-  missing: ['warning', 'No backup'],
-  skipped: ['neutral', 'No backup'],
-  unknown: ['neutral', 'Unknown'],
-  old: ['warning', 'Overdue'],
-  unbootable: ['bad', 'Boot test failed'],
-  damaged: ['bad', 'Damaged'],
-};
-
-/** @type {Badges} */
-const RUN_STATES = {
-  succeeded: ['good', 'Succeeded'],
-  stopped: ['warning', 'Stopped'],
-  killed: ['bad', 'Killed'],
-  running: ['info', 'Running'],
-  failed: ['bad', 'Failed'],
-};
+/** Keeps the first layout short on a host with many VMs. */
+const PAGE_ROWS = 50;
+const NAMES = new Intl.Collator(undefined, { numeric: true });
 
 const table = find('table', '#vms');
-const runNow = find('button', '#back-up-all');
-let shownStatus = '';
-
-/** Backups share the nightly job's lock, so only one can run. */
-function updateBackupButtons(disabled = isBackupRunning() || isJobRunning()) {
-  for (const button of [runNow, ...table.querySelectorAll('.back-up')]) {
-    button.toggleAttribute('disabled', disabled);
-  }
-}
+const filter = find('input', '#vm-filter');
+const showAll = find('button', '#all-vms');
+let maxRows = PAGE_ROWS;
 
 /** @param {Vm} vm */
-async function backUp(vm) {
-  updateBackupButtons(true);
-  try {
-    await launch('backup', `Backup of ${vm.vm}`, ['nightly', '--', vm.uuid]);
-  } catch (error) {
-    updateBackupButtons();
-    throw error;
-  }
+function rank(vm) {
+  return vm.attention ? 0 : vm.stage === 'retired' ? 2 : 1;
 }
 
 /**
  * @param {HostStatus} status
  * @param {Vm} vm
  */
-function describe(status, vm) {
-  if (!vm.defined && status.problems.length > 0) {
-    return ''; // If libvirt is down, no VM appears to be defined.
+function matchesFilter(status, vm) {
+  const wanted = filter.value.trim().toLowerCase();
+  if (!wanted || wanted === vm.uuid) {
+    return true;
   }
-  if (!vm.defined) {
-    return vm.host ? `Backups only, from ${vm.host}` : 'Backups only';
-  }
-  return (vm.running ? 'Active' : 'Shut off') + (vm.skip ? ', skipped by the nightly job' : '');
+  const text = `${vm.vm} ${describe(vm)} ${stateBadge(status, vm).textContent}`.toLowerCase();
+  return wanted.split(/\s+/).every(word => text.includes(word));
 }
 
 /**
@@ -70,65 +37,46 @@ function describe(status, vm) {
  * @param {Vm} vm
  */
 function row(status, vm) {
-  const backUpNow = element('button', { class: 'back-up', 'aria-label': `Back up now: ${vm.vm}` }, 'Back up now');
-  backUpNow.hidden = !vm.defined;
-  backUpNow.onclick = () => reportFailure(backUp(vm));
-  const restore = element('button', { class: 'restore', 'aria-label': `Restore ${vm.vm}` }, 'Restore');
-  restore.disabled = vm.points.length === 0;
-  restore.onclick = () => openRestore(status, vm);
-  const notes = [vm.error ?? [], vm.warnings ?? []].flat().map(note => element('p', { class: 'hint' }, note));
-  const isKnown = status.store.state !== 'unavailable';
-  const state = vm.skip && vm.state === 'missing' ? 'skipped' : vm.state;
-  const goodTime = vm.goodTime ? formatTime(vm.goodTime) : 'None';
+  const name = element('button', { class: 'name link' }, vm.vm);
+  name.onclick = () => cockpit.location.go(['vm', vm.uuid]);
   return element(
     'tr',
-    { 'data-vm': vm.vm },
-    element('th', { scope: 'row' }, element('strong', { class: 'name' }, vm.vm), element('p', { class: 'hint' }, describe(status, vm))),
-    element('td', { class: 'health' }, badge(VM_STATES, isKnown ? state : 'unknown'), ...notes),
-    element('td', { 'data-label': 'Last good backup' }, isKnown ? goodTime : ''),
-    element('td', { class: 'points', 'data-label': 'Restore points' }, isKnown ? String(vm.points.length) : ''),
-    element('td', {}, element('div', { class: 'actions' }, backUpNow, restore)),
+    { 'data-vm': vm.vm, 'data-key': vm.uuid },
+    element('th', { scope: 'row' }, name, ' ', element('span', { class: 'hint' }, describe(vm))),
+    element('td', { class: 'health' }, ...health(status, vm)),
+    element('td', { 'data-label': 'Last good backup', title: lastGood(status, vm) }, lastGood(status, vm, formatAge)),
+    element('td', { class: 'points', 'data-label': 'Restore points' }, status.store.state === 'unavailable' ? '–' : String(vm.pointCount)),
+    element('td', {}, element('div', { class: 'actions' }, ...vmButtons(vm))),
   );
 }
 
-/**
- * @param {string} term
- * @param {(Node | string)[]} description
- */
-function fact(term, ...description) {
-  return element('div', {}, element('dt', {}, term), element('dd', {}, ...description));
-}
-
 /** @param {HostStatus} status */
-function summary({ settings, lastRun, next, store }) {
-  /** @param {string[]} keys */
-  const list = (...keys) => keys.flatMap(key => settings[key] ?? []).join('\n') || 'None';
-  const schedule = settings.timer ? list('time') : element('span', { class: 'badge warning' }, 'Not scheduled');
-  const noRun = store.state === 'unavailable' ? 'Unknown' : 'None';
-  return [
-    fact('Last run', ...(lastRun ? [`${formatTime(lastRun.started)}  `, badge(RUN_STATES, lastRun.state)] : [noRun])),
-    fact('Next run', next ? formatTime(next) : schedule),
-    fact(store.encrypted ? 'Store (encrypted)' : 'Store', list('store')),
-    fact('Off-site copies', list('mirror', 'push')),
-    fact('Email', list('mail')),
-  ];
+function showTable(status) {
+  const matches = status.vms.filter(vm => matchesFilter(status, vm)).sort((a, b) => rank(a) - rank(b) || NAMES.compare(a.vm, b.vm));
+  const shown = matches.filter((vm, index) => vm.attention || index < maxRows);
+  const ages = shown.map(vm => lastGood(status, vm, formatAge));
+  rebuild(find('tbody', '', table), [status.store.state, shown, ages], () => shown.map(vm => row(status, vm)));
+  table.hidden = shown.length === 0;
+  showAll.hidden = shown.length === matches.length;
+  showAll.textContent = `Show all ${matches.length} VMs`;
+  find('p', '#no-vms').hidden = status.vms.length > 0;
+  find('p', '#no-match').hidden = status.vms.length === 0 || shown.length > 0;
 }
 
 /** @param {HostStatus} status */
 export function showOverview(status) {
-  // Rebuilding the table loses the keyboard focus and the selection.
-  const visible = JSON.stringify({ ...status, lastRun: null, steps: null });
-  if (visible !== shownStatus) {
-    shownStatus = visible;
-    find('tbody', '', table).replaceChildren(...status.vms.map(vm => row(status, vm)));
-    updateBackupButtons();
-  }
-  find('dl', '#summary').replaceChildren(...summary(status));
-  table.hidden = status.vms.length === 0;
-  find('p', '#no-vms').hidden = !table.hidden;
+  showSummary(status);
+  showTable(status);
+  const urgent = status.vms.filter(vm => vm.attention).length;
+  const attention = find('span', '#attention');
+  attention.hidden = urgent === 0;
+  attention.textContent = `${urgent} ${urgent === 1 ? 'needs' : 'need'} attention`;
+  find('span', '#vm-count').textContent = count(status.vms.length, 'VM');
+  filter.oninput = () => showTable(status);
+  showAll.onclick = () => {
+    maxRows = Infinity;
+    showTable(status);
+  };
 }
 
 find('button', '#open-settings').onclick = () => cockpit.location.go(['settings']);
-jobEvents.addEventListener('change', () => updateBackupButtons());
-taskEvents.addEventListener('task', () => updateBackupButtons());
-taskEvents.addEventListener('exit', () => updateBackupButtons());

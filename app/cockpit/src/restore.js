@@ -100,21 +100,22 @@ async function requestPlan(status) {
 }
 
 /** @param {RestorePoint} restorePoint */
-function pointOption({ version, time, damaged, safety }) {
-  const notes = [damaged && 'damaged', safety && 'before a rollback', version].filter(Boolean);
+function pointOption({ version, time, damaged, safety, comment }) {
+  const notes = [damaged && 'damaged', safety && 'before a rollback', version, comment].filter(Boolean);
   return new Option(`${formatTime(time)} (${notes.join(', ')})`, version);
 }
 
 /**
  * @param {HostStatus} status
  * @param {Vm} vm
+ * @param {RestorePoint} [selected]
  */
-export function openRestore(status, vm) {
+export function openRestore(status, vm, selected) {
   form.reset();
   directory.placeholder = LIBVIRT_DIRECTORY;
   find('h2', '#restore-title').textContent = `Restore ${vm.vm}`;
   point.replaceChildren(...vm.points.map(pointOption));
-  point.selectedIndex = Math.max(0, vm.points.findIndex(each => !each.damaged && !each.safety));
+  point.selectedIndex = Math.max(0, vm.points.findIndex(each => (selected ? each === selected : !each.damaged && !each.safety)));
   replace.disabled = !vm.defined;
   const check = () => requestPlan(status);
   find('div', '#restore-options').oninput = check;

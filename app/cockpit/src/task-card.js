@@ -1,8 +1,8 @@
-// The card of one backup or restore.
+// The card of one task.
 
 import { badge, element, find, formatTime } from './dom.js';
 import { reportFailure } from './problems.js';
-import { cancelTask, dismissTask } from './units.js';
+import { cancelTask } from './units.js';
 
 /** @import { Badges } from './dom.js' */
 /** @import { TaskEvent } from './units.js' */
@@ -28,32 +28,38 @@ export class TaskCard {
   #output = find('pre', '', this.root);
   #hasError = false;
 
-  /** @param {string} unit */
-  constructor(unit) {
+  /**
+   * @param {string} unit
+   * @param {() => void} onDismiss
+   */
+  constructor(unit, onDismiss) {
     this.root.hidden = true;
     find('h2', '', this.root).id = unit;
     this.#bar.setAttribute('aria-labelledby', unit);
     this.#cancel.setAttribute('aria-describedby', unit);
     this.#dismiss.setAttribute('aria-describedby', unit);
     this.#cancel.onclick = () => {
-      if (this.root.dataset.kind !== 'rollback' || confirm(CANCEL_ROLLBACK)) {
+      if (this.kind !== 'rollback' || confirm(CANCEL_ROLLBACK)) {
         void reportFailure(cancelTask(unit));
       }
     };
-    this.#dismiss.onclick = () => reportFailure(dismissTask(unit).then(() => this.#remove()));
-  }
-
-  #remove() {
-    this.root.remove();
-    find('h1', '', find('div', '#overview')).focus({ preventScroll: true });
+    this.#dismiss.onclick = onDismiss;
   }
 
   get isActive() {
     return this.root.dataset.state === 'running' || this.root.dataset.state === 'cancelling';
   }
 
-  get isBackup() {
-    return this.root.dataset.kind === 'backup';
+  get isFinished() {
+    return Boolean(this.root.dataset.state) && !this.isActive;
+  }
+
+  get hasFailed() {
+    return this.root.dataset.state === 'failed';
+  }
+
+  get kind() {
+    return this.root.dataset.kind;
   }
 
   /** @param {TaskEvent} event */
@@ -142,7 +148,7 @@ export class TaskCard {
       this.#showState('failed');
     }
     // The output of a restore says what to do next.
-    this.#details.open ||= status !== '0' || !this.isBackup;
+    this.#details.open ||= status !== '0' || (this.kind !== 'backup' && this.kind !== 'undelete');
     this.#output.scrollTop = this.#output.scrollHeight;
   }
 }

@@ -4,7 +4,7 @@
 
 import { ProcessError, run, spawn } from './process.js';
 
-/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback' | 'download', title: string, started: string }} TaskHeader */
+/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback' | 'download' | 'verify' | 'undelete', title: string, started: string }} TaskHeader */
 /** @typedef {TaskHeader | ProgressLine | MessageLine | { type: 'cancel' } | { type: 'exit', status: string }} TaskEvent */
 
 const DIRECTORY = '/run/intarsia-cockpit';

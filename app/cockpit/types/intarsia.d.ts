@@ -9,12 +9,50 @@ interface HostStatus {
   warnings?: string[];
   settings: Settings;
   next: string | null;
-  store: { state: 'ready' | 'new' | 'unavailable'; encrypted: boolean };
+  store: {
+    state: 'ready' | 'new' | 'unavailable';
+    encrypted: boolean;
+    freeBytes: number | null;
+    totalBytes: number | null;
+    /** The estimated date. */
+    full: string | null;
+    low: boolean;
+  };
   storeArguments: string[];
   connect: string;
   lastRun?: { state: string; started: string };
   steps: string[];
+  runs: JobRun[];
+  copies: OffsiteCopy[];
+  notices: Notice[];
   vms: Vm[];
+}
+
+interface JobRun {
+  state: string;
+  started: string;
+  updated: string;
+  failures: string[];
+}
+
+interface OffsiteCopy {
+  kind: 'mirror' | 'push';
+  destination: string;
+  updated: string | null;
+  overdue: boolean;
+  error: string | null;
+}
+
+/** A problem or warning that has a remedy. */
+interface Notice {
+  message: string;
+  actions: Remedy[];
+}
+
+interface Remedy {
+  action: string;
+  label: string;
+  arguments: string[];
 }
 
 interface Vm {
@@ -28,12 +66,28 @@ interface Vm {
   goodTime: string | null;
   error: string | null;
   warnings?: string[];
+  stage: 'active' | 'skipped' | 'elsewhere' | 'deleted' | 'retired' | 'unknown';
+  attention: boolean;
+  advice: string | null;
+  actions: Remedy[];
+  pointCount: number;
+  /** Empty with `--brief`, as is `deleted`. */
   points: RestorePoint[];
+  deleted: RestorePoint[];
 }
 
 interface RestorePoint {
   version: string;
   time: string;
+  message: string;
+  comment: string;
+  consistency: 'frozen' | 'crash' | 'off' | null;
+  virtualBytes: number;
+  storedBytes: number;
+  protected: boolean;
+  manual?: boolean;
+  offsite: string[];
+  removed: string | null;
   damaged: boolean;
   safety: boolean;
 }

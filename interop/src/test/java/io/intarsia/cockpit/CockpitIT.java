@@ -346,6 +346,8 @@ class CockpitIT {
     page.click("#cancel-job");
     page.awaitText("#summary", "Stopped");
     page.find("#back-up-all:enabled");
+    host.await("test $(systemctl show -P ActiveState intarsia-backup) = inactive");
+    assertThat(page.texts("#vms .badge")).contains("Backed up").doesNotContain("Failed");
   }
 
   /** Replaces the VM's table at the end of the file, as an administrator would in an editor. */
