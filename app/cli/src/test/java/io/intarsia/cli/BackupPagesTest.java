@@ -2,9 +2,11 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.FileSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.cli.command.SimulatedHost;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -17,6 +19,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,10 +27,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +84,24 @@ class BackupPagesTest {
       assertThat(root.page("/nightly/01")).contains("log of 01");
       assertThat(root.page("/backups")).contains("7 daily");
       assertThat(root.page("/backups/web")).contains("7 daily", "2100-01-02 01:00");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void showsARenamedVmsEarlierBackupsAndItsMirror() throws Exception {
+    SimulatedHost host = new SimulatedHost("kvm1", StoreLocation::of);
+    String uuid = SimulatedHost.vm("old").uuid();
+    var environment =
+        Map.of("INTARSIA_STORE", library.directory().toString(), "HOME", home.toString());
+    for (String name : List.of("old", "new")) {
+      host.guests.clear();
+      host.guests.put(new Vm(uuid, name), new SimulatedHost.Guest(new byte[4096], true));
+      host.run(List.of("backup", name), environment, _ -> {}, _ -> {});
+    }
+    Run.good(home, "mirror", home.resolve("far-away").toString());
+    try (PageVisitor root = new PageVisitor(library, ROOT)) {
+      assertThat(root.page("/backups/old?uuid=" + uuid)).contains(">old@1<", ">new@1<", "far-away");
     }
   }
 

@@ -9,6 +9,7 @@ import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.nightly.HostState;
@@ -116,17 +117,35 @@ class NightlyOutcomeTest {
     assertThat(runJob(renamed, "nightly.toml", "").status()).as("another host's VM").isZero();
   }
 
+  /** Only the packaged job records the time of its next run by itself. */
+  private void runWithTimer(Instant next) throws IOException {
+    NightlyRun run = runJob("").run();
+    try (Library library = host.with(settings("nightly.toml", "")).openStore()) {
+      library
+          .backups()
+          .recordRun(
+              new NightlyRun(
+                  run.id(),
+                  run.host(),
+                  "",
+                  now,
+                  now,
+                  run.state(),
+                  next,
+                  run.settings(),
+                  run.steps()));
+    }
+  }
+
   @Test
   void aPauseInTheScheduleMakesNoBackupOverdue() throws IOException {
     Instant friday = now.plus(Duration.ofDays(1));
-    host.nextRun = friday.plus(Duration.ofDays(3));
-    runJob("");
+    runWithTimer(friday.plus(Duration.ofDays(3)));
     stores.start(friday.plus(Duration.ofHours(71)), Long.MAX_VALUE);
     assertThat(run("backups")).isZero();
     assertThat(run("backups", "--max-age", "36h")).isOne();
 
     now = friday.plus(Duration.ofDays(2));
-    host.nextRun = friday.plus(Duration.ofDays(4));
     Thread job = Thread.currentThread();
     host.interceptor =
         _ -> {
@@ -134,7 +153,7 @@ class NightlyOutcomeTest {
           awaitInterrupt();
           throw new InterruptedIOException("interrupted");
         };
-    runJob("");
+    runWithTimer(friday.plus(Duration.ofDays(4)));
     for (int hours : List.of(83, 85)) {
       stores.start(friday.plus(Duration.ofHours(hours)), Long.MAX_VALUE);
       run("backups");

@@ -47,7 +47,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +81,6 @@ public final class SimulatedHost implements VmHost {
   public final List<String> log = new CopyOnWriteArrayList<>();
 
   public volatile @Nullable String sharedDiskWarning;
-  public volatile @Nullable Instant nextRun;
   public volatile Interceptor interceptor = _ -> {};
   public volatile boolean isStartedByHand;
 
@@ -118,11 +116,6 @@ public final class SimulatedHost implements VmHost {
       @Override
       public List<Vm> vms() {
         return SimulatedHost.this.vms();
-      }
-
-      @Override
-      public @Nullable Instant nextRun() {
-        return nextRun;
       }
 
       @Override
