@@ -28,6 +28,15 @@ systemctl -q enable smtp.socket
 systemctl -q mask libvirt-guests.service apt-daily.timer apt-daily-upgrade.timer
 END
 
+# Containers that share a cgroup would stop each other's units.
+hierarchy=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET || true)
+if [ -n "$hierarchy" ]; then
+  cgroup=$hierarchy$(sed -n 's/^0:://p' /proc/self/cgroup)/intarsia-cockpit-$$
+  mkdir -p "$cgroup"
+  echo $$ >"$cgroup/cgroup.procs"
+  ln -s "$cgroup" "$2/cgroup"
+fi
+
 # The systemd of Debian 13 needs cgroup v2, whichever version the host uses.
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 exec systemd-nspawn --quiet --directory="$root" --machine="intarsia-cockpit-$$" --register=no --keep-unit --private-network \

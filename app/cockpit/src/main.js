@@ -5,6 +5,8 @@ import { find, focusHeading } from './dom.js';
 import { isJobRunning, refreshJob } from './job.js';
 import { showOverview } from './overview.js';
 import { reportFailure, showRemedies } from './problems.js';
+import './recover-dialog.js';
+import './recover.js';
 import { showSettings } from './settings.js';
 import { currentStatus, refreshStatus, statusEvents, watchVm } from './status.js';
 import { refreshTasks, taskEvents } from './tasks.js';

@@ -15,6 +15,7 @@ const point = find('select', '#restore-point');
 const replace = find('input', '#restore-replace');
 const name = find('input', '#restore-name');
 const directory = find('input', '#restore-directory');
+const networks = find('input', '#restore-networks');
 const start = find('input', '#restore-start');
 const planBox = find('div', '#restore-plan');
 const confirmation = find('input', '#restore-confirm');
@@ -25,12 +26,20 @@ const retry = find('button', '#restore-retry');
 let ready = null;
 let latestRequest = 0;
 
-function chosenOptions() {
+/** @param {HostStatus} status */
+function readsMirror(status) {
+  return status.recovery?.downloaded === false;
+}
+
+/** @param {HostStatus} status */
+function chosenOptions(status) {
   if (replace.checked) {
     return ['--replace'];
   }
   return [
-    `--copy=${directory.value || directory.placeholder}`,
+    // A VM need not wait for a slow download of its disks.
+    `${readsMirror(status) && start.checked ? '--move-to' : '--copy'}=${directory.value || directory.placeholder}`,
+    ...networks.value.split(',').map(pair => pair.trim()).filter(Boolean).map(pair => `--network=${pair}`),
     ...(name.value ? [`--name=${name.value}`] : []),
     ...(start.checked ? [] : ['--no-start']),
   ];
@@ -76,7 +85,7 @@ async function requestPlan(status) {
     return;
   }
   const version = point.value;
-  const options = chosenOptions();
+  const options = chosenOptions(status);
   try {
     const plan = await planRestore(status, version, options);
     if (!isCurrent()) {
@@ -116,7 +125,8 @@ export function openRestore(status, vm, selected) {
   find('h2', '#restore-title').textContent = `Restore ${vm.vm}`;
   point.replaceChildren(...vm.points.map(pointOption));
   point.selectedIndex = Math.max(0, vm.points.findIndex(each => (selected ? each === selected : !each.damaged && !each.safety)));
-  replace.disabled = !vm.defined;
+  replace.disabled = !vm.defined || readsMirror(status);
+  find('div', '#restore-networks-field').hidden = vm.defined;
   const check = () => requestPlan(status);
   find('div', '#restore-options').oninput = check;
   point.onchange = check;

@@ -4,7 +4,7 @@
 
 import { ProcessError, run, spawn } from './process.js';
 
-/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback' | 'download' | 'verify' | 'undelete', title: string, started: string }} TaskHeader */
+/** @typedef {{ type: 'task', kind: 'backup' | 'restore' | 'rollback' | 'recovery' | 'download' | 'verify' | 'undelete', title: string, started: string }} TaskHeader */
 /** @typedef {TaskHeader | ProgressLine | MessageLine | { type: 'cancel' } | { type: 'exit', status: string }} TaskEvent */
 
 const DIRECTORY = '/run/intarsia-cockpit';
@@ -82,7 +82,7 @@ export async function runInUnit(words) {
     await systemdRun([`--unit=${unit}`, '--wait'], [`StandardOutput=file:${output}`, `StandardError=file:${errors}`], words);
     return await run(['cat', output]);
   } catch (error) {
-    throw new ProcessError((await read(errors)) || String(error), await read(output));
+    throw new ProcessError((await read(errors)) || (error instanceof Error ? error.message : String(error)), await read(output));
   } finally {
     await run(['rm', '-f', output, errors]);
   }

@@ -44,7 +44,7 @@ export function stateBadge(status, vm) {
   if (vm.skip) {
     return badge(STATES, 'skipped');
   }
-  return badge(STATES, vm.stage === 'deleted' ? 'deleted' : vm.state);
+  return badge(STATES, vm.stage === 'deleted' && !status.recovery ? 'deleted' : vm.state);
 }
 
 /**

@@ -18,6 +18,7 @@ interface HostStatus {
     full: string | null;
     low: boolean;
   };
+  recovery?: Recovery;
   storeArguments: string[];
   connect: string;
   lastRun?: { state: string; started: string };
@@ -52,6 +53,12 @@ interface Notice {
 interface Remedy {
   action: string;
   label: string;
+  arguments: string[];
+}
+
+interface Recovery {
+  mirror: string;
+  downloaded: boolean;
   arguments: string[];
 }
 

@@ -79,6 +79,8 @@ final class Host implements AutoCloseable {
   public void close() {
     init().orElse(container.toHandle()).destroyForcibly();
     container.onExit().orTimeout(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    Path cgroup = changes.resolveSibling("cgroup");
+    Tool.run("sh", "-c", "find \"$(readlink \"$0\")\" -type d -delete; rm -f \"$0\"", cgroup);
     // JUnit would warn about each absolute symbolic link.
     Tool.run("rm", "-rf", changes);
   }

@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.command.SimulatedHost;
 import io.intarsia.cli.command.SimulatedHost.Guest;
-import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.store.StoreLocation;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -54,18 +49,7 @@ class NightlySetupTest {
   private Run nightly(String input, String... options) {
     List<String> words = new ArrayList<>(List.of("nightly", "--json", "--config=" + config()));
     words.addAll(List.of(options));
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Streams streams =
-        new Streams(
-            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-            out,
-            new PrintStream(err, true, StandardCharsets.UTF_8),
-            false,
-            false,
-            environment);
-    int status = Invocation.run(words.toArray(String[]::new), streams);
-    return new Run(status, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
+    return Run.withInput(environment, input, words);
   }
 
   private static JsonNode json(Run run) {

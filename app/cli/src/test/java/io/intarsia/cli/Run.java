@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -92,5 +93,20 @@ record Run(int status, byte[] out, String err) {
 
   String text() {
     return new String(out, StandardCharsets.UTF_8);
+  }
+
+  static Run withInput(Map<String, String> environment, String input, List<String> words) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Streams streams =
+        new Streams(
+            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+            out,
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            false,
+            false,
+            environment);
+    int status = Invocation.run(words.toArray(String[]::new), streams);
+    return new Run(status, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
   }
 }

@@ -44,7 +44,8 @@ public record ExpectedStore(NightlySettings settings, NightlyHost host, StoreCon
   /** Whether the store's directory has no store. Fails if it had one in an earlier run. */
   public boolean isNew() throws IOException {
     StoreSettings place = settings.store();
-    if (store.bounded(() -> !place.isDirectory() || Store.exists(place.path()))) {
+    if (place.recoverFrom() != null
+        || store.bounded(() -> !place.isDirectory() || Store.exists(place.path()))) {
       return false;
     }
     if (!new HostState(settings).storeId().isEmpty()) {

@@ -9,6 +9,7 @@ import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.Budget;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.library.Libraries;
@@ -20,6 +21,7 @@ import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.nightly.worker.SupervisedWorker;
 import io.intarsia.remote.client.ServerAddress;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,10 +136,16 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
       return program.stores().open(server);
     }
 
+    MirrorAddress mirror = settings.store().standIn();
     return Libraries.open(
-        program.stores().place(Path.of(store)),
+        mirror != null ? openMirror(mirror) : program.stores().place(Path.of(store)),
         new KeyInput(settings.store().keyPath(), program.streams()),
         Principal.ofProcess());
+  }
+
+  @Override
+  public StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+    return program.stores().place(mirror);
   }
 
   @Override

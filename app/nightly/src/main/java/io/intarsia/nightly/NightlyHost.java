@@ -1,8 +1,11 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.worker.BackupWorker;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +70,11 @@ public interface NightlyHost {
   }
 
   Library openStore() throws IOException;
+
+  /** Opens a mirror for reading, until the command ends. */
+  default StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+    throw new LibraryException("this host cannot open the mirror " + mirror);
+  }
 
   /**
    * Runs a command of Intarsia on the job's store, and returns its exit status.

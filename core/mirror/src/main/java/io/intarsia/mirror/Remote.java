@@ -91,6 +91,11 @@ public final class Remote {
     return disks;
   }
 
+  /** Whether the remote has the header of a store. */
+  public boolean holdsStore() throws IOException {
+    return Layout.HEADERS.stream().anyMatch(list(1)::containsKey);
+  }
+
   private Json json(List<String> words) throws IOException {
     return Json.parse(
         String.join("\n", checked(runner.run(rclone, words, Progress.none()), "open")));

@@ -42,13 +42,13 @@ final class MirrorOpening {
 
   private MirrorOpening() {}
 
-  static MirrorLocation open(MirrorAddress address, Intarsia program) throws IOException {
+  static MirrorLocation open(
+      MirrorAddress address, Intarsia program, Map<String, String> environment) throws IOException {
     Path state = namedState(address);
     String path =
         state == null
             ? address.text()
             : Files.readString(state.resolve(MirrorAddress.FILE)).strip();
-    Map<String, String> environment = program.streams().environment();
     return MirrorLocation.open(
         source(path, environment, program::note),
         id ->

@@ -14,6 +14,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.ProgressJson;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.Checklist;
 import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.HostState;
@@ -100,7 +101,8 @@ final class NightlyCommand extends Subcommand {
           "KEY=VALUE",
           "Change a setting in the file, and create the store if it is new. Repeat a key for a list; an empty value"
               + " removes it. Other keys are time, timer, encrypt, smtp-user and host-key. '--set -' reads a JSON"
-              + " object from standard input, which may also have smtp-password.");
+              + " object from standard input, which may also have smtp-password and recovery-key.");
+  private final StoreLocator locator = new StoreLocator(program);
 
   NightlyCommand(Intarsia program) {
     super(
@@ -129,7 +131,11 @@ final class NightlyCommand extends Subcommand {
   public Integer call() throws IOException {
     refuseIf(brief.get() && !status.get(), "--brief requires --status");
     if (status.get() || !changes.get().isEmpty()) {
-      return statusOrSet();
+      try {
+        return statusOrSet();
+      } finally {
+        locator.closeMirrors();
+      }
     }
     refuseIf(dryRun.get() && cleanup.get(), "--dry-run cannot be used with --cleanup");
     refuseIf(
@@ -145,8 +151,12 @@ final class NightlyCommand extends Subcommand {
       refuseIf(file != null && Files.notExists(file), file + ": no such file");
     }
     NightlySettings settings = settings();
+    if (cleanup.get() && settings.isOn(Key.RECOVER_FROM)) {
+      return ExitStatus.DONE;
+    }
     try {
       selectStore(settings);
+      requireNoRecovery(settings);
     } catch (IOException e) {
       if (dryRun.get() || cleanup.get() || test.get()) {
         throw e;
@@ -162,6 +172,15 @@ final class NightlyCommand extends Subcommand {
       return test(settings);
     }
     return cleanup.get() ? cleanUp(settings) : run(settings);
+  }
+
+  /** The job would create an empty store, and even its test writes to the mirror. */
+  private static void requireNoRecovery(NightlySettings settings) throws LibraryException {
+    if (settings.isOn(Key.RECOVER_FROM)) {
+      throw new LibraryException(
+          "the job is paused while this host recovers from a mirror; download the store, and then resume the job in"
+              + " Cockpit or remove the setting recover-from");
+    }
   }
 
   /** Null for the whole job. */
@@ -324,7 +343,7 @@ final class NightlyCommand extends Subcommand {
     Streams own = program.streams();
     Streams ofJob =
         new Streams(own.in(), own.out(), own.err(), false, false, settings.environment());
-    return new LocalHost(settings, new Intarsia(ofJob, new StoreLocator()), lock);
+    return new LocalHost(settings, new Intarsia(ofJob, locator), lock);
   }
 
   /** Errors in writing the log must not stop the backups, and a print stream ignores them. */

@@ -13,14 +13,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves a {@code --store} value that is a directory, a cluster file or a mirror. */
 public final class StoreLocator implements Intarsia.Locator {
   private final List<MirrorLocation> mirrors = new ArrayList<>();
+  private final @Nullable Intarsia caller;
+
+  public StoreLocator() {
+    this(null);
+  }
+
+  /**
+   * @param caller the running command, if it opens mirrors with an environment other than its own
+   */
+  StoreLocator(@Nullable Intarsia caller) {
+    this.caller = caller;
+  }
 
   @Override
   public StoreLocation find(MirrorAddress mirror, Intarsia program) throws IOException {
-    mirrors.add(MirrorOpening.open(mirror, program));
+    mirrors.add(
+        MirrorOpening.open(
+            mirror, caller == null ? program : caller, program.streams().environment()));
     return mirrors.getLast();
   }
 

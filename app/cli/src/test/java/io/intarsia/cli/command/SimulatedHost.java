@@ -147,7 +147,9 @@ public final class SimulatedHost implements VmHost {
       public Library openStore() throws IOException {
         return Libraries.open(
             stores.apply(Path.of(settings.get(Key.STORE))),
-            new KeyInput(null, Streams.silent(OutputStream.nullOutputStream(), Map.of())),
+            new KeyInput(
+                settings.store().keyPath(),
+                Streams.silent(OutputStream.nullOutputStream(), Map.of())),
             Principal.ofProcess());
       }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public enum Key {
   STORE(Scope.JOB, "/var/lib/intarsia", Values::store),
   KEY_FILE(Scope.JOB, "", text -> text),
+  RECOVER_FROM(Scope.JOB, "", Values::optional),
   CONNECT(Scope.JOB, "", text -> text),
   JOBS(Scope.JOB, "1", Values::positive),
   TIMEOUT(Scope.JOB, "22h", Values::jobTimeout),
@@ -144,7 +145,7 @@ public enum Key {
   }
 
   boolean acceptsAddress() {
-    return this == STORE || hasDestinations();
+    return this == STORE || this == RECOVER_FROM || hasDestinations();
   }
 
   boolean isCommand() {

@@ -479,7 +479,9 @@ public final class NightlySettings {
   public String withoutSecrets(String text) {
     // An rclone remote may have credentials as parameters, as in :s3,secret_access_key=abc:bucket.
     String safe = text;
-    for (String remote : destinations(Key.MIRROR)) {
+    List<String> remotes = new ArrayList<>(destinations(Key.MIRROR));
+    remotes.addAll(values(Key.RECOVER_FROM));
+    for (String remote : remotes) {
       safe = safe.replace(remote, remote.replaceFirst(",.*=.*:", ",...:"));
     }
     String token = environment.getOrDefault("INTARSIA_TOKEN", "");

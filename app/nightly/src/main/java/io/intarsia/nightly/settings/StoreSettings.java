@@ -1,5 +1,7 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.command.MirrorAddress;
+import io.intarsia.store.Store;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -8,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * The job's store.
  *
  * @param location as {@code --store} accepts it
+ * @param recoverFrom the mirror of an unfinished recovery
  */
-public record StoreSettings(String location, Kind kind, @Nullable String keyFile) {
+public record StoreSettings(
+    String location, Kind kind, @Nullable String keyFile, @Nullable String recoverFrom) {
   public enum Kind {
     /** A directory, or the file that describes a cluster. */
     PATH,
@@ -23,7 +27,21 @@ public record StoreSettings(String location, Kind kind, @Nullable String keyFile
     String location = from.get(Key.STORE);
     Kind remote = location.contains("://") ? Kind.URL : Kind.SOCKET;
     return new StoreSettings(
-        location, location.startsWith("/") ? Kind.PATH : remote, from.optional(Key.KEY_FILE));
+        location,
+        location.startsWith("/") ? Kind.PATH : remote,
+        from.optional(Key.KEY_FILE),
+        from.optional(Key.RECOVER_FROM));
+  }
+
+  /** The mirror that stands in for the store until a recovery has downloaded it, or null. */
+  public @Nullable MirrorAddress standIn() {
+    return recoverFrom == null || Store.exists(path()) ? null : new MirrorAddress(recoverFrom);
+  }
+
+  /** Where the backups can be read now, as {@code --store} accepts it. */
+  public String readLocation() {
+    MirrorAddress mirror = standIn();
+    return mirror == null ? location : mirror.text();
   }
 
   /** Whether the store is behind a server or SSH. */

@@ -142,8 +142,10 @@ public final class Values {
   /** The job has no meaningful working directory, and no shell expands a tilde. */
   static void requireAbsolute(String text, boolean acceptsAddress) {
     if (!text.startsWith("/") && !(acceptsAddress && text.matches("[^/]*:.*"))) {
-      throw expected(
-          "an absolute path" + (acceptsAddress ? " or a remote location with a colon" : ""), text);
+      // The text is not quoted, because it may be a key or a password instead of its file.
+      throw new IllegalArgumentException(
+          "expected an absolute path"
+              + (acceptsAddress ? " or a remote location with a colon" : ""));
     }
   }
 

@@ -29,7 +29,7 @@ record Actions(NightlySettings settings, String libvirtUri) {
   }
 
   List<String> storeArguments() {
-    List<String> words = new ArrayList<>(List.of("--store=" + settings.store().location()));
+    List<String> words = new ArrayList<>(List.of("--store=" + settings.store().readLocation()));
     settings.values(Key.KEY_FILE).forEach(file -> words.add("--key-file=" + file));
     return words;
   }

@@ -57,6 +57,7 @@ public final class JobStatus {
       List.of(
           Key.STORE,
           Key.KEY_FILE,
+          Key.RECOVER_FROM,
           Key.MAIL_FROM,
           Key.NOTIFY,
           Key.SMTP_PASSWORD_FILE,
@@ -317,6 +318,7 @@ public final class JobStatus {
         .put("full", space == null ? null : Objects.toString(space.full(), null))
         .put("low", space != null && (space.isLow() || space.isFullSoon()))
         .endObject();
+    RecoveryStatus.json(json, settings);
     Actions actions = new Actions(settings, host.libvirtUri());
     json.put("storeArguments", actions.storeArguments()).put("connect", actions.libvirtUri());
     if (lastRun != null) {
@@ -330,7 +332,7 @@ public final class JobStatus {
       json.object().put("message", SettingsProblem.sentence(table.message()));
       json.array("actions", List.of(actions.of(table)), Actions.Action::json).endObject();
     }
-    boolean hasStore = !storeState.equals("unavailable");
+    boolean hasStore = !storeState.equals("unavailable") && !settings.isOn(Key.RECOVER_FROM);
     json.endArray()
         .array("vms", rows, (out, row) -> row.json(out, actions, copies, hasStore))
         .endObject();

@@ -32,6 +32,7 @@ public record Setup(
     Consumer<String> warnings) {
 
   public SetupReport run() throws IOException {
+    StoreSetup.requireNoMirror(request.text(Key.STORE.text()));
     for (Setting each : request.settings()) {
       if (each.vm() == null && each.key() != Key.SMTP) {
         draft.set(null, each.key(), each.values());
@@ -40,7 +41,8 @@ public record Setup(
     MailSetup mail = new MailSetup(draft, request);
     mail.prepare();
     StoreSetup store = new StoreSetup(draft, request, warnings);
-    boolean createsStore = store.prepare();
+    RecoverySetup recovery = new RecoverySetup(draft, request, hosts, warnings);
+    boolean createsStore = !recovery.prepare() && store.prepare() && !recovery.replacesNewStore();
     setForVms();
     draft.check();
     NightlySettings settings = draft.settings();
@@ -64,6 +66,7 @@ public record Setup(
       if (mail.savePassword()) {
         changed.add(SetupRequest.SMTP_PASSWORD);
       }
+      recovery.saveKey();
       draft.save();
       isSaved = true;
       changed.addAll(0, draft.changed());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -26,11 +27,16 @@ public final class SetupRequest {
   static final String HOST_KEY = "host-key";
   static final String SMTP_USER = "smtp-user";
   static final String SMTP_PASSWORD = "smtp-password";
+  static final String RECOVERY_KEY = "recovery-key";
 
   private static final List<String> NOT_IN_FILE =
-      List.of(TIME, TIMER, ENCRYPT, HOST_KEY, SMTP_USER, SMTP_PASSWORD);
+      List.of(TIME, TIMER, ENCRYPT, HOST_KEY, SMTP_USER, SMTP_PASSWORD, RECOVERY_KEY);
   private static final String VM = "vm.";
   private static final int MAX_JSON_BYTES = 256 << 10;
+
+  /** At least half of a recovery key, or the content of a generated key file. */
+  private static final Pattern KEY =
+      Pattern.compile("(\\p{XDigit}{8}[-\\s]){3}\\p{XDigit}{8}|^\\p{XDigit}{64}$");
 
   /**
    * A setting of nightly.toml.
@@ -52,10 +58,14 @@ public final class SetupRequest {
       if (argument.equals("-")) {
         readJson(in.readNBytes(MAX_JSON_BYTES));
       } else if (pair.length < 2) {
+        requireNoKey("--set", argument);
         throw new LibraryException("expected --set KEY=VALUE, not '" + argument + "'");
       } else if (pair[0].equals(SMTP_PASSWORD)) {
         throw new LibraryException(
             "other users can read a command line; set smtp-password-file, or pass the password to '--set -'");
+      } else if (pair[0].equals(RECOVERY_KEY)) {
+        throw new LibraryException(
+            "other users can read a command line; set key-file, or pass the key to '--set -'");
       } else {
         add(pair[0], pair[1]);
       }
@@ -98,7 +108,20 @@ public final class SetupRequest {
         "expected one JSON object on standard input, such as {\"keep-daily\": 7, \"vm.db.skip\": true}");
   }
 
+  /** In any other setting, a key would be quoted in messages, or passed to other programs. */
+  private static void requireNoKey(String name, String text) throws LibraryException {
+    if (KEY.matcher(text.strip()).find()) {
+      throw new LibraryException(
+          "%s: this looks like the key of a store, which does not belong here; %s"
+              .formatted(name, RecoverySetup.ADVICE));
+    }
+  }
+
   private void add(String name, String value) throws LibraryException {
+    requireNoKey("--set", name);
+    if (!name.equals(RECOVERY_KEY) && !name.equals(SMTP_PASSWORD)) {
+      requireNoKey(name, value);
+    }
     List<String> list = values.get(name);
     if (list == null) {
       list = new ArrayList<>();

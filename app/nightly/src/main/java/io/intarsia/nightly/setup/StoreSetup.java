@@ -1,5 +1,6 @@
 package io.intarsia.nightly.setup;
 
+import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
@@ -37,7 +38,7 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
         && new HostState(settings).storeId().isEmpty();
   }
 
-  private static KeyInput key(NightlySettings settings) {
+  static KeyInput key(NightlySettings settings) {
     return new KeyInput(
         settings.store().keyPath(),
         Streams.silent(OutputStream.nullOutputStream(), settings.environment()));
@@ -57,6 +58,9 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
     }
     boolean isNeeded =
         isChosen || request.has(Key.STORE.text()) || request.isTrue(SetupRequest.TIMER);
+    if (isNeeded) {
+      requireNoMirror(settings.store().location());
+    }
     boolean creates = isNeeded && isNew(settings);
     if (creates && settings.general().beforeJob() != null) {
       if (isChosen) {
@@ -91,11 +95,24 @@ record StoreSetup(SettingsDraft draft, SetupRequest request, Consumer<String> wa
     return creates;
   }
 
+  /** Opening a mirror as a store would write to it. */
+  static void requireNoMirror(String store) throws LibraryException {
+    MirrorAddress mirror = store.isEmpty() ? null : MirrorAddress.parse(store);
+    if (mirror != null) {
+      throw new LibraryException(
+          "%s cannot be the store, because it is %s; %s"
+              .formatted(
+                  mirror,
+                  mirror.isDirectory() ? "a mirror" : "an rclone path",
+                  RecoverySetup.ADVICE));
+    }
+  }
+
   private Path defaultKeyFile() {
     return draft.path().resolveSibling("backup.key");
   }
 
-  private static void requireMounted(Path store) throws IOException {
+  static void requireMounted(Path store) throws IOException {
     Path point = new LocalDisks(List.of(store)).unusedMountPoint(Path.of("/etc/fstab"));
     if (point != null) {
       throw new LibraryException(

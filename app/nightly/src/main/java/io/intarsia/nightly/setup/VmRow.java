@@ -61,7 +61,7 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
   }
 
   /**
-   * @param hasStore without the store, nothing is known about the VM's backups
+   * @param hasStore false if the store is away or being recovered, so that no remedy applies
    */
   void json(JsonOutput json, Actions actions, List<Destination> copies, boolean hasStore) {
     BackupStatus status = vm.status();
