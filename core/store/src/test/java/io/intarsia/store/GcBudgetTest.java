@@ -8,6 +8,8 @@ import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.object.ReferenceTable;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +47,9 @@ class GcBudgetTest {
   private final Map<String, Long> mirror = new HashMap<>();
   private LocalDate today = LocalDate.of(2030, 1, 1);
   private StoreOptions options = Samples.SMALL;
+
+  private int chunksPerDirectory = 25;
+  private int listingBytes = 3;
 
   private record Backup(Fingerprint root, List<Fingerprint> chunks) {}
 
@@ -100,6 +105,29 @@ class GcBudgetTest {
     }
     assertThat(gc().deferredBytes()).isEqualTo(forecast.deferredBytes());
     assertThat(uploadPacks()).isBetween(newBytes * 3 / 2, newBytes * 2);
+  }
+
+  /** Like a file server on which a few scattered directories change each day. */
+  @Test
+  void muchMetadataIsRewrittenOnlyOnceItIsPaidFor() throws IOException {
+    chunksPerDirectory = 2;
+    listingBytes = 1000;
+    create();
+    gc();
+    long fullBytes = mirrorBytes();
+    long newBytes = 0;
+    long rewrittenBytes = 0;
+    for (int night = 0; night < 40; night++) {
+      backUp(random.ints(3, 0, CHUNKS), false);
+      backups.pollFirstEntry();
+      newBytes += uploadPacks();
+      gc();
+      rewrittenBytes += uploadPacks();
+    }
+    System.out.printf("rewritten / new data: %.2f%n", (double) rewrittenBytes / newBytes);
+    assertThat(rewrittenBytes).isBetween(newBytes / 2, 2 * newBytes);
+    assertThat(mirrorBytes()).isLessThan(fullBytes * 13 / 10);
+    assertReadable();
   }
 
   @Test
@@ -209,8 +237,13 @@ class GcBudgetTest {
             true);
       }
       List<Fingerprint> parts = new ArrayList<>();
-      for (var part : Arrays.stream(disk).gather(Gatherers.windowFixed(25)).toList()) {
-        parts.add(inserter.putObject(Samples.object('D', List.of(), part)));
+      for (var part :
+          Arrays.stream(disk).gather(Gatherers.windowFixed(chunksPerDirectory)).toList()) {
+        ReferenceTable references = new ReferenceTable();
+        part.forEach(references::chunk);
+        byte[] listing = new byte[listingBytes];
+        new SplittableRandom(parts.size()).nextBytes(listing);
+        parts.add(inserter.putObject(StoredObject.of('D', references, listing)));
       }
       Fingerprint root = inserter.putObject(Samples.object('I', parts, List.of()));
       inserter.seal();

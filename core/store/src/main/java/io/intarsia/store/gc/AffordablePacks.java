@@ -2,6 +2,7 @@ package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.pack.PackLayout;
+import io.intarsia.store.session.Condemned;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,11 +26,38 @@ final class AffordablePacks {
   }
 
   /**
+   * Decides whether to leave all packs to a later run. Freeing any of them means rewriting all that
+   * have a dead object, which may be all the store's metadata.
+   */
+  static boolean postponeAll(
+      Collection<PackUse> uses, Condemned condemned, int slackPercent, RewriteBudget budget) {
+    double metadataBytes = 0;
+    double unusedBytes = 0;
+    double excessBytes = 0;
+    for (PackUse use : uses) {
+      if (condemned.isLive(use.pack().id())) {
+        metadataBytes += use.hasDeadObject() ? use.liveStoredBytes() : 0;
+        unusedBytes += use.isDead() ? use.deadStoredBytes() : 0;
+        excessBytes += use.deadStoredBytes() - use.liveStoredBytes() * slackPercent / 100;
+      } else if (!use.isDead() || !condemned.isCondemned(use.pack().id())) {
+        return false; // an earlier run is unfinished
+      }
+    }
+    boolean postpones = budget.saveUpFor(metadataBytes) && unusedBytes < metadataBytes;
+    if (postpones) {
+      budget.defer(Math.max(unusedBytes, excessBytes));
+    }
+    return postpones;
+  }
+
+  /**
    * Returns the packs to rewrite, and charges the budget.
    *
    * @param unpaid the candidates that the budget has not been charged for
+   * @param hasChanges whether other packs change their state in any case
    */
-  static Set<PackId> of(Collection<PackUse> unpaid, RewriteChoice choice, RewriteBudget budget) {
+  static Set<PackId> of(
+      Collection<PackUse> unpaid, RewriteChoice choice, boolean hasChanges, RewriteBudget budget) {
     List<PackUse> wanted = new ArrayList<>();
     double metadataBytes = 0;
     for (PackUse use : unpaid) {
@@ -40,11 +68,10 @@ final class AffordablePacks {
       }
     }
     double wantedBytes = wanted.stream().mapToDouble(PackUse::liveStoredBytes).sum();
-    if (choice.packs().isEmpty() || budget.trySpend(metadataBytes + wantedBytes)) {
+    if ((choice.packs().isEmpty() && !hasChanges) || budget.trySpend(metadataBytes + wantedBytes)) {
       return choice.packs();
     }
-    // Any change retires these packs. If they could use up the budget, garbage would grow forever.
-    budget.spend(Math.min(metadataBytes, (double) budget.newBytes()));
+    budget.spendOnMetadata(metadataBytes); // any change retires these packs
     return new AffordablePacks(budget).choose(wanted, choice.merged());
   }
 

@@ -142,10 +142,19 @@ final class GcPlanning implements AutoCloseable {
       marked = PackUse.count(marks);
     }
     double deadPart = deadPart(marked.values(), bases.savedBytes(), now.condemned());
-    Predicate<PackId> isCandidate = candidates(now.condemned());
+    boolean isPostponed =
+        AffordablePacks.postponeAll(
+            marked.values(), now.condemned(), store.settings().gc().slack(), budget);
+    Predicate<PackId> isCandidate = isPostponed ? _ -> false : candidates(now.condemned());
     BaseReplacement replacement =
         PackTransitions.chooseReplacement(
-            marked, bases.groups(), bases.keptBytes(), now, isCandidate, store.settings(), budget);
+            marked,
+            isPostponed ? List.of() : bases.groups(),
+            bases.keptBytes(),
+            now,
+            isCandidate,
+            store.settings(),
+            budget);
     uses = marked;
     if (!replacement.dependentPacks().isEmpty()) {
       bases.replaceBasesOf(replacement.dependentPacks());

@@ -122,7 +122,8 @@ final class PackTransitions {
     List<PackUse> unpaid =
         candidates.stream().filter(use -> !forced.contains(use.pack().id())).toList();
     Set<PackId> chosen = new HashSet<>(forced);
-    chosen.addAll(AffordablePacks.of(unpaid, choice, budget));
+    chosen.addAll(
+        AffordablePacks.of(unpaid, choice, !changes.isEmpty() || !forced.isEmpty(), budget));
     chosen.addAll(layout.choose(candidates));
     chosen.forEach(id -> changes.put(id, Condemned.RETIRED));
   }

@@ -27,6 +27,9 @@ final class RewriteBudget {
 
   private final Map<PackId, Long> packLengths = new HashMap<>();
   private final long newBytes;
+  private final long onePackBytes;
+  private final long uncappedBytes;
+  private double maxMetadataCharge;
   private double creditBytes;
   private double deferredBytes;
 
@@ -50,8 +53,11 @@ final class RewriteBudget {
     this.newBytes = last == null ? 0 : Math.max(0, packBytes() - last.packBytes());
     long earned = RATE * newBytes;
     long saved = last == null ? onePack : last.creditBytes();
+    this.onePackBytes = onePack;
+    this.uncappedBytes = saved + earned;
+    this.maxMetadataCharge = (double) newBytes;
     // Savings let small nights add up to any pack, but never to a large upload.
-    this.creditBytes = (double) Math.min(saved + earned, Math.max(earned, newBytes + onePack));
+    this.creditBytes = (double) Math.min(uncappedBytes, Math.max(earned, newBytes + onePack));
   }
 
   private long packBytes() {
@@ -61,6 +67,25 @@ final class RewriteBudget {
   /** The growth of the packs since the last run; 0 if that is unknown. */
   long newBytes() {
     return newBytes;
+  }
+
+  /**
+   * Lets savings grow until they pay for a lot of metadata, and for as many bytes of chunks.
+   *
+   * @return whether they are still too small
+   */
+  boolean saveUpFor(double metadataBytes) {
+    if (!isLimited || metadataBytes <= Math.max(newBytes, onePackBytes)) {
+      return false;
+    }
+    creditBytes = Math.min((double) uncappedBytes, 2 * metadataBytes);
+    maxMetadataCharge = Math.max(maxMetadataCharge, creditBytes / 2);
+    return creditBytes < 2 * metadataBytes;
+  }
+
+  /** If metadata could use up the budget, garbage would grow forever. */
+  void spendOnMetadata(double bytes) {
+    spend(Math.min(bytes, maxMetadataCharge));
   }
 
   boolean covers(double bytes) {
