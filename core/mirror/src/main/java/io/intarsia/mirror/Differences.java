@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,10 @@ final class Differences {
 
   private static final long MAX_DOWNLOAD_BYTES = 64 << 20;
 
-  /** Of a long history, so many of the newest files are compared, and as many random others. */
+  /**
+   * Of the files in a large checkpoint, so many of the newest are compared, and as many random
+   * others.
+   */
   private static final int RECORD_FILES = 200;
 
   private Differences() {}
@@ -31,7 +35,7 @@ final class Differences {
     return Layout.isRecord(file) || Layout.isRecordCopy(file) || Layout.isManifestCopy(file);
   }
 
-  static Set<String> in(MirrorState mirror) throws IOException {
+  static Set<String> in(MirrorState mirror, Predicate<String> isInCheckpoint) throws IOException {
     Map<String, Long> sizes = mirror.snapshot().metadata();
     Set<String> different = new HashSet<>();
     Set<String> open = new HashSet<>();
@@ -42,7 +46,7 @@ final class Differences {
             || (mirror.isSampled(file) && !mirror.hasSame(file))) {
           different.add(file);
         } else if (!mirror.isSampled(file)) {
-          (Layout.isRecordOrCopy(file) ? records : open).add(file);
+          (isInCheckpoint.test(file) ? records : open).add(file);
         }
       }
     }

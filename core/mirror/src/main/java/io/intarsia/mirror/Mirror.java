@@ -106,7 +106,9 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       try {
         // A copy that equals the store's pack is intact only if that pack is.
         List<String> sampled =
-            percent == 0 ? List.of() : status.nextSample(percent).select(snapshot.packs().keySet());
+            percent == 0
+                ? List.of()
+                : status.nextSample(percent).select(snapshot.packs().keySet(), _ -> false);
         Updated updated = update(snapshot, sampled, status);
         status.updated(updated.result());
         return percent == 0 ? updated.result() : verify(snapshot, updated, percent, status);
@@ -204,7 +206,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       Snapshot snapshot, Updated updated, double percent, StatusKeeper status) throws IOException {
     MirrorSample sample = status.beginCheck(percent);
     MirrorSample.Findings found =
-        sample.compare(remote, snapshot, updated.update().held(), workspace.directory(), progress);
+        sample.compare(remote, snapshot, updated.update(), workspace.directory(), progress);
     MirrorResult result =
         updated
             .result()

@@ -120,7 +120,7 @@ public final class MirrorRestore {
       }
       // Read before the listing, because an update writes it after the records.
       String lastRecord = readLastRecord(top.get(Layout.LAST_RECORD), pending);
-      MirrorResult result = download(listKeptFiles(pending), lastRecord);
+      MirrorResult result = download(listKeptFiles(pending), lastRecord, pending);
       new KnownMirrors(directory).markMirrored();
       finish(pending);
       if (!unreadable.isEmpty()) {
@@ -256,24 +256,28 @@ public final class MirrorRestore {
     return listing;
   }
 
-  private MirrorResult download(Map<String, Long> listing, @Nullable String lastRecord)
-      throws IOException {
-    List<String> files = Layout.select(listing.keySet(), MirrorRestore::isRestored);
-    long bytes = files.stream().mapToLong(file -> listing.getOrDefault(file, 0L)).sum();
-    Set<String> wanted = Set.copyOf(files);
+  private MirrorResult download(
+      Map<String, Long> listing, @Nullable String lastRecord, Path pending) throws IOException {
+    Predicate<String> isUnwanted = file -> !listing.containsKey(file) || !isRestored(file);
     // The mirror may have changed since an interrupted restore, or be a different one. Under some
     // names, size and time do not show reliably that the content is the same.
-    discard(
-        file -> !wanted.contains(file) || Layout.isMutable(file) || Differences.isResealed(file));
-    progress.begin("downloading", bytes);
+    discard(isUnwanted.or(Layout::isMutable).or(Differences::isResealed));
+    Map<String, Long> unpacked =
+        new CheckpointRestore(remote, listing, pending, directory, progress).run();
+    listing.putAll(unpacked);
+    List<String> files = Layout.select(listing.keySet(), MirrorRestore::isRestored);
+    List<String> rest = Layout.select(files, file -> !unpacked.containsKey(file));
+    long bytes = files.stream().mapToLong(file -> listing.getOrDefault(file, 0L)).sum();
+    progress.begin(
+        "downloading", rest.stream().mapToLong(file -> listing.getOrDefault(file, 0L)).sum());
     try {
-      for (var failed : remote.download(files, directory, 8, progress).entrySet()) {
+      for (var failed : remote.download(rest, directory, 8, progress).entrySet()) {
         salvage(failed.getKey(), listing.getOrDefault(failed.getKey(), 0L), failed.getValue());
       }
     } finally {
       progress.end();
     }
-    discard(file -> !wanted.contains(file)); // the partial files of an rclone that was stopped
+    discard(isUnwanted); // the partial files of an rclone that was stopped
     List<String> missing = Layout.select(files, file -> !Files.exists(directory.resolve(file)));
     for (String file : missing) {
       bytes -= listing.getOrDefault(file, 0L);

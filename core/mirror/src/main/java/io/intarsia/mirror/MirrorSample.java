@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * A share of a mirror's immutable files; each update compares all the others. A file's name hashes
@@ -29,7 +30,7 @@ record MirrorSample(double start, double percent) {
    */
   private static final double DRIFT = 1.03;
 
-  /** With more records and copies, their range narrows, because each of them costs a request. */
+  /** If the checkpoint covers more files, their range narrows, because each costs a request. */
   private static final double MAX_RECORD_FILES = 10_000;
 
   /**
@@ -63,12 +64,12 @@ record MirrorSample(double start, double percent) {
   }
 
   /** The files in the range, or the nearest file if it is empty. */
-  List<String> select(Collection<String> files) {
-    long records = files.stream().filter(Layout::isRecordOrCopy).count();
+  List<String> select(Collection<String> files, Predicate<String> isInCheckpoint) {
+    long records = files.stream().filter(isInCheckpoint).count();
     double recordWidth = percent >= 100 ? 1 : width() * Math.min(1, MAX_RECORD_FILES / records);
     List<String> selected = new ArrayList<>();
     for (String file : files) {
-      if (distance(file) < (Layout.isRecordOrCopy(file) ? recordWidth : width())) {
+      if (distance(file) < (isInCheckpoint.test(file) ? recordWidth : width())) {
         selected.add(file);
       }
     }
@@ -79,13 +80,9 @@ record MirrorSample(double start, double percent) {
     return selected;
   }
 
-  /**
-   * Downloads the sample from a mirror that has just been updated to the snapshot.
-   *
-   * @param held the files of the snapshot that the update found in the mirror, or uploaded
-   */
+  /** Downloads the sample from a mirror that has just been updated to the snapshot. */
   Findings compare(
-      Remote remote, Snapshot snapshot, Set<String> held, Path store, Progress progress)
+      Remote remote, Snapshot snapshot, MirrorUpdate update, Path store, Progress progress)
       throws IOException {
     Map<String, Long> sizes = new HashMap<>(snapshot.metadata());
     snapshot
@@ -95,14 +92,14 @@ record MirrorSample(double start, double percent) {
           String parity = Layout.parityOf(pack);
           sizes.put(parity, store.resolve(parity).toFile().length());
         });
-    sizes.keySet().retainAll(held);
+    sizes.keySet().retainAll(update.held());
     sizes.entrySet().removeIf(file -> file.getValue() == 0 || Layout.isMutable(file.getKey()));
     Set<String> archived = remote.archived(MirrorState.DEPTH, Remote.WITHOUT_RECORDS);
     if (sizes.keySet().stream().anyMatch(file -> archived.contains(file) && takes(file))) {
       progress.note("files in an archive storage class cannot be read, and were not verified");
     }
     sizes.keySet().removeAll(archived);
-    sizes.keySet().retainAll(Set.copyOf(select(sizes.keySet())));
+    sizes.keySet().retainAll(Set.copyOf(select(sizes.keySet(), update::isInCheckpoint)));
     List<Comparison> found = new ArrayList<>();
     progress.begin(
         "verifying the mirror", sizes.values().stream().mapToLong(Long::longValue).sum());

@@ -93,6 +93,7 @@ final class MirrorUpdate {
       Ancestry ancestry, List<String> suspects, List<String> sampled, List<Deletion> begun)
       throws IOException {
     sampledPacks = Set.copyOf(sampled);
+    checkpoint.check(/* downloads= */ !sampled.isEmpty());
     findDifferences(suspects);
     List<String> packs = missing(snapshot.packs(), _ -> true);
     VerifyLibrary.Findings found = verify(Stream.concat(packs.stream(), sampled.stream()).toList());
@@ -111,7 +112,7 @@ final class MirrorUpdate {
     } catch (LibraryException e) {
       throw isIntact ? withSpaceHint(e) : e;
     }
-    Map<String, Long> checkpointFiles = checkpoint.run(!sampled.isEmpty());
+    Map<String, Long> checkpointFiles = checkpoint.run();
     if (isIntact) {
       prune();
     }
@@ -133,6 +134,11 @@ final class MirrorUpdate {
         .collect(Collectors.toSet());
   }
 
+  /** Whether {@link #run} left an intact checkpoint that makes a record or its copy redundant. */
+  boolean isInCheckpoint(String file) {
+    return checkpoint.covers(file);
+  }
+
   /** Whether a file is a pack whose copy in the store {@link #run} found to be damaged. */
   boolean isDamagedInStore(String file) {
     return Layout.isPack(file) && damagedInStore.contains(StoreParity.pack(file));
@@ -146,7 +152,7 @@ final class MirrorUpdate {
               snapshot.metadata().keySet(),
               file -> Differences.isResealed(file) && before.has(file)));
     } else {
-      different.addAll(Differences.in(before));
+      different.addAll(Differences.in(before, checkpoint::covers));
       before.sample(Layout.select(different, Differences::isResealed));
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.mirror;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,13 +75,64 @@ class LongHistoryTest {
   }
 
   @Test
+  void recordsThatTheCheckpointLacksAreAllCompared() throws IOException {
+    create(false, 700);
+    update();
+    for (String file : List.of("checkpoint/1.ckpt", "checkpoint/head.ckpt")) {
+      byte[] intact = requireNonNull(files.get(SimulatedRclone.ROOT + file));
+      files.put(SimulatedRclone.ROOT + file, new byte[intact.length]);
+      update();
+      assertThat(requests)
+          .filteredOn(each -> each.startsWith("read records/"))
+          .hasSizeGreaterThan(950);
+      assertThat(files.get(SimulatedRclone.ROOT + file)).isEqualTo(intact);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoreTakesTheRecordsFromTheCheckpoint(boolean isEncrypted) throws IOException {
+    create(isEncrypted, 520);
+    update();
+    assertThat(restoreWithRotten(OLD_RECORD)).isOne();
+    assertThat(restoreWithRotten("checkpoint/1.ckpt", RecordFile.key(515))).isEqualTo(513);
+    assertThat(restoreWithRotten("checkpoint/head.ckpt")).isEqualTo(522);
+    files.remove(SimulatedRclone.ROOT + OLD_RECORD);
+    assertThat(restoreWithRotten()).isOne();
+  }
+
+  /** Returns how many records were downloaded singly, apart from their copies. */
+  private long restoreWithRotten(String... rotten) throws IOException {
+    NavigableMap<String, byte[]> mirror = new TreeMap<>(files);
+    for (String file : rotten) {
+      mirror.computeIfPresent(SimulatedRclone.ROOT + file, (_, bytes) -> new byte[bytes.length]);
+    }
+    requests.clear();
+    Remote remote = new SimulatedRclone(mirror, true, true, new Random(1), requests::add).remote();
+    Path restored = Files.createTempDirectory(directory, "restored");
+    assertThat(new MirrorRestore(remote, restored, Progress.none()).run().isDamaged()).isFalse();
+    for (String file : StoreLocation.of(store()).blobs().list(RecordFile.PREFIX)) {
+      assertThat(Files.mismatch(restored.resolve(file), store().resolve(file)))
+          .as(file)
+          .isNegative();
+    }
+    return requests.stream()
+        .filter(each -> each.matches("read records/.*\\.rec"))
+        .distinct()
+        .count();
+  }
+
+  @Test
   void samplesStopGrowingAndStillReachEveryRecord() {
     List<String> records = LongStream.rangeClosed(1, 25_000).mapToObj(RecordFile::key).toList();
-    assertThat(new MirrorSample(0, 100).select(records)).hasSameSizeAs(records);
+    assertThat(new MirrorSample(0, 100).select(records, _ -> true)).hasSameSizeAs(records);
+    assertThat(new MirrorSample(0, 20).select(records, _ -> false))
+        .as("without a checkpoint")
+        .hasSizeGreaterThan(records.size() / 5);
     Set<String> unread = new HashSet<>(records);
     MirrorSample sample = new MirrorSample(0, 20);
     for (int night = 0; night < 30; night++) {
-      List<String> read = sample.select(records);
+      List<String> read = sample.select(records, _ -> true);
       assertThat(read).hasSizeLessThan(2300);
       read.forEach(unread::remove);
       sample = new MirrorSample(sample.end(), 20);

@@ -45,6 +45,10 @@ public final class RecordBundle {
     return bytes;
   }
 
+  public int first() {
+    return first;
+  }
+
   /** The number of the first record after this bundle. */
   public int end() {
     return first + offsets.length - 1;
