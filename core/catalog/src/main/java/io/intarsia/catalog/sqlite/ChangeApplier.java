@@ -168,10 +168,8 @@ record ChangeApplier(Database database) {
       throw refused(
           "version " + old.id().number() + " of image " + old.id().imageId() + " is protected");
     }
-    Image image = Images.selectOne(database, "WHERE i.id = ?", old.id().imageId());
     write(old, old.manifest(), old.sizes(), old.manifestRecordNumber(), removed.at());
-    Long chosen = image == null ? null : image.chosenDefault();
-    if (chosen != null && chosen == old.id().number()) {
+    if (Images.isChosenDefault(database, old.id())) {
       Images.clearDefault(database, old.id().imageId());
     }
   }

@@ -81,7 +81,8 @@ final class Database implements AutoCloseable {
         sql.startsWith("SELECT")
             || sql.startsWith("INSERT")
             || sql.startsWith("UPDATE")
-            || sql.startsWith("DELETE");
+            || sql.startsWith("DELETE")
+            || sql.equals(Schema.NUMBER);
     if (!isFrequent || idle.putIfAbsent(sql, statement) != null) {
       statement.close();
     }

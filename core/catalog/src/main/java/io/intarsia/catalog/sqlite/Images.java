@@ -126,6 +126,17 @@ final class Images {
         row.id());
   }
 
+  static boolean isChosenDefault(Database database, VersionId id) throws CatalogException {
+    try (Rows rows = database.query(SELECT_DEFAULTS + "WHERE image_id = ?", id.imageId())) {
+      if (!rows.next()) {
+        return false;
+      }
+      VersionId chosen = Versions.id(rows, id.imageId(), rows.integer(2));
+      rows.requireCheck(3, CanonicalRow.chosenDefault(chosen));
+      return chosen.equals(id);
+    }
+  }
+
   static void clearDefault(Database database, long imageId) throws CatalogException {
     database.update("DELETE FROM chosen_default WHERE image_id = ?", imageId);
   }

@@ -41,7 +41,7 @@ final class Rows implements AutoCloseable {
   @Nullable Long integerOrNull(int column) throws CatalogException {
     try {
       long value = results.getLong(column);
-      return results.wasNull() ? null : value;
+      return value == 0 && results.wasNull() ? null : value;
     } catch (SQLException e) {
       throw database.failure(e);
     }

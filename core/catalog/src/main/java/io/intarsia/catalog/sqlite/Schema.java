@@ -23,6 +23,9 @@ record Schema(String folder, List<String> migrations, int required) {
 
   private static final int SCRIPT_LIMIT_BYTES = 1 << 20;
 
+  /** Unlike most pragmas, this one is evaluated each time that its statement runs. */
+  static final String NUMBER = "PRAGMA user_version";
+
   static final Schema CURRENT =
       new Schema(
           "io/intarsia/catalog/sqlite/migrations",
@@ -91,7 +94,7 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** Number of the last migration that the database has seen. */
   long number(Database database) throws CatalogException {
-    return database.number("PRAGMA user_version");
+    return database.number(NUMBER);
   }
 
   /** Runs the missing migrations in one transaction; another process may just have done so. */

@@ -8,6 +8,7 @@ import io.intarsia.catalog.Catalogs;
 import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.RecordLog;
+import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -23,14 +24,33 @@ final class ReferenceCatalog {
   /** Applying fewer records is cheaper than saving the result. */
   private static final int MIN_RECORDS = 1000;
 
-  private ReferenceCatalog() {}
+  /** The checksums of the records from the first one on, as far as they have just been read. */
+  private long[] checksums = new long[MIN_RECORDS];
+
+  private int readRecords;
+
+  /** Saves {@link #confirms} from reading a record again. */
+  void noteRecord(byte[] payload, long number) {
+    if (number == readRecords + 1L) {
+      if (readRecords == checksums.length) {
+        checksums = Arrays.copyOf(checksums, 2 * readRecords);
+      }
+      checksums[readRecords++] = TwinCrc.of(payload, 0, payload.length);
+    }
+  }
+
+  private boolean hasPayload(RecordLog records, long number, byte[] payload) throws IOException {
+    return number <= readRecords
+        ? checksums[(int) number - 1] == TwinCrc.of(payload, 0, payload.length)
+        : Arrays.equals(records.read(number), payload);
+  }
 
   /**
    * Whether the catalog is intact and agrees with the records; false if in doubt.
    *
    * @param firstRecord earlier records are assumed to be those that the catalog has applied
    */
-  static boolean confirms(Workspace opened, long firstRecord) {
+  boolean confirms(Workspace opened, long firstRecord) {
     try (Workspace workspace = new Workspace(opened)) {
       return Files.exists(file(workspace)) && compare(workspace, firstRecord);
     } catch (IOException e) {
@@ -39,7 +59,7 @@ final class ReferenceCatalog {
     }
   }
 
-  private static boolean compare(Workspace workspace, long firstRecord) throws IOException {
+  private boolean compare(Workspace workspace, long firstRecord) throws IOException {
     Catalog catalog = workspace.intactCatalog();
     if (workspace.isCatalogInMemory()) {
       return false;
@@ -51,7 +71,8 @@ final class ReferenceCatalog {
       Catalog reference = loaded.catalog();
       long saved = reference.lastRecord();
       for (long number = Math.min(firstRecord, saved); number <= saved; number++) {
-        if (!Arrays.equals(records.read(number), reference.record(number))) {
+        byte[] payload = reference.record(number);
+        if (payload == null || !hasPayload(records, number, payload)) {
           return false;
         }
       }

@@ -11,16 +11,16 @@ import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 
 /** Verifies the store and the catalog, and reports which versions each damage affects. */
 public record VerifyLibrary(Workspace workspace, Progress progress) {
   /** Verifies, and remembers what is damaged. */
   public VerifyResult run(VerifyRequest request) throws IOException {
     Set<PackId> suspects = KnownDamage.packs(workspace);
-    var checked = check(request, suspects);
-    return request.percent() < 100
-        ? report(checked, suspects)
-        : describe(checked, suspects, /* isCatalogIntact= */ false);
+    ReferenceCatalog reference = new ReferenceCatalog();
+    var checked = check(options(request, suspects), reference::noteRecord);
+    return describe(checked, suspects, request.percent() < 100 && reference.confirms(workspace, 1));
   }
 
   /** A result, with the packs in which it found damage. */
@@ -34,7 +34,8 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   public Findings quickWith(Set<PackId> packs, long firstRecord) throws IOException {
     Set<PackId> suspects = new HashSet<>(KnownDamage.packs(workspace));
     suspects.addAll(packs);
-    var checked = check(VerifyOptions.quick().withSuspects(suspects).fromRecord(firstRecord));
+    var checked =
+        check(VerifyOptions.quick().withSuspects(suspects).fromRecord(firstRecord), (_, _) -> {});
     Set<PackId> damaged = new HashSet<>();
     for (var damage : checked.damaged()) {
       PackId pack = PackLayout.id(damage.file());
@@ -42,14 +43,14 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         damaged.add(pack);
       }
     }
-    boolean isCatalogIntact = ReferenceCatalog.confirms(workspace, firstRecord);
+    boolean isCatalogIntact = new ReferenceCatalog().confirms(workspace, firstRecord);
     return new Findings(describe(checked, suspects, isCatalogIntact), damaged);
   }
 
   /** Describes and remembers the result of a check that read the {@code suspects} in full. */
   VerifyResult report(io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects)
       throws IOException {
-    return describe(checked, suspects, ReferenceCatalog.confirms(workspace, 1));
+    return describe(checked, suspects, new ReferenceCatalog().confirms(workspace, 1));
   }
 
   /** Unless the catalog is known to be intact, it is compared with one built from all records. */
@@ -82,13 +83,18 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   /** Checks the store's files, always including the given packs. */
   public io.intarsia.store.verify.VerifyResult check(VerifyRequest request, Set<PackId> suspects)
       throws IOException {
-    VerifyOptions options = VerifyOptions.sample(request.percent()).withSuspects(suspects);
-    return check(request.resume() ? options.resuming() : options);
+    return check(options(request, suspects), (_, _) -> {});
   }
 
-  private io.intarsia.store.verify.VerifyResult check(VerifyOptions options) throws IOException {
+  private static VerifyOptions options(VerifyRequest request, Set<PackId> suspects) {
+    VerifyOptions options = VerifyOptions.sample(request.percent()).withSuspects(suspects);
+    return request.resume() ? options.resuming() : options;
+  }
+
+  private io.intarsia.store.verify.VerifyResult check(
+      VerifyOptions options, ObjLongConsumer<byte[]> records) throws IOException {
     try (Position position = new Position(progress, "verifying")) {
-      return Verify.run(workspace.location(), workspace.keys(), options, position);
+      return Verify.run(workspace.location(), workspace.keys(), options, records, position);
     }
   }
 }

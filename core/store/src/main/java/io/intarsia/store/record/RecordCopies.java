@@ -95,14 +95,16 @@ public record RecordCopies(BlobStore blobs) {
    * @param original the record's payload, or null if that is unreadable
    */
   public @Nullable String problem(long number, byte @Nullable [] original) throws IOException {
-    if (!hasCopy(number)) {
-      return null;
-    }
+    String key = RecordFile.copyKey(number);
     try {
-      byte[] copy = new BlobRecordLog(blobs).readCopy(number);
+      byte[] copy =
+          RecordFile.decode(
+              key, number, Blobs.readAll(blobs, key, RecordFile.OVERHEAD + RecordLog.MAX_PAYLOAD));
       return original == null || Arrays.equals(original, copy)
           ? null
           : "the file differs from " + RecordFile.key(number);
+    } catch (NoSuchFileException e) {
+      return null;
     } catch (DamagedException e) {
       return e.what();
     } catch (TooNewException | TooOldException e) {

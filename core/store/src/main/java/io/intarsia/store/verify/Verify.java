@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the files of a store. It works without an index, and writes only its own state. */
@@ -70,6 +71,19 @@ public final class Verify {
   public static VerifyResult run(
       StoreLocation location, StoreKeys keys, VerifyOptions options, Progress progress)
       throws IOException {
+    return run(location, keys, options, (_, _) -> {}, progress);
+  }
+
+  /**
+   * @param records receives the payload and number of each intact record that is read
+   */
+  public static VerifyResult run(
+      StoreLocation location,
+      StoreKeys keys,
+      VerifyOptions options,
+      ObjLongConsumer<byte[]> records,
+      Progress progress)
+      throws IOException {
     Verify verify = new Verify(location, keys, options, progress);
     verify.checkHeader(keys);
     try (Session session = beginSession(location)) {
@@ -77,7 +91,9 @@ public final class Verify {
       if (session != null) {
         session.saw(condemned.epoch());
       }
-      return verify.run(condemned, verify.loadState(session, keys));
+      VerifyState state = verify.loadState(session, keys);
+      verify.checkRecords(records);
+      return verify.run(condemned, state);
     }
   }
 
@@ -100,7 +116,6 @@ public final class Verify {
   }
 
   private VerifyResult run(Condemned condemned, VerifyState state) throws IOException {
-    checkRecords();
     List<PackId> packs = listPacks();
     packs.removeIf(condemned::isCondemned);
     SegmentCheck index = SegmentCheck.run(blobs, packs, damages, options.threads());
@@ -223,7 +238,7 @@ public final class Verify {
     return before.next(changes);
   }
 
-  private void checkRecords() throws IOException {
+  private void checkRecords(ObjLongConsumer<byte[]> intact) throws IOException {
     BlobRecordLog records = new BlobRecordLog(blobs);
     RecordCopies copies = new RecordCopies(blobs);
     long last = 0;
@@ -246,6 +261,7 @@ public final class Verify {
       byte[] payload = null;
       try {
         payload = records.readOriginal(number);
+        intact.accept(payload, number);
         checkedBytes.addAndGet(payload.length); // the total is not yet known
       } catch (DamagedException e) {
         damages.add(RecordFile.key(number), e.what());
