@@ -89,11 +89,12 @@ final class SystemdTimer {
   }
 
   /**
-   * Whether this process belongs to the service, but no timer has started it. Only systemd 252 and
-   * later name the trigger, so the packaged timer is asked too.
+   * Whether this process belongs to the service, but no timer has started it. TRIGGER_UNIT may be
+   * left from an earlier run, so it serves only to recognize a timer of the user's own.
    */
   static boolean isStartedByHand() {
-    if (!isItsService() || System.getenv("TRIGGER_UNIT") != null) {
+    String trigger = System.getenv("TRIGGER_UNIT");
+    if (!isItsService() || (trigger != null && !trigger.equals("intarsia-backup.timer"))) {
       return false;
     }
     try {
