@@ -139,6 +139,26 @@ class SearchIndexTest {
     assertThat(images("search", "--text", "goesaway")).containsExactly("again");
   }
 
+  @Test
+  void gcWithoutSlackErasesNamesAndWords() throws IOException {
+    Files.writeString(tmp.resolve("first/etc/privatename"), "goesaway");
+    Path third = Images.ext(tmp.resolve("third.raw"), "-t ext4", tmp.resolve("first"), "8M");
+    cli.good("checkin", third, "third");
+    cli.good("reindex", "--text");
+    assertThat(textIndexBytes().contains("goesaway")).isTrue();
+    cli.good("remove", "third", "--all", "--purge");
+    cli.good("gc");
+    cli.good("config", "gc.slack", "0");
+    cli.good("gc");
+    assertThat(images("search", "--text", "onlythefirst")).containsExactly("first");
+    assertThat(indexFiles())
+        .allSatisfy(file ->
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .withFailMessage("%s has erased data", file)
+                .doesNotContain("privatename", "goesaway"));
+    assertThat(filesRead()).isZero();
+  }
+
   /** A crash leaves truncated or unreferenced files. */
   @Test
   void rebuildsMissingOrTruncatedIndexFiles() throws IOException {

@@ -91,12 +91,14 @@ final class LuceneUpdate implements TextIndex.Update {
     }
   }
 
+  private static TieredMergePolicy merging() {
+    return new TieredMergePolicy().setMaxMergedSegmentMB(MAX_SEGMENT_MEGABYTES);
+  }
+
   private static IndexWriterConfig config() {
-    TieredMergePolicy merging = new TieredMergePolicy();
-    merging.setMaxMergedSegmentMB(MAX_SEGMENT_MEGABYTES);
     return new IndexWriterConfig(null)
         .setRAMBufferSizeMB(BUFFER_MEGABYTES)
-        .setMergePolicy(merging)
+        .setMergePolicy(merging())
         .setMergeScheduler(new SerialMergeScheduler());
   }
 
@@ -146,6 +148,12 @@ final class LuceneUpdate implements TextIndex.Update {
     if (isChanged[0]) {
       writer.forceMergeDeletes();
     }
+  }
+
+  @Override
+  public void eraseRemoved() throws IOException {
+    writer.getConfig().setMergePolicy(merging().setForceMergeDeletesPctAllowed(0));
+    writer.forceMergeDeletes();
   }
 
   @Override

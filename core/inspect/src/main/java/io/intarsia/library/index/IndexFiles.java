@@ -61,6 +61,13 @@ public final class IndexFiles {
     return of(workspace, versions);
   }
 
+  /** Deletes the index, which also has the file names of removed versions. */
+  public static void delete(Store store) throws IOException {
+    try (var _ = store.parts().coordination().lock(Coordination.Lock.SEARCH)) {
+      PartFiles.delete(store.parts().blobs());
+    }
+  }
+
   /**
    * An index that contains at least the given versions.
    *

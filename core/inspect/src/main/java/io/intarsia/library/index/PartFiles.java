@@ -68,6 +68,13 @@ final class PartFiles {
     return index;
   }
 
+  /** Deletes all parts, including invalid ones. Requires the search lock. */
+  static void delete(BlobStore blobs) throws IOException {
+    for (String key : blobs.list(FOLDER)) {
+      blobs.delete(key);
+    }
+  }
+
   private static IndexPages.Source source(Blob blob) {
     return (position, into, length) -> blob.read(position, into, 0, length);
   }

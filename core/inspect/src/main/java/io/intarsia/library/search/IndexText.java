@@ -86,11 +86,32 @@ public final class IndexText {
     try (FileIndex files = IndexFiles.of(workspace);
         TextIndex.Update update = words.tryUpdate(workspace.store())) {
       if (update != null) {
-        find(files, versions, update);
-        update.retain(present);
-        update.cover(new ReadVersions(whole(words, versions), versions));
+        retain(files, versions, words, update);
       }
     }
+  }
+
+  /** Leaves no word of a removed version in the index. Waits for other updates. */
+  public void eraseRemoved() throws IOException {
+    TextIndex words = TextIndex.ifInstalled().orElse(null);
+    if (words == null || words.versions(workspace.store()).begun().isEmpty()) {
+      return;
+    }
+    try (TextIndex.Update update = words.update(workspace.store())) {
+      Set<Fingerprint> versions = workspace.keptManifests();
+      try (FileIndex files = IndexFiles.of(workspace)) {
+        retain(files, versions, words, update);
+      }
+      update.eraseRemoved();
+    }
+  }
+
+  private void retain(
+      FileIndex files, Set<Fingerprint> versions, TextIndex words, TextIndex.Update update)
+      throws IOException {
+    find(files, versions, update);
+    update.retain(present);
+    update.cover(new ReadVersions(whole(words, versions), versions));
   }
 
   /** Those of the given versions that are fully indexed. */

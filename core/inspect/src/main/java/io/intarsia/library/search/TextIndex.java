@@ -65,6 +65,9 @@ public interface TextIndex {
     /** Removes all contents but some. */
     void retain(FingerprintSet contents) throws IOException;
 
+    /** Rewrites every file of the index that still has the words of a removed content. */
+    void eraseRemoved() throws IOException;
+
     /** Remembers which versions are in the index. */
     void cover(ReadVersions versions);
 

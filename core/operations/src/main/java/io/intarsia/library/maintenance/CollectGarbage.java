@@ -4,6 +4,7 @@ import io.intarsia.bytes.LowSpace;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootTraces;
+import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
@@ -113,7 +114,13 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
 
   /** Deletes the derived data of removed versions. */
   private void forgetRemoved() throws IOException {
-    new IndexText(workspace, progress).forgetRemoved();
+    IndexText text = new IndexText(workspace, progress);
+    if (workspace.store().settings().gc().slack() == 0) {
+      text.eraseRemoved();
+      IndexFiles.delete(workspace.store());
+    } else {
+      text.forgetRemoved();
+    }
     BootTraces.forgetRemoved(workspace);
     CachedValues.forgetRemoved(workspace);
     ManifestCopies.deleteUnused(workspace);
