@@ -112,8 +112,8 @@ public final class SetupRequest {
   private static void requireNoKey(String name, String text) throws LibraryException {
     if (KEY.matcher(text.strip()).find()) {
       throw new LibraryException(
-          "%s: this looks like the key of a store, which does not belong here; %s"
-              .formatted(name, RecoverySetup.ADVICE));
+          "%s: this looks like the key of a store, which belongs only in a key file, or in the field 'Recovery key' of 'Restore from a mirror'"
+              .formatted(name));
     }
   }
 
