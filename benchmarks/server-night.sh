@@ -1,24 +1,26 @@
 #!/usr/bin/env bash
-# server-night.sh [--keep DIR] [--rounds N] DISK.raw: times a full backup, a night and an idle night against virtnbdbackup, for a disk made
-# by server-disk.sh. During the day, 20,000 messages arrive, 5,000 are deleted and 10,000 renamed, 1% of the table's pages change, and
-# 200 MiB of media are added. DISK.raw is only read. --keep DIR keeps the changes for later runs.
+# server-night.sh [--keep DIR] [--rounds N] [--journal clean|dirty] DISK.raw: times a full backup, a night and an idle night against
+# virtnbdbackup, for a disk made by server-disk.sh. During the day, 20,000 messages arrive, 5,000 are deleted and 10,000 renamed, 1% of the
+# table's pages change, and 200 MiB of media are added. DISK.raw is only read. --keep DIR keeps the changes for later runs. A dirty journal,
+# which needs xfsprogs, is that of a guest that was not frozen.
 # Needs root, a running libvirtd, virtnbdbackup, qemu-utils, qemu-storage-daemon, GNU time and 25 GB of disk space.
 # Targets: at most 2.5 times virtnbdbackup's time for the night, and 1.2 times for the idle night.
 set -euo pipefail
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 intarsia=${INTARSIA_COMMAND:-$home/intarsia}
-keep='' rounds=3 daemon=''
+keep='' rounds=3 journal=clean daemon=''
 while [[ ${1-} == --* ]]; do
   case $1 in
   --keep) keep=$(realpath -m -- "$2") ;;
   --rounds) rounds=$2 ;;
+  --journal) journal=$2 ;;
   *) echo "unknown option $1" >&2 && exit 2 ;;
   esac
   shift 2
 done
 disk=$(realpath -- "$1")
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-server-night.XXXXXX")
-inputs=${keep:-$work/inputs} root=$work/root
+inputs=${keep:-$work/inputs}/$journal root=$work/root
 # shellcheck source=benchmarks/paused-vms.sh
 . "$home/benchmarks/paused-vms.sh"
 
@@ -44,8 +46,12 @@ prepare() {
   python3 "$home/benchmarks/server/workload.py" day "$root"
   find "$root" -name new7 -printf '/%P' -quit >"$inputs/message.path"
   cp "$root$(<"$inputs/message.path")" "$inputs/message"
+  case $journal in
   # Unmounting neither syncs nor empties the journal while another mount namespace has a copy of the mount.
-  mount -o remount,ro "$root"
+  clean) mount -o remount,ro "$root" ;;
+  dirty) xfs_io -x -c syncfs -c 'shutdown -f' "$root" ;;
+  *) echo '--journal must be clean or dirty' >&2 && exit 2 ;;
+  esac
   umount "$root"
   python3 "$home/benchmarks/server/writes.py" "$work/day.qcow2" "$work/day.raw" "$work/writes"
   stop_daemon
