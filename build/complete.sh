@@ -33,7 +33,7 @@ exit_if_build_failed() {
   exit 1
 }
 
-echo "check: this takes 20 to 30 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes"
+echo "check: this takes 30 to 45 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes"
 disable_clamav_updates
 # shellcheck disable=SC2086
 need_jdk_and_packages $all_packages nodejs:node npm:npm

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>In GRUB's copy of the files, two commands are replaced by functions. {@code linux} prints its
  * arguments. {@code blscfg}, which Debian's GRUB lacks, defines the entries in the generator's
- * order, so GRUB does not judge how entry files are found and sorted.
+ * order, so GRUB does not check how entry files are found and sorted.
  */
 @Tag("slow")
 @EnabledOnOs(architectures = "amd64")
