@@ -93,7 +93,7 @@ intarsia checkout vm@2 after.raw
 cmp after.raw second.raw
 intarsia verify
 
-# A job that is stopped or killed has failed.
+# A job that is stopped or killed has failed. Only a killed one changes the state of its VMs.
 echo "pre-command = 'touch /root/waiting; sleep 500'" >>$settings
 for end in stop 'kill --kill-whom=main --signal=KILL'; do
   rm -f waiting
@@ -101,7 +101,8 @@ for end in stop 'kill --kill-whom=main --signal=KILL'; do
   eventually '[ -e waiting ]'
   systemctl $end intarsia-backup.service
   eventually 'systemctl is-failed intarsia-backup.service'
-  intarsia backups | grep -E '^vm +[^ ]+ +failed +vm@2 '
+  if [ "$end" = stop ]; then state=ok; else state=failed; fi
+  intarsia backups | grep -E "^vm +[^ ]+ +$state +vm@2 "
 done
 
 apt-get purge -qq intarsia </dev/null >/dev/null
