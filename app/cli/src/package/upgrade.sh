@@ -101,7 +101,7 @@ for end in stop 'kill --kill-whom=main --signal=KILL'; do
   eventually '[ -e waiting ]'
   systemctl $end intarsia-backup.service
   eventually 'systemctl is-failed intarsia-backup.service'
-  if [ "$end" = stop ]; then state=ok; else state=failed; fi
+  if [ "$end" = stop ]; then state=good; else state=failed; fi
   intarsia backups | grep -E "^vm +[^ ]+ +$state +vm@2 "
 done
 
