@@ -97,6 +97,7 @@ class TwoWritersTest {
     System.out.println("seed " + SEED);
     isBucket = bucket;
     MirrorCheckpointTest.addRecords(old, KeySource.NONE, "vm1", CheckpointUpload.MIN_RECORDS);
+    assertThat(finish(old)).isEqualTo("done"); // so that a restored store has these records too
     for (int round = 0; round < ROUNDS; round++) {
       interleave(round % 3 == 0);
       // Whatever was killed, one of the two can carry on.
@@ -209,7 +210,9 @@ class TwoWritersTest {
 
     restore(other);
     backUp(other);
-    pause(other, "write packs/");
+    // Packs and parity are sent in any order, and neither may have arrived yet.
+    assertThat(step(other, request -> request.matches("write (packs|heal)/.*")))
+        .isEqualTo("paused");
     assertThat(finish(old)).isEqualTo("done");
     assertThat(finish(other)).startsWith(LOST);
 
