@@ -124,7 +124,8 @@ class NightlyWorkerTest {
           Cli.end(cli.start(libvirt.environment(), "nightly", "--config", settings, "-q", "a"));
       assertThat(retry.status()).as(retry.err()).isZero();
       assertThat(retry.out()).isEmpty();
-      assertThat(retry.err()).isEmpty();
+      // The cancelled run has recorded nothing for the VM, so this is still the store's first use.
+      assertThat(retry.err()).hasLineCount(1).contains("shares a disk with the VM a");
       cli.good("checkout", "a", work.resolve("back.raw"));
       Tool.run("cmp", disk, work.resolve("back.raw"));
     }
