@@ -27,6 +27,7 @@ final class FileBlobWriter implements BlobWriter {
   private final @Nullable DirectorySync sync;
   private final AlignedBuffers buffers;
   private @Nullable DirectFile direct;
+  private @Nullable WriteBehind behind;
   private @Nullable ByteBuffer buffer;
   private long length;
   private boolean committed;
@@ -96,20 +97,29 @@ final class FileBlobWriter implements BlobWriter {
     into.put(bytes, offset, part);
     length += part;
     if (!into.hasRemaining()) {
-      flush(into);
+      writeBehind(into);
     }
     return part;
   }
 
-  private void flush(ByteBuffer full) throws IOException {
-    DirectFile file = direct;
-    if (file == null) {
-      file = DirectFile.open(temporary, channel);
-      direct = file;
+  private void writeBehind(ByteBuffer full) throws IOException {
+    DirectFile file = directFile();
+    long position = length - full.position();
+    if (behind == null) {
+      behind = new WriteBehind();
     }
-    full.flip();
-    file.write(full, length - full.limit());
-    full.clear();
+    behind.submit(() -> {
+      file.write(full.flip(), position);
+      buffers.give(full);
+    });
+    buffer = null;
+  }
+
+  private DirectFile directFile() {
+    if (direct == null) {
+      direct = DirectFile.open(temporary, channel);
+    }
+    return direct;
   }
 
   @Override
@@ -120,8 +130,12 @@ final class FileBlobWriter implements BlobWriter {
   @Override
   public void commit() throws IOException {
     try {
+      if (behind != null) {
+        behind.finish();
+      }
       if (buffer != null) {
-        flush(buffer);
+        buffer.flip();
+        directFile().write(buffer, length - buffer.limit());
       }
       if (sync != null) {
         channel.force(true);
@@ -156,7 +170,8 @@ final class FileBlobWriter implements BlobWriter {
 
   private void release() throws IOException {
     try (channel;
-        DirectFile _ = direct) {
+        DirectFile _ = direct;
+        WriteBehind _ = behind) {
       ByteBuffer used = buffer;
       if (used != null) {
         buffer = null;
