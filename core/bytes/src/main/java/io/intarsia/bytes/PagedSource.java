@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page cache for readers of many small structures. The first reads in a page load only one block
- * each, so scattered structures do not pull in their surroundings. Reads of a page or more bypass
- * the cache. Owns the source.
+ * each, so scattered structures do not pull in their surroundings. That step is skipped while reads
+ * are {@linkplain ReadDensity dense}. Reads of a page or more bypass the cache. Owns the source.
  */
 public final class PagedSource extends ForwardingSource {
   private static final int PAGE_BITS = 16;
@@ -28,6 +28,7 @@ public final class PagedSource extends ForwardingSource {
   /** For each page, one byte that counts the blocks loaded from it. */
   private final PageCache blockLoads;
 
+  private final ReadDensity density = new ReadDensity();
   private volatile int maxSingleBlocks = MAX_SINGLE_BLOCKS;
 
   /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
@@ -86,12 +87,20 @@ public final class PagedSource extends ForwardingSource {
     byte[] block = blocks.get(number);
     byte[] loads = block == null ? blockLoads.get(page) : null;
     int count = loads == null ? 0 : loads[0];
-    if (block == null && count < maxSingleBlocks) {
+    if (block == null && !needsWholePage(count)) {
       block = load(number, BLOCK_BITS);
       blocks.put(number, block);
       blockLoads.put(page, new byte[] {(byte) (count + 1)});
     }
     return block;
+  }
+
+  private boolean needsWholePage(int loadedBlocks) {
+    if (loadedBlocks >= maxSingleBlocks) {
+      density.countFilledPage();
+      return true;
+    }
+    return loadedBlocks == 0 && maxSingleBlocks == MAX_SINGLE_BLOCKS && density.predictNewPage();
   }
 
   private byte[] page(long number) throws IOException {

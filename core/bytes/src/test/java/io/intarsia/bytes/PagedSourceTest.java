@@ -31,6 +31,27 @@ class PagedSourceTest extends ByteSourceContract {
   }
 
   @Test
+  void skipsSingleBlocksOnlyWhileReadsAreDense() throws IOException {
+    CountingSource counting = new CountingSource(new byte[128 * PAGE]);
+    try (PagedSource paged = new PagedSource(counting, 4 * PAGE)) {
+      readPages(paged, 4096, 4);
+      assertThat(counting.reads.get()).isLessThan(2 * 4096);
+      readPages(paged, 1024, 1);
+      counting.bytes.set(0);
+      readPages(paged, 1024, 1);
+      assertThat(counting.bytes.get()).isLessThanOrEqualTo(1024 * 4096);
+    }
+  }
+
+  private static void readPages(PagedSource paged, int pages, int blocksOfEach) throws IOException {
+    for (long page = 0; page < pages; page++) {
+      for (long block = 0; block < blocksOfEach; block++) {
+        paged.read(page * PAGE % paged.size() + block * 4096, 1);
+      }
+    }
+  }
+
+  @Test
   void loadsOnlySingleBlocksOnRequest() throws IOException {
     CountingSource counting = new CountingSource(new byte[PAGE]);
     try (PagedSource paged = new PagedSource(counting, 8 * PAGE)) {
@@ -67,6 +88,7 @@ class PagedSourceTest extends ByteSourceContract {
 
   private static final class CountingSource implements ByteSource {
     final AtomicInteger reads = new AtomicInteger();
+    final AtomicInteger bytes = new AtomicInteger();
     private final MemorySource memory;
 
     CountingSource(byte[] bytes) {
@@ -86,6 +108,7 @@ class PagedSourceTest extends ByteSourceContract {
     @Override
     public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
       reads.incrementAndGet();
+      bytes.addAndGet(length);
       memory.read(offset, target, targetOffset, length);
     }
 
