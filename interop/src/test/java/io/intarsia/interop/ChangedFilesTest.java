@@ -170,6 +170,36 @@ class ChangedFilesTest {
     return result.id();
   }
 
+  @Test
+  void writingBackAnXfsLogChangesNoDirectory() throws IOException {
+    Path live = directory.resolve("live");
+    Path before = directory.resolve("before");
+    Tool.script(directory, "truncate -s 64M live; mkfs.xfs -q --unsupported live");
+    Kernel.mounted(
+        live,
+        "loop",
+        point ->
+            Tool.script(point, "mkdir d; touch $(seq -f d/%g 300); xfs_io -x -c 'shutdown -f' ."));
+    Tool.run("cp", "--sparse=always", live, before);
+    Kernel.mounted(live, "loop", _ -> {});
+    try (ByteSource old = FileSource.open(before);
+        ByteSource now = FileSource.open(live)) {
+      FileSystem fs = open(now);
+      RangeList ranges = ranges(FileChanges.between(before, live, 4096), now.size());
+      FileSystemChanges found = Objects.requireNonNull(ChangeSearch.find(fs, open(old), ranges));
+      assertThat(found.isSame(Objects.requireNonNull(list(fs).get("/d")).number())).isTrue();
+    }
+  }
+
+  private static RangeList ranges(FileChanges changes, long size) throws IOException {
+    RangeList ranges = new RangeList();
+    for (long at = changes.nextChanged(0); at < size; ) {
+      ranges.add(at, changes.nextSame(at));
+      at = changes.nextChanged(changes.nextSame(at));
+    }
+    return ranges;
+  }
+
   /** Compares the newest listing with the driver's. */
   private void assertSameAsDriver(String type, Path disk) {
     Map<String, Entry> listed = Stored.listing(store, "image:");
@@ -350,11 +380,7 @@ class ChangedFilesTest {
       Path before, Path after, FileChanges changes, String where) throws IOException {
     try (ByteSource old = FileSource.open(before);
         ByteSource now = FileSource.open(after)) {
-      RangeList ranges = new RangeList();
-      for (long at = changes.nextChanged(0); at < now.size(); ) {
-        ranges.add(at, changes.nextSame(at));
-        at = changes.nextChanged(changes.nextSame(at));
-      }
+      RangeList ranges = ranges(changes, now.size());
       FileSystem fs = open(now);
       FileSystemChanges found =
           Objects.requireNonNull(ChangeSearch.find(fs, open(old), ranges), where);

@@ -201,8 +201,13 @@ final class Mft {
 
   /** Keeps a record, if it exists and there is room, without reading the rest of its group. */
   void pin(long number) throws IOException {
+    pin(number, this);
+  }
+
+  /** Likewise, but reads it from a state in which it is the same. */
+  void pin(long number, Mft source) throws IOException {
     if (number < count() && pinned.size() < MAX_PINNED_BYTES / recordSize && !isPinned(number)) {
-      pinned.put(number, raw(number, 1));
+      pinned.put(number, source.raw(number, 1));
     }
   }
 

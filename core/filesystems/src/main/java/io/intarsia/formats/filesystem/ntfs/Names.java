@@ -10,6 +10,17 @@ final class Names {
 
   /** Converts {@code units} 16-bit units at offset {@code from}, which must be in bounds. */
   static byte[] utf8(byte[] bytes, int from, int units) {
+    byte[] ascii = new byte[units];
+    for (int i = 0, at = from; i < units; i++, at += 2) {
+      if (bytes[at] < 0 || bytes[at + 1] != 0) {
+        return transcode(bytes, from, units);
+      }
+      ascii[i] = bytes[at];
+    }
+    return ascii;
+  }
+
+  private static byte[] transcode(byte[] bytes, int from, int units) {
     char[] chars = new char[units];
     for (int i = 0; i < units; i++) {
       chars[i] = (char) LittleEndian.u16(bytes, from + 2 * i);

@@ -269,6 +269,7 @@ public final class NtfsFileSystem extends AbstractFileSystem {
         || !mft.continues(before.mft)) {
       return null;
     }
+    volume.loadOnlyBlocks();
     before.volume.loadOnlyBlocks();
     boolean isClean = state.problems().isEmpty() && before.state.problems().isEmpty();
     ChangedLinks links = new ChangedLinks(mft, before.mft);

@@ -10,6 +10,7 @@ import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
 import io.intarsia.formats.filesystem.InodeTable;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +34,9 @@ final class NtfsInodeTable implements InodeTable {
 
   /** The files whose records differ, once {@link #differing} has run. */
   private final Set<Long> differing = new TreeSet<>();
+
+  /** The numbers of those records, and of unused ones that differ. */
+  private final BitSet rewritten = new BitSet();
 
   /** A dirty volume is not consistent, since the log is not replayed. */
   NtfsInodeTable(Mft now, Mft before, RangeList changed, ChangedLinks links, boolean isConsistent) {
@@ -98,7 +102,8 @@ final class NtfsInodeTable implements InodeTable {
     }
     for (long number : candidates) {
       now.pin(number);
-      before.pin(number);
+      // Reading the stored record would decompress its frame again.
+      before.pin(number, number >= now.count() || rewritten.get((int) number) ? before : now);
       RangeList owned = ranges(before, number);
       for (int i = 0; i < owned.count(); i++) {
         if (changed.overlaps(owned.from(i), owned.to(i))) {
@@ -131,6 +136,7 @@ final class NtfsInodeTable implements InodeTable {
     byte[] record = now.raw(number, 1);
     byte[] old = number < before.count() ? before.raw(number, 1) : new byte[record.length];
     if (!Arrays.equals(record, old)) {
+      rewritten.set((int) number);
       now.pin(number);
       before.pin(number);
       for (long owner : new long[] {owner(number, record), owner(number, old)}) {

@@ -1,6 +1,7 @@
 package io.intarsia.formats.filesystem.xfs;
 
 import io.intarsia.bytes.LittleEndian;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -19,6 +20,16 @@ record BlockHeader(int crc, int blkno, int uuid, int owner, int ownerBytes) {
   static final BlockHeader DIRECTORY = new BlockHeader(4, 8, 24, 40, 8);
   static final BlockHeader ATTRIBUTES = new BlockHeader(12, 16, 32, 48, 8);
   static final BlockHeader REMOTE = new BlockHeader(12, 40, 16, 32, 8);
+
+  /** Whether two intact blocks differ at most in the LSN, which follows the address. */
+  boolean haveSameContent(byte[] block, byte[] other) {
+    byte[] stamped = other.clone();
+    System.arraycopy(block, crc, stamped, crc, Integer.BYTES);
+    System.arraycopy(block, blkno + Long.BYTES, stamped, blkno + Long.BYTES, Long.BYTES);
+    return Arrays.equals(block, stamped)
+        && checksumIsValid(block, crc)
+        && checksumIsValid(other, crc);
+  }
 
   /** Whether the checksum at {@code crcOffset} is that of all the bytes. */
   static boolean checksumIsValid(byte[] bytes, int crcOffset) {

@@ -22,6 +22,7 @@ final class DirectoryReader {
   private final int typeSize;
   private @Nullable MalformedException damage;
   private long parent;
+  private boolean stopsAtParent;
 
   DirectoryReader(Volume volume, RawInode directory, EntryVisitor visitor) {
     this.volume = volume;
@@ -33,6 +34,7 @@ final class DirectoryReader {
   /** The inode that {@code ..} refers to. */
   static long parent(Volume volume, RawInode directory) throws IOException {
     DirectoryReader reader = new DirectoryReader(volume, directory, (_, _) -> {});
+    reader.stopsAtParent = true;
     reader.list();
     reader.check(reader.parent > 0, "parent");
     return reader.parent;
@@ -83,7 +85,7 @@ final class DirectoryReader {
         FileMap.open(volume, volume.source(), directory, directory.data(), DIR_LEAF_OFFSET);
     int size = volume.superblock().directoryBlockSize();
     long at = content.nextData(0) & -size;
-    while (at < content.size()) {
+    while (at < content.size() && !isDone()) {
       try {
         block(content, at, content.read(at, size));
       } catch (MalformedException e) {
@@ -119,7 +121,7 @@ final class DirectoryReader {
   /** Used and unused entries, each of which ends in a two-byte tag with its own offset. */
   private void entries(byte[] block, int start, int end) throws IOException {
     int at = start;
-    while (at < end) {
+    while (at < end && !isDone()) {
       check(at + Long.BYTES <= end, "entry");
       boolean free = BigEndian.u16(block, at) == DIR_FREE_TAG;
       check(free || at + DE_NAME <= end, "entry");
@@ -133,6 +135,10 @@ final class DirectoryReader {
       }
       at += length;
     }
+  }
+
+  private boolean isDone() {
+    return stopsAtParent && parent != 0;
   }
 
   private int entryLength(int nameLength) {

@@ -32,6 +32,9 @@ final class XfsInodeTable implements InodeTable {
   private static final List<BlockHeader> OWNED_BLOCKS =
       List.of(BlockHeader.DIRECTORY, BlockHeader.ATTRIBUTES, BlockHeader.LONG_TREE);
 
+  /** A smaller block may be file data that shares a replayed page with a logged block. */
+  private static final int MIN_LOGGED_BLOCK_BYTES = 4096;
+
   private final Volume now;
   private final Volume before;
   private final RangeList changed;
@@ -40,6 +43,9 @@ final class XfsInodeTable implements InodeTable {
   private final int inodeSize;
 
   private final LongIntMap differing = new LongIntMap();
+
+  /** The blocks that Linux has written as the earlier log had them. */
+  private final RangeCollector writtenBack = new RangeCollector();
 
   /** The inodes that no directory contains. */
   private final Set<Long> nameless = new HashSet<>();
@@ -66,16 +72,22 @@ final class XfsInodeTable implements InodeTable {
 
   /**
    * A block that was in the earlier log changes when Linux writes it back, although its inode does
-   * not. Its header names that inode, which saves a scan. A wrong name only costs time.
+   * not. If more than its LSN differs, its header names that inode, which saves a scan. A wrong
+   * name only costs time.
    */
   private void addNamedOwners(long from, long to) throws IOException {
     int size = before.blockSize();
     for (long at = from - from % size; at + size <= to; at += size) {
-      byte[] head = before.source().read(at, XfsLayout.BASIC_BLOCK);
+      byte[] old = before.source().read(at, size);
       for (BlockHeader header : OWNED_BLOCKS) {
-        long owner = BigEndian.i64(head, header.owner());
-        if (before.hasUuid(head, header.uuid()) && isUsed(oldChunks, owner)) {
-          differing.put(owner, 0);
+        long owner = BigEndian.i64(old, header.owner());
+        if (before.hasUuid(old, header.uuid()) && isUsed(oldChunks, owner)) {
+          if (size >= MIN_LOGGED_BLOCK_BYTES
+              && header.haveSameContent(now.source().read(at, size), old)) {
+            writtenBack.add(at, at + size);
+          } else {
+            differing.put(owner, 0);
+          }
         }
       }
     }
@@ -192,7 +204,7 @@ final class XfsInodeTable implements InodeTable {
   @Override
   public RangeList ranges() throws IOException {
     RangeCollector ranges = new RangeCollector();
-    ranges.add(changed);
+    ranges.add(changed.without(writtenBack.list()));
     differing(number -> {
       addShared(now, linked(now, chunks, number), ranges);
       addShared(before, linked(before, oldChunks, number), ranges);

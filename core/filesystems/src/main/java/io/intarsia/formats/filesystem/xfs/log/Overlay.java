@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.zip.Deflater;
 
-/** A file system during replay. Only its recently used pages are uncompressed. Not thread-safe. */
+/** A file system during replay. Not thread-safe. */
 final class Overlay implements AutoCloseable {
   private static final int PAGE_BYTES = PackedPages.PAGE_BYTES;
   private static final int RECENT_PAGES = Budget.scaled(32 << 20) / PAGE_BYTES;

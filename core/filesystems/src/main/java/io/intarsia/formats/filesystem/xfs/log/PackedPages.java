@@ -1,6 +1,7 @@
 package io.intarsia.formats.filesystem.xfs.log;
 
 import io.intarsia.bytes.BinarySearch;
+import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LongColumn;
 import io.intarsia.bytes.LongIntMap;
@@ -11,9 +12,18 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** Compressed pages, which spill to a scratch file. Reads are thread-safe once writing ends. */
+/**
+ * Pages that are compressed and spill to a scratch file if there are many. Reads are thread-safe
+ * once writing ends.
+ */
 final class PackedPages {
   static final int PAGE_BYTES = 4096;
+
+  /** Enough for a typical log, whose pages are read many times. */
+  private static final int MAX_PLAIN_PAGES = Budget.scaled(8 << 20) / PAGE_BYTES;
+
+  /** The pages of the first rows. The handles are those of the later rows. */
+  private final byte[][] plain = new byte[MAX_PLAIN_PAGES][];
 
   /** Pages that are shorter than {@link #PAGE_BYTES} are compressed. */
   private final ScratchBytes bytes = new ScratchBytes();
@@ -25,8 +35,14 @@ final class PackedPages {
     return rows.size();
   }
 
-  /** Adds or replaces a page, and returns the bytes that this takes. */
+  /** Adds or replaces a page, whose array it may keep. Returns the scratch bytes used. */
   int put(long number, byte[] page, Deflater deflater) {
+    boolean isNew = rows.putIfAbsent(number, rows.size());
+    int row = rows.get(number);
+    if (row < MAX_PLAIN_PAGES) {
+      plain[row] = page;
+      return 0;
+    }
     byte[] packed = new byte[PAGE_BYTES];
     deflater.reset();
     deflater.setInput(page);
@@ -35,10 +51,10 @@ final class PackedPages {
     byte[] stored =
         deflater.finished() && length < PAGE_BYTES ? Arrays.copyOf(packed, length) : page;
     long handle = bytes.add(stored);
-    if (rows.putIfAbsent(number, handles.size())) {
+    if (isNew) {
       handles.add(handle);
     } else {
-      handles.set(rows.get(number), handle);
+      handles.set(row - MAX_PLAIN_PAGES, handle);
     }
     return stored.length;
   }
@@ -47,9 +63,11 @@ final class PackedPages {
     return rows.containsKey(number);
   }
 
-  /** A copy of a page that is present. */
+  /** A page that is present. A caller that changes it must {@link #put} it again. */
   byte[] get(long number) {
-    byte[] stored = bytes.get(handles.get(rows.get(number)));
+    int row = rows.get(number);
+    byte[] stored =
+        row < MAX_PLAIN_PAGES ? plain[row] : bytes.get(handles.get(row - MAX_PLAIN_PAGES));
     if (stored.length == PAGE_BYTES) {
       return stored;
     }

@@ -24,8 +24,9 @@
  * <tr><td>big-endian logs, external logs</td><td>rejected</td></tr>
  * </table>
  *
- * <p>Changed pages are compressed, and spill to a scratch file. During replay, the heap also holds
- * 32 MiB of uncompressed pages, up to 16 MiB of cycle data, and tables that grow with the log.
+ * <p>Changed pages beyond the first 8 MiB are compressed, and spill to a scratch file. During
+ * replay, the heap also holds 32 MiB of uncompressed pages, up to 16 MiB of cycle data, and tables
+ * that grow with the log.
  */
 @NullMarked
 package io.intarsia.formats.filesystem.xfs.log;

@@ -53,11 +53,13 @@ class OverlayTest {
       }
       assertThat(overlay.read(offset(1), 512)).isEqualTo(bytes(1));
       overlay.write(offset(0) - 1, new byte[] {7}, 0, 1);
+      overlay.write(offset(5000) - 1, new byte[] {8}, 0, 1); // a compressed page
       OverlaySource replayed = overlay.finish();
       for (int i = 0; i < writes; i += 7) {
         assertThat(replayed.read(offset(i), 512)).isEqualTo(bytes(i));
       }
       assertThat(replayed.read(offset(0) - 2, 2)).containsExactly(1, 7);
+      assertThat(replayed.read(offset(5000) - 2, 2)).containsExactly(1, 8);
       assertThat(replayed.nextReplaced(2)).isEqualTo(3);
     }
   }
