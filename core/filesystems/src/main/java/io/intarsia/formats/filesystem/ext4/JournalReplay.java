@@ -49,7 +49,9 @@ record JournalReplay(
       // A running system's journal has thousands of blocks, and each read may be a round trip.
       PagedSource journal = new PagedSource(journal(volume), CACHE_BYTES);
       journal.loadOnlyPages();
-      return replay(volume, journal);
+      JournalReplay replay = replay(volume, journal);
+      journal.loadOnlyBlocks(); // the copies are read in the file system's order, not the log's
+      return replay;
     } catch (MalformedException | UnsupportedException e) {
       return notReplayed(String.valueOf(e.getMessage()));
     }
