@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,7 +84,7 @@ record MirrorSample(double start, double percent) {
   Findings compare(
       Remote remote, Snapshot snapshot, MirrorUpdate update, Path store, Progress progress)
       throws IOException {
-    Map<String, Long> sizes = new HashMap<>(snapshot.metadata());
+    Map<String, Long> sizes = new LinkedHashMap<>(snapshot.metadata());
     snapshot
         .packs()
         .forEach((pack, bytes) -> {
@@ -92,8 +92,12 @@ record MirrorSample(double start, double percent) {
           String parity = Layout.parityOf(pack);
           sizes.put(parity, store.resolve(parity).toFile().length());
         });
-    sizes.keySet().retainAll(update.held());
-    sizes.entrySet().removeIf(file -> file.getValue() == 0 || Layout.isMutable(file.getKey()));
+    sizes
+        .entrySet()
+        .removeIf(file ->
+            file.getValue() == 0
+                || !update.holds(file.getKey())
+                || Layout.isMutable(file.getKey()));
     Set<String> archived = remote.archived(MirrorState.DEPTH, Remote.WITHOUT_RECORDS);
     if (sizes.keySet().stream().anyMatch(file -> archived.contains(file) && takes(file))) {
       progress.note("files in an archive storage class cannot be read, and were not verified");

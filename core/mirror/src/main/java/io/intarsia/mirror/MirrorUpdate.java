@@ -50,13 +50,14 @@ final class MirrorUpdate {
   private final CheckpointUpload checkpoint;
   private final MirrorDamage damage;
   private final Progress progress;
-  private final Set<String> needed = new HashSet<>();
+  private final Set<String> neededData = new HashSet<>();
   private final Map<String, Long> copied = new TreeMap<>();
   private final Map<String, Long> unconfirmed = new TreeMap<>();
 
   /** Immutable files that the mirror has with other content, although the size may be right. */
   private final Set<String> different = new HashSet<>();
 
+  private List<String> missingMetadata = List.of();
   private Set<PackId> damagedInStore = Set.of();
   private Set<String> sampledPacks = Set.of();
   private long deletedFiles;
@@ -80,8 +81,10 @@ final class MirrorUpdate {
     this.checkpoint = new CheckpointUpload(before, workspace.store(), writer, progress);
     this.damage = damage;
     this.progress = progress;
-    needed.addAll(snapshot.metadata().keySet());
-    snapshot.packs().keySet().forEach(pack -> needed.addAll(List.of(pack, Layout.parityOf(pack))));
+    snapshot
+        .packs()
+        .keySet()
+        .forEach(pack -> neededData.addAll(List.of(pack, Layout.parityOf(pack))));
   }
 
   /**
@@ -95,7 +98,8 @@ final class MirrorUpdate {
     sampledPacks = Set.copyOf(sampled);
     checkpoint.check(/* downloads= */ !sampled.isEmpty());
     findDifferences(suspects);
-    List<String> packs = missing(snapshot.packs(), _ -> true);
+    missingMetadata = missing(snapshot.metadata());
+    List<String> packs = missing(snapshot.packs());
     VerifyLibrary.Findings found = verify(Stream.concat(packs.stream(), sampled.stream()).toList());
     damagedInStore = found.damagedPacks();
     List<String> intactPacks = Layout.select(packs, pack -> !isDamagedInStore(pack));
@@ -127,11 +131,13 @@ final class MirrorUpdate {
     return new MirrorResult(copied.size(), bytes, deletedFiles, !isIntact, repaired, 0, 0);
   }
 
-  /** The files of the snapshot that the mirror has after {@link #run}. */
-  Set<String> held() {
-    return needed.stream()
-        .filter(file -> before.has(file) || copied.containsKey(file))
-        .collect(Collectors.toSet());
+  /** Whether the mirror has a file of the snapshot after {@link #run}. */
+  boolean holds(String file) {
+    return before.has(file) || copied.containsKey(file);
+  }
+
+  private boolean isNeeded(String file) {
+    return snapshot.metadata().containsKey(file) || neededData.contains(file);
   }
 
   /** Whether {@link #run} left an intact checkpoint that makes a record or its copy redundant. */
@@ -165,7 +171,7 @@ final class MirrorUpdate {
     uploadChanged(Layout.HEADERS::contains);
     uploadChanged(Layout.KEYS::contains);
     uploadPacks(packs);
-    List<String> segments = missing(snapshot.metadata(), Layout::isSegment);
+    List<String> segments = Layout.select(missingMetadata, Layout::isSegment);
     upload(Layout.select(segments, before::has), Mode.REPLACE);
     upload(Layout.select(segments, file -> !before.has(file)), Mode.ADD);
     reviveCondemnedPacks();
@@ -180,7 +186,10 @@ final class MirrorUpdate {
   /** Earlier releases take no claim, so only their records show that they are at work. */
   private void requireNoForeignRecords() throws IOException {
     List<String> records = new ArrayList<>(List.of(RecordFile.key(before.ownLastRecord() + 1)));
-    snapshot.records().stream().filter(file -> !before.has(file)).limit(1).forEach(records::add);
+    missingMetadata.stream()
+        .filter(file -> Layout.isRecord(file) && !before.has(file))
+        .limit(1)
+        .forEach(records::add);
     Comparison found = Comparison.of(before.remote(), snapshot, records, null, Progress.none());
     if (found.same().size() + found.absent().size() < records.size()) {
       throw new Claim.LostException(before.remote());
@@ -224,9 +233,8 @@ final class MirrorUpdate {
   }
 
   /** The files that the mirror lacks, or has with another size or content. */
-  private List<String> missing(Map<String, Long> sizes, Predicate<String> kind) {
-    return Layout.select(
-        sizes.keySet(), kind.and(file -> !hasIntact(file, sizes.getOrDefault(file, 0L))));
+  private List<String> missing(Map<String, Long> sizes) {
+    return Layout.select(sizes.keySet(), file -> !hasIntact(file, sizes.getOrDefault(file, 0L)));
   }
 
   private boolean hasIntact(String file, long bytes) {
@@ -253,7 +261,7 @@ final class MirrorUpdate {
 
   /** Damage to an old record cannot reach a mirror that already has it. */
   private long firstRecordToVerify() {
-    return missing(snapshot.metadata(), Layout::isRecordOrCopy).stream()
+    return Layout.select(missingMetadata, Layout::isRecordOrCopy).stream()
         .mapToLong(RecordFile::numberOfEither)
         .reduce(Math.max(1, snapshot.lastRecord() - Snapshot.RECENT_RECORDS), Math::min);
   }
@@ -332,9 +340,9 @@ final class MirrorUpdate {
 
   /** Returns whether all copies of manifests are intact. */
   private boolean uploadRecordsAndManifestCopies() throws IOException {
-    boolean isIntact = uploadIntact(missing(snapshot.metadata(), Layout::isManifestCopy));
-    List<String> records = missing(snapshot.metadata(), Layout::isRecord);
-    List<String> copies = missing(snapshot.metadata(), Layout::isRecordCopy);
+    boolean isIntact = uploadIntact(Layout.select(missingMetadata, Layout::isManifestCopy));
+    List<String> records = Layout.select(missingMetadata, Layout::isRecord);
+    List<String> copies = Layout.select(missingMetadata, Layout::isRecordCopy);
     checkpoint.withdrawIfItCovers(records);
     // The records that reveal re-encryption go last, so that the next update notices it too.
     List<String> ends = before.endRecords();
@@ -391,7 +399,7 @@ final class MirrorUpdate {
 
   /** Deletes what the store no longer needs. No step leaves the index with a missing pack. */
   private void prune() throws IOException {
-    List<String> unneeded = Layout.select(before.files().keySet(), file -> !needed.contains(file));
+    List<String> unneeded = Layout.select(before.files().keySet(), file -> !isNeeded(file));
     for (String lost : Layout.select(unneeded, SmallFiles::isPermanent)) {
       progress.note(
           "the store has lost %s; the mirror keeps it, and you can copy it back with rclone"

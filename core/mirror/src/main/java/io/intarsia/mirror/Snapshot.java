@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
@@ -10,6 +11,7 @@ import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
+import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
@@ -52,7 +54,17 @@ record Snapshot(
 
   /** Holds up commits only while it creates the links. */
   static Snapshot take(Store store, Path directory) throws IOException {
-    SmallFiles.completeCopies(store);
+    SmallFiles.completeCopies(store, /* includesRecords= */ false);
+    Snapshot snapshot = linkFiles(store, directory);
+    if (RecordCopies.missing(snapshot.metadata.keySet()).isEmpty()) {
+      return snapshot;
+    }
+    FileTrees.delete(directory);
+    SmallFiles.completeCopies(store, /* includesRecords= */ true);
+    return linkFiles(store, directory);
+  }
+
+  private static Snapshot linkFiles(Store store, Path directory) throws IOException {
     BlobStore raw = store.location().blobs();
     Coordination locks = store.parts().coordination();
     try (var _ = locks.lock(Coordination.Lock.INDEX);

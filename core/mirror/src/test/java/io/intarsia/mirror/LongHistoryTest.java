@@ -10,6 +10,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.maintenance.VerifyRequest;
+import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
@@ -197,6 +198,33 @@ class LongHistoryTest {
   }
 
   @Test
+  void samplesRotateThroughOldRecordsAndKeepReportingDamage() throws IOException {
+    create(false, 1200);
+    long allBytes = verify(0).checkedBytes();
+    assertThat(verify(1e-9).checkedBytes()).isLessThan(allBytes);
+
+    for (String file : List.of(OLD_RECORD, RecordFile.copyKey(21))) {
+      byte[] intact = damage(store().resolve(file));
+      verify(50);
+      assertThat(damagedFiles(50)).containsExactly(file);
+      assertThat(damagedFiles(1e-9)).containsExactly(file);
+      Files.write(store().resolve(file), intact);
+      assertThat(damagedFiles(1e-9)).isEmpty();
+      assertThat(verify(1e-9).checkedBytes()).isLessThan(allBytes);
+    }
+
+    // Missing files are noticed at once.
+    String copy = RecordFile.copyKey(21);
+    Files.delete(store().resolve(copy));
+    update();
+    assertThat(files).containsKey(SimulatedRclone.ROOT + copy);
+    Files.delete(store().resolve(copy));
+    Files.delete(store().resolve(OLD_RECORD));
+    assertThat(damagedFiles(1e-9)).containsExactly(OLD_RECORD);
+    assertThat(store().resolve(copy)).exists();
+  }
+
+  @Test
   void theEndOfTheLogIsTheSameWithoutItsStart() throws IOException {
     create(false, 0);
     Instant later = Instant.now().plusSeconds(3600);
@@ -255,10 +283,16 @@ class LongHistoryTest {
   }
 
   private List<String> damagedFiles() throws IOException {
+    return damagedFiles(5);
+  }
+
+  private List<String> damagedFiles(double percent) throws IOException {
+    return verify(percent).damaged().stream().map(each -> each.file()).toList();
+  }
+
+  private VerifyResult verify(double percent) throws IOException {
     try (Library library = Libraries.open(store(), KEYS)) {
-      return library.verify(new VerifyRequest(5, false), Progress.none()).damaged().stream()
-          .map(each -> each.file())
-          .toList();
+      return library.verify(new VerifyRequest(percent, false), Progress.none());
     }
   }
 

@@ -110,6 +110,9 @@ public enum StoreFile {
 
   /** The kind of a file; null if no store has such a file. */
   public static @Nullable StoreFile of(String path) {
+    if (path.startsWith(RecordFile.PREFIX)) {
+      return RECORD.matches(path) ? RECORD : RECORD_COPY.matches(path) ? RECORD_COPY : null;
+    }
     for (StoreFile kind : values()) {
       if (kind.matches(path)) {
         return kind;

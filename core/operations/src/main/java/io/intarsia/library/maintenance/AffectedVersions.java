@@ -80,8 +80,8 @@ public final class AffectedVersions implements AutoCloseable {
   }
 
   /** Adds the missing spare copies, and returns the errors of damaged service files. */
-  List<DamagedException> checkServiceFiles() throws IOException {
-    SmallFiles.completeCopies(workspace.store());
+  List<DamagedException> checkServiceFiles(boolean lacksRecordCopies) throws IOException {
+    SmallFiles.completeCopies(workspace.store(), lacksRecordCopies);
     ManifestCopies.addMissing(workspace, catalog.roots());
     List<DamagedException> damages = new ArrayList<>(ManifestCopies.findDamaged(workspace));
     damages.addAll(SmallFiles.findDamaged(workspace));

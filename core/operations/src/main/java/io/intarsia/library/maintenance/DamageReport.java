@@ -76,7 +76,7 @@ final class DamageReport {
     if (loss != null) {
       addMissing(loss.walk().lostObjects(), true, loss.locations(), reported);
       addMissing(loss.walk().lostChunks(), false, loss.locations(), reported);
-      for (DamagedException file : affected.checkServiceFiles()) {
+      for (DamagedException file : affected.checkServiceFiles(checked.lacksRecordCopies())) {
         addFile(file.file(), file.what(), Kind.PACK, null, affected);
       }
     }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * The catalog that an earlier verification built from the records, so that the next one applies
@@ -24,31 +25,33 @@ final class ReferenceCatalog {
   /** Applying fewer records is cheaper than saving the result. */
   private static final int MIN_RECORDS = 1000;
 
-  /** The checksums of the records from the first one on, as far as they have just been read. */
+  /** The numbers of the records that have just been read. */
+  private final BitSet noted = new BitSet();
+
+  /** Their checksums, by number. */
   private long[] checksums = new long[MIN_RECORDS];
 
-  private int readRecords;
-
-  /** Saves {@link #confirms} from reading a record again. */
+  /** Makes {@link #confirms} compare a record, without reading it again. */
   void noteRecord(byte[] payload, long number) {
-    if (number == readRecords + 1L) {
-      if (readRecords == checksums.length) {
-        checksums = Arrays.copyOf(checksums, 2 * readRecords);
-      }
-      checksums[readRecords++] = TwinCrc.of(payload, 0, payload.length);
+    int index = Math.toIntExact(number);
+    if (index >= checksums.length) {
+      checksums = Arrays.copyOf(checksums, 2 * index);
     }
+    checksums[index] = TwinCrc.of(payload, 0, payload.length);
+    noted.set(index);
   }
 
-  private boolean hasPayload(RecordLog records, long number, byte[] payload) throws IOException {
-    return number <= readRecords
-        ? checksums[(int) number - 1] == TwinCrc.of(payload, 0, payload.length)
+  private boolean hasPayload(RecordLog records, int number, byte[] payload) throws IOException {
+    return noted.get(number)
+        ? checksums[number] == TwinCrc.of(payload, 0, payload.length)
         : Arrays.equals(records.read(number), payload);
   }
 
   /**
    * Whether the catalog is intact and agrees with the records; false if in doubt.
    *
-   * @param firstRecord earlier records are assumed to be those that the catalog has applied
+   * @param firstRecord earlier records are assumed to be those that the catalog has applied, unless
+   *     they were noted
    */
   boolean confirms(Workspace opened, long firstRecord) {
     try (Workspace workspace = new Workspace(opened)) {
@@ -70,7 +73,10 @@ final class ReferenceCatalog {
       loaded.load(workspace.catalogName() + Catalogs.REFERENCE_SUFFIX);
       Catalog reference = loaded.catalog();
       long saved = reference.lastRecord();
-      for (long number = Math.min(firstRecord, saved); number <= saved; number++) {
+      for (int number = 1; number <= saved; number++) {
+        if (number < Math.min(firstRecord, saved) && !noted.get(number)) {
+          continue;
+        }
         byte[] payload = reference.record(number);
         if (payload == null || !hasPayload(records, number, payload)) {
           return false;

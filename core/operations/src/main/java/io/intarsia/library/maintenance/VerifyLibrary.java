@@ -20,7 +20,9 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
     Set<PackId> suspects = KnownDamage.packs(workspace);
     ReferenceCatalog reference = new ReferenceCatalog();
     var checked = check(options(request, suspects), reference::noteRecord);
-    return describe(checked, suspects, request.percent() < 100 && reference.confirms(workspace, 1));
+    long firstRecord = checked.damaged().isEmpty() ? Long.MAX_VALUE : 1;
+    return describe(
+        checked, suspects, request.percent() < 100 && reference.confirms(workspace, firstRecord));
   }
 
   /** A result, with the packs in which it found damage. */

@@ -10,7 +10,9 @@ import io.intarsia.store.error.TooOldException;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -62,18 +64,27 @@ public record RecordCopies(BlobStore blobs) {
   /** Copies each intact record that has no copy. Holds up other commits for one copy at a time. */
   public void addMissing(Coordination coordination) throws IOException {
     List<String> keys = blobs.list(RecordFile.PREFIX);
-    long copied = 0;
     blobs.sync(RecordFile.PREFIX); // a copy must not outlive its record in a power failure
+    for (long number : missing(keys)) {
+      try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
+        write(number);
+      }
+    }
+  }
+
+  /** The records that have no copy in a listing, in which their folder must be sorted. */
+  public static List<Long> missing(Collection<String> keys) {
+    List<Long> missing = new ArrayList<>();
+    long copied = 0;
     for (String key : keys) {
       long number = RecordFile.number(key);
       if (number == 0) {
         copied = Math.max(copied, RecordFile.numberOfCopy(key)); // it sorts before its record
       } else if (number != copied) {
-        try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
-          write(number);
-        }
+        missing.add(number);
       }
     }
+    return missing;
   }
 
   /** Replaces the copy of a record, unless the record is unreadable. Needs the commit lock. */

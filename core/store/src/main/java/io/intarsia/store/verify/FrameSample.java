@@ -5,7 +5,8 @@ import java.util.Set;
 
 /**
  * Samples frames. Each frame hashes to a 64-bit number, and a sample is a wrapping range of these
- * numbers. Consecutive samples are thus disjoint and eventually cover all frames.
+ * numbers. Consecutive samples are thus disjoint and eventually cover all frames. Old records are
+ * sampled in the same way.
  */
 final class FrameSample {
   private static final double ALL = 0x1p64;
@@ -42,6 +43,10 @@ final class FrameSample {
     return all
         || whole.contains(pack)
         || Long.compareUnsigned(number(pack, frame) - start, width) < 0;
+  }
+
+  boolean takesRecord(long number) {
+    return all || Long.compareUnsigned(mix(number) - start, width) < 0;
   }
 
   /** The finalizer of SplitMix64, once for the pack and once for the frame. */

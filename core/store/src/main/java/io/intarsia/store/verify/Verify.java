@@ -18,7 +18,6 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
-import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
@@ -92,8 +91,7 @@ public final class Verify {
         session.saw(condemned.epoch());
       }
       VerifyState state = verify.loadState(session, keys);
-      verify.checkRecords(records);
-      return verify.run(condemned, state);
+      return verify.run(condemned, state, records);
     }
   }
 
@@ -115,7 +113,11 @@ public final class Verify {
     return state;
   }
 
-  private VerifyResult run(Condemned condemned, VerifyState state) throws IOException {
+  private VerifyResult run(Condemned condemned, VerifyState state, ObjLongConsumer<byte[]> records)
+      throws IOException {
+    FrameSample choice =
+        new FrameSample(options.percent(), state.sampleStart(), options.suspects());
+    boolean lacksRecordCopies = checkRecords(choice, state, records);
     List<PackId> packs = listPacks();
     packs.removeIf(condemned::isCondemned);
     SegmentCheck index = SegmentCheck.run(blobs, packs, damages, options.threads());
@@ -124,8 +126,6 @@ public final class Verify {
     all.removeIf(condemned::isCondemned);
     checked(index.bytes());
     Condemned states = withRetiredSince(condemned);
-    FrameSample choice =
-        new FrameSample(options.percent(), state.sampleStart(), options.suspects());
     try (FrameCodec codec = new FrameCodec(1);
         PackReader reader = new PackReader(blobs, codec, index::places);
         PackCheck check =
@@ -159,7 +159,8 @@ public final class Verify {
           check.skippedBytes(),
           damaged,
           parity.repairable(),
-          parity.unprotected());
+          parity.unprotected(),
+          lacksRecordCopies);
     }
   }
 
@@ -238,41 +239,18 @@ public final class Verify {
     return before.next(changes);
   }
 
-  private void checkRecords(ObjLongConsumer<byte[]> intact) throws IOException {
-    BlobRecordLog records = new BlobRecordLog(blobs);
-    RecordCopies copies = new RecordCopies(blobs);
-    long last = 0;
-    long gapless = 0;
-    for (String key : blobs.list(RecordFile.PREFIX)) {
-      long number = RecordFile.numberOfEither(key);
-      if (number == 0) {
-        damages.add(key, "invalid file name for a record");
-      }
-      last = Math.max(last, number);
-      if (RecordFile.number(key) == gapless + 1) {
-        gapless++;
-      }
-    }
-    if (last > 1_000_000_000_000L) {
-      damages.add(RecordFile.key(last), "the record number is out of range");
-      return;
-    }
-    for (long number = Math.min(options.firstRecord(), gapless + 1); number <= last; number++) {
-      byte[] payload = null;
-      try {
-        payload = records.readOriginal(number);
-        intact.accept(payload, number);
-        checkedBytes.addAndGet(payload.length); // the total is not yet known
-      } catch (DamagedException e) {
-        damages.add(RecordFile.key(number), e.what());
-      } catch (StoreException e) {
-        damages.add(RecordFile.key(number), String.valueOf(e.getMessage()));
-      }
-      String problem = location.keepsCopies() ? copies.problem(number, payload) : null;
-      if (problem != null) {
-        damages.add(RecordFile.copyKey(number), problem);
-      }
-    }
+  /** Returns whether a record lacks its copy. */
+  private boolean checkRecords(
+      FrameSample sample, VerifyState state, ObjLongConsumer<byte[]> intact) throws IOException {
+    List<String> keys = blobs.list(RecordFile.PREFIX);
+    ObjLongConsumer<byte[]> counting =
+        (payload, number) -> {
+          intact.accept(payload, number);
+          checkedBytes.addAndGet(payload.length); // the total is not yet known
+        };
+    new RecordCheck(blobs, location.keepsCopies(), damages, counting)
+        .run(keys, options, sample, state);
+    return location.keepsCopies() && !RecordCopies.missing(keys).isEmpty();
   }
 
   private List<PackId> listPacks() throws IOException {

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param damaged the damage found; empty if the store is intact
  * @param healable damaged packs that can be fully repaired from parity
  * @param unprotected intact packs without usable parity
+ * @param lacksRecordCopies whether a record has no spare copy yet, which is not damage
  */
 public record VerifyResult(
     long checkedChunks,
@@ -25,7 +26,8 @@ public record VerifyResult(
     long skippedBytes,
     List<Damage> damaged,
     Set<PackId> healable,
-    Set<PackId> unprotected) {
+    Set<PackId> unprotected,
+    boolean lacksRecordCopies) {
   public VerifyResult {
     healable = Set.copyOf(healable);
     unprotected = Set.copyOf(unprotected);

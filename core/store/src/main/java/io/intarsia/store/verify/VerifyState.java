@@ -35,6 +35,7 @@ final class VerifyState {
   private long sampleStart = new Random().nextLong();
   private long lastSaved = System.nanoTime();
   private boolean onDisk;
+  private boolean hasDamagedRecords;
 
   /** A length and {@link BlobStore#stamp}, which reveal that a pack's file was replaced. */
   record File(long length, long stamp) {}
@@ -94,6 +95,18 @@ final class VerifyState {
     }
   }
 
+  /** Whether a damaged record was found since all were last found intact. */
+  synchronized boolean hasDamagedRecords() {
+    return hasDamagedRecords;
+  }
+
+  synchronized void setDamagedRecords(boolean areDamaged) {
+    if (hasDamagedRecords != areDamaged) {
+      hasDamagedRecords = areDamaged;
+      save();
+    }
+  }
+
   /** Notes that a sample has ended. */
   synchronized void sampled(long nextStart) {
     sampleStart = nextStart;
@@ -119,6 +132,7 @@ final class VerifyState {
     Magic.put(bytes, MAGIC, VERSION);
     LittleEndian.put32(bytes, 12, intact.size());
     LittleEndian.put64(bytes, 16, sampleStart);
+    bytes[24] = (byte) (hasDamagedRecords ? 1 : 0);
     int at = HEADER_LENGTH;
     for (Map.Entry<PackId, File> pack : intact.entrySet()) {
       LittleEndian.put64(bytes, at, pack.getKey().session());
@@ -143,6 +157,7 @@ final class VerifyState {
       throw new DamagedException(KEY, "invalid entry count");
     }
     sampleStart = LittleEndian.i64(bytes, 16);
+    hasDamagedRecords = bytes[24] != 0;
     for (int at = HEADER_LENGTH; at < end; at += ENTRY_LENGTH) {
       PackId pack = new PackId(LittleEndian.i64(bytes, at), LittleEndian.i32(bytes, at + 8));
       intact.put(

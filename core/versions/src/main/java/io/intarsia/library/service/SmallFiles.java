@@ -30,15 +30,21 @@ import java.util.TreeMap;
 public final class SmallFiles {
   private SmallFiles() {}
 
-  /** Adds the copies that earlier releases and interrupted commands have not written. */
-  public static void completeCopies(Store store) throws IOException {
+  /**
+   * Adds the copies that earlier releases and interrupted commands have not written.
+   *
+   * @param includesRecords false saves a listing of the records
+   */
+  public static void completeCopies(Store store, boolean includesRecords) throws IOException {
     if (!store.location().keepsCopies()) {
       return;
     }
     Coordination coordination = store.parts().coordination();
     try {
       store.requireWritable();
-      new RecordCopies(store.parts().blobs()).addMissing(coordination);
+      if (includesRecords) {
+        new RecordCopies(store.parts().blobs()).addMissing(coordination);
+      }
       try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
         StoreSettings.files(store.parts().blobs(), store.header()).updateCopy();
         for (String name : ServiceFiles.ESSENTIAL) {
