@@ -49,9 +49,7 @@ record JournalReplay(
       // A running system's journal has thousands of blocks, and each read may be a round trip.
       PagedSource journal = new PagedSource(journal(volume), CACHE_BYTES);
       journal.loadOnlyPages();
-      JournalReplay replay = replay(volume, journal);
-      journal.loadOnlyBlocks(); // the copies are read in the file system's order, not the log's
-      return replay;
+      return replay(volume, journal);
     } catch (MalformedException | UnsupportedException e) {
       return notReplayed(String.valueOf(e.getMessage()));
     }
