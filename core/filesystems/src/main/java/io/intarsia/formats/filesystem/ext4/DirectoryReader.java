@@ -15,6 +15,11 @@ final class DirectoryReader {
   private static final int ALIGNMENT = 4;
   static final int LARGE_BLOCK = 65536;
 
+  /** Such a run of blocks is read at once, because each read may be a round trip to the VM. */
+  private static final int MIN_RUN_BYTES = 64 << 10;
+
+  private static final int MAX_RUN_BYTES = 192 << 10;
+
   private final Volume volume;
   private final RawInode directory;
   private final EntryVisitor visitor;
@@ -43,15 +48,24 @@ final class DirectoryReader {
   }
 
   private void blocks(long logical, long physical, long count, boolean written) throws IOException {
-    for (long i = 0; i < count && written; i++) {
-      byte[] block = volume.block(physical + i, "directory block");
-      if (verifiesChecksums) {
-        boolean checksumMatches =
-            volume.checksums().directoryIsValid(directory, block, logical + i == 0);
-        volume.countChecksum(checksumMatches, WrongChecksums.Kind.DIRECTORY, physical + i);
+    int size = volume.blockSize();
+    for (long done = 0; done < count && written; ) {
+      int run = (int) Math.min(count - done, MAX_RUN_BYTES / size);
+      boolean isLong = run * size >= MIN_RUN_BYTES && volume.holds(physical + done, run);
+      byte[] bytes = volume.blocks(physical + done, isLong ? run : 1, "directory block");
+      for (int at = 0; at < bytes.length; at += size, done++) {
+        byte[] block = isLong ? Arrays.copyOfRange(bytes, at, at + size) : bytes;
+        block(block, logical + done, physical + done);
       }
-      entries(block);
     }
+  }
+
+  private void block(byte[] block, long logical, long physical) throws IOException {
+    if (verifiesChecksums) {
+      boolean checksumMatches = volume.checksums().directoryIsValid(directory, block, logical == 0);
+      volume.countChecksum(checksumMatches, WrongChecksums.Kind.DIRECTORY, physical);
+    }
+    entries(block);
   }
 
   private void entries(byte[] block) throws IOException {

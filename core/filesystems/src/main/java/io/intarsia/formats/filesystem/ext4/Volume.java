@@ -118,10 +118,14 @@ final class Volume extends AbstractVolume {
 
   /** A block of metadata, in a new array. */
   byte[] block(long number, String what) throws IOException {
-    if (number == 0 || !holds(number, 1)) {
+    return blocks(number, 1, what);
+  }
+
+  byte[] blocks(long number, int count, String what) throws IOException {
+    if (number == 0 || !holds(number, count)) {
       throw malformed(what + " at block " + number + " outside the file system");
     }
-    byte[] bytes = new byte[blockSize()];
+    byte[] bytes = new byte[count * blockSize()];
     pages.read(number * blockSize(), bytes, 0, bytes.length);
     return bytes;
   }
