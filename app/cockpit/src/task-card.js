@@ -123,14 +123,12 @@ export class TaskCard {
   }
 
   /**
-   * The final error often only repeats earlier messages, each after the name of its step.
+   * A summary is needed only if the warnings that it repeats may have been removed.
    * @param {MessageLine} line
    */
   #showError(line) {
     this.#hasError = true;
-    const shown = this.#output.textContent ?? '';
-    const causes = line.message.split('; ').map(part => part.replace(/^.*?: /, ''));
-    if (!causes.every(cause => shown.includes(cause))) {
+    if (!line.summary || this.#output.childElementCount >= MAX_OUTPUT_LINES) {
       this.#showMessage(line);
     }
   }

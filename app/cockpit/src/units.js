@@ -24,6 +24,8 @@ const PROPERTIES = [
 const BACKUP_PROPERTIES = [
   'Nice=10',
   'CPUWeight=20',
+  'IOSchedulingClass=best-effort',
+  'IOSchedulingPriority=7',
   'IOWeight=20',
   'ExecStopPost=-/usr/bin/env intarsia nightly --cleanup',
 ];
@@ -139,11 +141,12 @@ function parseLine(line) {
     return { type: 'exit', status };
   }
   try {
-    if (/^\{"type":"(task|progress|info|warning|error|cancel)"/.test(line)) {
-      return JSON.parse(line);
+    const event = JSON.parse(line);
+    if (['task', 'progress', 'info', 'warning', 'error', 'cancel'].includes(event?.type)) {
+      return event;
     }
   } catch {
-    // The line was cut off, and is shown as text.
+    // The line is plain text, or was cut off.
   }
   return { type: 'info', message: line };
 }

@@ -146,4 +146,5 @@ interface ProgressLine {
 interface MessageLine {
   type: 'info' | 'warning' | 'error';
   message: string;
+  summary?: boolean;
 }

@@ -116,7 +116,8 @@ class NightlyWorkerTest {
               "\"vm\":\"a\"",
               "\"totalBytes\":67108864",
               "a=failed",
-              "\"type\":\"error\"");
+              "\"type\":\"error\"",
+              "\"summary\":true");
       assertThat(libvirt.tryVirsh("backup-dumpxml", "a").text()).contains("no domain backup job");
 
       Files.writeString(settings, "");

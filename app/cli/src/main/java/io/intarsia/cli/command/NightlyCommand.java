@@ -377,7 +377,7 @@ final class NightlyCommand extends Subcommand {
     printIfJson(json -> NightlyRunReport.json(json, result.run()));
     if (program.hasJsonProgress() && result.status() != ExitStatus.DONE) {
       new ProgressJson(program.streams().err())
-          .error(
+          .errorSummary(
               result.run().failures().stream()
                   .map(step -> step.name() + ": " + step.message())
                   .collect(Collectors.joining("; ")));

@@ -99,6 +99,11 @@ public final class ProgressJson implements Progress {
     message("error", text);
   }
 
+  /** Prints an error that only repeats the failures in earlier warnings. */
+  public void errorSummary(String text) {
+    print("error", json -> json.put("message", MessageLine.safe(text)).put("summary", true));
+  }
+
   private void message(String type, String text) {
     print(type, json -> json.put("message", MessageLine.safe(text)));
   }
