@@ -1,8 +1,8 @@
-import io.intarsia.cli.command.CommandGroup;
 import io.intarsia.cli.command.HelpPage;
 import io.intarsia.cli.command.HelpPage.Entry;
 import io.intarsia.cli.command.HelpPage.Example;
 import io.intarsia.cli.command.ProgramCommands;
+import io.intarsia.command.CommandGroup;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Streams;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class ManualPage {
     introduction("deduplicating store for virtual machine images");
     line(".SH COMMANDS\nEach command has its own page, such as\n.BR intarsia\\-checkin (1).");
     for (CommandGroup group : CommandGroup.values()) {
-      entries(".SS " + group.heading(), group.summaries(program));
+      entries(".SS " + group.heading(), HelpPage.summaries(program, group.commands()));
     }
     entries(".SH TERMS", HelpPage.terms(roff.toString().replace("\\-", "-")));
     entries(".SH GLOBAL OPTIONS", help.globalOptions());

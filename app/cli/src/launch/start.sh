@@ -30,12 +30,35 @@ jvm() {
     -cp "$app/intarsia.jar:$app/bouncycastle.jar" "$@"
 }
 
+# parse ARGUMENT...: finds the command and the store. For 'push' and 'pull', a cluster at the other end counts as the store.
+parse() {
+  command_word='' store_word=${INTARSIA_STORE-} pending_option='' other_cluster=''
+  for each_word; do
+    case $pending_option:$each_word in
+    --store:* | :--store=*) store_word=$each_word pending_option='' ;;
+    -*) pending_option='' ;;
+    :--store | :--key-file | :--progress) pending_option=$each_word ;;
+    :--) break ;;
+    :-*) ;;
+    *)
+      case $command_word:$each_word in
+      :/* | :none | :intarsia*) command_word=mount ;; # the source of an fstab entry
+      :*) command_word=$each_word ;;
+      push:*.toml | pull:*.toml) other_cluster=$each_word ;;
+      esac
+      ;;
+    esac
+  done
+  store_word=${other_cluster:-$store_word}
+}
+
 # start ARGUMENT...: runs a command. The AOT cache halves the CPU time of start-up. The serial collector starts faster than the
 # others and uses less memory.
 start() {
+  parse "$@"
   # Every command works with either cache: a wrong guess only costs time.
-  case "$* ${INTARSIA_STORE-} " in
-  *".toml "* | "nightly "* | *" nightly "*) aot=cluster.aot ;;
+  case $command_word:$store_word in
+  *.toml | nightly:*) aot=cluster.aot ;;
   *) aot=intarsia.aot ;;
   esac
   # The nightly job's worker is 'backup --worker', so it is tuned like any backup.
@@ -44,12 +67,13 @@ start() {
   # Its peak memory is 17 MB lower if full collections leave no garbage in place.
   # The frames and buffers of a backup or a transfer outlive a young collection, so allocating them in the old generation saves copying them.
   # A disk server repeats one short path for hours, and a VM waits for each pass, so it leaves the interpreter soon.
-  case " $* " in
-  *" backup "*) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
+  # LauncherTest checks these cases against the profiles in CommandType.
+  case $command_word in
+  backup) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
     -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:C1MaxInlineSize=10
     -XX:MarkSweepDeadRatio=0 -XX:PretenureSizeThreshold=256k" ;;
-  *" push "* | *" pull "*) tuning=-XX:PretenureSizeThreshold=256k ;;
-  *" nbd "* | *" node "* | *" mount "* | *" run "* | *" test-boot "*) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
+  push | pull) tuning=-XX:PretenureSizeThreshold=256k ;;
+  nbd | node | mount | run | start | test-boot) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200
     -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000" ;;
   *) tuning= ;;
   esac

@@ -53,6 +53,9 @@ record Execution(Intarsia program) implements IExecutionStrategy {
     } catch (IOException | JacksonIOException e) {
       throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
+    if (parsed.hasSubcommand()) {
+      SoftHeapLimit.setFloor(program.command().profile);
+    }
     if (Budget.maxHeap() < MIN_HEAP_BYTES) {
       // The kernel would kill the process without a message.
       program.note("too little memory; commands that read or write disks need at least 256 MB");

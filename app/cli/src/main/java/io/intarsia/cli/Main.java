@@ -10,7 +10,7 @@ public final class Main {
   /** Runs one command and ends the process with its exit status. */
   public static void main(String[] args) {
     Interruption.install();
-    SoftHeapLimit.startFor(args);
+    SoftHeapLimit.start();
     int status = run(args, Streams.ofProcess());
     if (!Interruption.isInProgress()) {
       // The command has closed all its resources. System.exit would initialize logging first, which

@@ -1,11 +1,10 @@
 package io.intarsia.cli;
 
 import io.intarsia.bytes.Budget;
+import io.intarsia.command.JvmProfile;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,17 +13,6 @@ import java.util.concurrent.TimeUnit;
  * collects.
  */
 final class SoftHeapLimit implements Runnable {
-  private static final long CHECK_IN_BYTES = 112L << 20;
-
-  /** Room for the caches of a command that reads stored disks, or of a backup. */
-  private static final long DEFAULT_BYTES = 224L << 20;
-
-  /** Frequent pauses would stall the VMs that a server's disks belong to. */
-  private static final long SERVER_BYTES = 360L << 20;
-
-  private static final List<String> SERVERS =
-      List.of("serve", "nbd", "node", "mount", "run", "test-boot");
-
   /** The young generation, as in jvm.options. */
   private static final long YOUNG_BYTES = 24L << 20;
 
@@ -37,23 +25,19 @@ final class SoftHeapLimit implements Runnable {
   private static final long MIN_SHRINK_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long MAX_SHRINK_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+  private static volatile long floorBytes = JvmProfile.STANDARD.heapFloorBytes;
+
   private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
-  private final long floorBytes;
   private long limitBytes;
   private long collectedNanos = System.nanoTime();
   private long shrinkAfterNanos = MIN_SHRINK_NANOS;
 
-  private SoftHeapLimit(long floorBytes) {
-    this.floorBytes = floorBytes;
-    this.limitBytes = floorBytes;
+  static void start() {
+    Thread.ofPlatform().daemon().name("soft heap limit").start(new SoftHeapLimit());
   }
 
-  static void startFor(String[] args) {
-    List<String> words = List.of(args);
-    boolean isCheckIn = words.contains("checkin") || words.contains("commit");
-    boolean isServer = !Collections.disjoint(words, SERVERS);
-    long floor = isCheckIn ? CHECK_IN_BYTES : isServer ? SERVER_BYTES : DEFAULT_BYTES;
-    Thread.ofPlatform().daemon().name("soft heap limit").start(new SoftHeapLimit(floor));
+  static void setFloor(JvmProfile profile) {
+    floorBytes = profile.heapFloorBytes;
   }
 
   @Override
@@ -82,7 +66,7 @@ final class SoftHeapLimit implements Runnable {
   }
 
   private void check(long usedBytes) {
-    if (usedBytes > limitBytes) {
+    if (usedBytes > Math.max(floorBytes, limitBytes)) {
       collect(MIN_SHRINK_NANOS);
     } else if (System.nanoTime() - collectedNanos > shrinkAfterNanos
         && Runtime.getRuntime().totalMemory() > Budget.baseHeap()) {
@@ -102,7 +86,7 @@ final class SoftHeapLimit implements Runnable {
         YOUNG_BYTES
             + Math.max(0, live - CHEAP_BYTES) / 4
             + (live < CHEAP_BYTES ? 0 : Budget.threads() * GARBAGE_BYTES_PER_THREAD);
-    limitBytes = Math.max(floorBytes, live + garbage);
+    limitBytes = live + garbage;
     collectedNanos = System.nanoTime();
     shrinkAfterNanos = nextShrinkNanos;
   }

@@ -26,7 +26,7 @@ public final class TrainingRun {
   /** Takes the path of the command file as its only argument. */
   public static void main(String[] args) throws IOException {
     Interruption.install();
-    SoftHeapLimit.startFor(args); // gets the class into the cache
+    SoftHeapLimit.start(); // gets the class into the cache
     Streams own = Streams.ofProcess();
     Streams streams =
         new Streams(

@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.CommandType;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,8 @@ class SoftHeapLimitTest {
     private Churn() {}
 
     public static void main(String[] args) throws InterruptedException {
-      SoftHeapLimit.startFor(new String[] {"checkin"});
+      SoftHeapLimit.start();
+      SoftHeapLimit.setFloor(CommandType.CHECKIN.profile);
       ArrayDeque<byte[]> cache = new ArrayDeque<>();
       for (int i = 0; i < 4096; i++) {
         cache.add(new byte[64 << 10]);

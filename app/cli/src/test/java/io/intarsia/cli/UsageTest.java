@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cli.command.ProgramCommands;
+import io.intarsia.command.CommandType;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.StandardOutput;
@@ -29,86 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** Help and usage errors, which need no store. */
 @Tag("slow")
 class UsageTest {
-  private static final List<String> COMMANDS =
-      List.of(
-          "init",
-          "checkin",
-          "checkout",
-          "deploy",
-          "cache",
-          "list",
-          "versions",
-          "show",
-          "digest",
-          "ls",
-          "cat",
-          "extract",
-          "mount",
-          "umount",
-          "compare",
-          "similarity",
-          "search",
-          "packages",
-          "sbom",
-          "scan",
-          "inventory",
-          "run",
-          "shell",
-          "exec",
-          "copy",
-          "start",
-          "stop",
-          "clone",
-          "live",
-          "commit",
-          "edit",
-          "put",
-          "discard",
-          "resize",
-          "takeover",
-          "nbd",
-          "test-boot",
-          "restore",
-          "serve",
-          "serve-ssh",
-          "node",
-          "nodes",
-          "login",
-          "logout",
-          "provenance",
-          "log",
-          "describe",
-          "label",
-          "access",
-          "user",
-          "token",
-          "publish",
-          "unpublish",
-          "default",
-          "rename",
-          "remove",
-          "undelete",
-          "expire",
-          "protect",
-          "unprotect",
-          "lock",
-          "unlock",
-          "reindex",
-          "config",
-          "stats",
-          "gc",
-          "optimize",
-          "verify",
-          "repair",
-          "heal",
-          "rebuild",
-          "key",
-          "picture",
-          "demo",
-          "doctor",
-          "where",
-          "completion",
-          "help");
+  private static final List<String> COMMANDS = CommandType.words();
 
   private static final List<String> WITHOUT_JSON =
       List.of(
@@ -231,8 +153,7 @@ class UsageTest {
   void helpListsEveryCommandInOneGroup() {
     String help = Run.good(home, "help", "--all").text();
     assertThat(names(help.substring(0, help.indexOf("Terms:"))))
-        .as("the commands in CommandGroup")
-        .containsExactlyInAnyOrderElementsOf(ProgramCommands.ALL.names());
+        .containsExactlyInAnyOrderElementsOf(CommandType.words());
     assertThat(help)
         .contains("'edit --as'", "--store", "Exit status:")
         .doesNotContain("library for");
@@ -251,9 +172,9 @@ class UsageTest {
   void helpTopicsCoverEveryCommand() {
     String help = Run.good(home, "--help").text();
     List<String> topics = names(help.substring(help.indexOf("Topics:")));
-    assertThat(topics).doesNotContainAnyElementsOf(ProgramCommands.ALL.names());
+    assertThat(topics).doesNotContainAnyElementsOf(CommandType.words());
     assertThat(topics.stream().flatMap(topic -> names(help("80", "help " + topic)).stream()))
-        .containsAll(ProgramCommands.ALL.names())
+        .containsAll(CommandType.words())
         .contains("--json", "chunk");
     assertThat(names(help("80", "help vms"))).contains("run").doesNotContain("takeover");
   }

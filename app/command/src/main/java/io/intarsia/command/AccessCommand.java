@@ -31,7 +31,6 @@ final class AccessCommand extends LibraryCommand {
   AccessCommand(Intarsia program) {
     super(
         program,
-        "access",
         "Show or change the permissions of an image.",
         "With 'read', a user can read the image's versions. With 'write', a user can also add versions, change the"
             + " description and labels, and lock the image. 'admin' allows everything. Specify a group as @GROUP;"

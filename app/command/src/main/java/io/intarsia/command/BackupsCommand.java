@@ -55,7 +55,6 @@ final class BackupsCommand extends LibraryCommand {
   BackupsCommand(Intarsia program) {
     super(
         program,
-        "backups",
         "List the backup status of each VM.",
         "Shows each VM's last good backup, retention policy, last error and warnings, the state of the store's mirrors,"
             + " and the last and next run of each nightly job. A backup that has been removed or is damaged does not count as good. The exit status is 1"

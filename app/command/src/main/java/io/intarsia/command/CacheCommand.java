@@ -36,7 +36,6 @@ final class CacheCommand extends LibraryCommand {
   CacheCommand(Intarsia program) {
     super(
         program,
-        "cache",
         "Fill a local cache with data that many images have in common.",
         "Intarsia ranks the files inside the images by how many images contain them, and fetches the most common ones"
             + " first. Only the default version of each image is considered. The report shows how much of each image"

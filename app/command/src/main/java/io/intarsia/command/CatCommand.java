@@ -13,7 +13,7 @@ final class CatCommand extends LibraryCommand {
   private final Argument<PathReference> path = pathParameter();
 
   CatCommand(Intarsia program) {
-    super(program, "cat", "Print a file from a version to standard output.");
+    super(program, "Print a file from a version to standard output.");
     withoutOtherStoreWarning();
     withoutJson();
     examples(

@@ -122,7 +122,6 @@ public class CheckInCommand extends LibraryCommand {
   protected CheckInCommand(Intarsia program, boolean requiresParameters) {
     super(
         program,
-        "checkin",
         "Store a disk image as a new version.",
         "FILE becomes the next version of the image NAME. If the default store does not exist yet, the first check-in"
             + " creates it.",

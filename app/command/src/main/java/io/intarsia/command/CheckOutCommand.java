@@ -92,7 +92,6 @@ final class CheckOutCommand extends LibraryCommand {
   CheckOutCommand(Intarsia program) {
     super(
         program,
-        "checkout",
         "Write a version to a disk image or block device.",
         "The disk is reproduced bit for bit, and all data is verified as it is read. The output file gets its final"
             + " name only after it has been written completely.");

@@ -32,7 +32,6 @@ public class CloneCommand extends LibraryCommand {
   protected CloneCommand(Intarsia program) {
     super(
         program,
-        "clone",
         "Create a writable live image from a version.",
         "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store the"
             + " live image as a new version.");

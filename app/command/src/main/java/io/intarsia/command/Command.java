@@ -42,8 +42,7 @@ public abstract class Command implements Callable<Integer> {
   /**
    * @param description the paragraphs of the help; the first is a one-line summary
    */
-  protected Command(String name, String... description) {
-    spec.name(name);
+  protected Command(String... description) {
     spec.usageMessage().description(description);
   }
 
@@ -219,8 +218,8 @@ public abstract class Command implements Callable<Integer> {
   }
 
   /** Registers this as a subcommand, which inherits the global options. */
-  final void addTo(CommandLine program) {
-    program.addSubcommand(spec.name(), spec);
+  final void addTo(CommandLine program, CommandType type) {
+    program.addSubcommand(type.word, spec.name(type.word));
     if (!offersJson) {
       OptionSpec json = spec.findOption(JSON);
       spec.remove(json).addOption(OptionSpec.builder(json).hidden(true).build());

@@ -20,6 +20,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Runs commands on behalf of the server, which returns their {@code --json} output. */
 public final class CommandDocuments {
+  private static final Commands COMMANDS = CommandType::create;
+
   private CommandDocuments() {}
 
   /**
@@ -37,7 +39,7 @@ public final class CommandDocuments {
     }
     Intarsia program = new Intarsia(Streams.silent(out, Map.of()), context);
     String[] args = words.toArray(String[]::new);
-    CommandLine line = LibraryCommands.ALL.line(program, args);
+    CommandLine line = COMMANDS.line(program, args);
     line.setExpandAtFiles(false); // a request must never name a file on the server
     try {
       line.parseArgs(args);
@@ -77,7 +79,7 @@ public final class CommandDocuments {
 
   public static CommandHelp help(String command) {
     Intarsia program = new Intarsia(Streams.silent(OutputStream.nullOutputStream(), Map.of()));
-    CommandLine line = LibraryCommands.ALL.line(program, new String[] {command});
+    CommandLine line = COMMANDS.line(program, new String[] {command});
     CommandSpec spec =
         Objects.requireNonNull(line.getSubcommands().get(command), command).getCommandSpec();
     List<CommandHelp.Option> options = new ArrayList<>();

@@ -29,7 +29,6 @@ public class CommitCommand extends LibraryCommand {
   protected CommitCommand(Intarsia program) {
     super(
         program,
-        "commit",
         "Store the current state of a live image as a new version.",
         "Afterwards, the live image uses the new version as its backing image. A VM can keep writing during the"
             + " commit; the version is then a crash-consistent snapshot of the disk.",

@@ -49,7 +49,6 @@ final class CompareCommand extends LibraryCommand {
   CompareCommand(Intarsia program) {
     super(
         program,
-        "compare",
         "Show the differences between two versions.",
         "Lists the files that were added (+), removed (-) or modified (~) in B relative to A.");
     withoutOtherStoreWarning();

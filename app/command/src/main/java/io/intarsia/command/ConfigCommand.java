@@ -26,7 +26,6 @@ final class ConfigCommand extends LibraryCommand {
   ConfigCommand(Intarsia program) {
     super(
         program,
-        "config",
         "Show or change the store's settings.",
         "Without arguments, lists each setting with its value and meaning. Changes to frame.size, pack.size and"
             + " compression.level apply only to new data; old data is not rewritten.");

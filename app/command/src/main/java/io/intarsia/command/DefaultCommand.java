@@ -24,7 +24,6 @@ final class DefaultCommand extends LibraryCommand {
   DefaultCommand(Intarsia program) {
     super(
         program,
-        "default",
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default.");

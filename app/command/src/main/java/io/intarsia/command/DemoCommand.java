@@ -14,7 +14,6 @@ final class DemoCommand extends Subcommand {
   DemoCommand(Intarsia program) {
     super(
         program,
-        "demo",
         "Run a one-minute demonstration.",
         "Builds two disk images from files on this machine,"
             + " checks them in, inspects them, and checks them out again.",

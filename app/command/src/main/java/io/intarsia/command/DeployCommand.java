@@ -30,7 +30,6 @@ final class DeployCommand extends LibraryCommand {
   DeployCommand(Intarsia program) {
     super(
         program,
-        "deploy",
         "Make a raw disk match a version, writing only the differences.",
         "FILE is modified in place. A small companion file, FILE.intarsia, records which version FILE contains. If"
             + " FILE.intarsia is missing, all of FILE is read and compared with the version.",

@@ -12,7 +12,6 @@ final class DescribeCommand extends LibraryCommand {
   DescribeCommand(Intarsia program) {
     super(
         program,
-        "describe",
         "Set the description of an image.",
         "The description is shown by 'list' and 'show'.");
     modifiesStore();

@@ -16,7 +16,6 @@ final class DigestCommand extends LibraryCommand {
   DigestCommand(Intarsia program) {
     super(
         program,
-        "digest",
         "Print the SHA-256 of a version's raw disk.",
         "The checksum is computed on first use" + " and then cached.");
     withoutOtherStoreWarning();

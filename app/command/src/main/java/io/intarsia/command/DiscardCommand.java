@@ -16,7 +16,6 @@ final class DiscardCommand extends LibraryCommand {
   DiscardCommand(Intarsia program) {
     super(
         program,
-        "discard",
         "Delete a live image and its uncommitted changes.",
         "Versions committed from it are kept.");
     modifiesStore();

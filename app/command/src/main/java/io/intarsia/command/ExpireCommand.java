@@ -39,7 +39,6 @@ final class ExpireCommand extends LibraryCommand {
   ExpireCommand(Intarsia program) {
     super(
         program,
-        "expire",
         "Apply a retention policy to all images of an off-site store.",
         "Runs 'remove --by-arrival' for every image, and then 'gc'. The --keep options use the time at which each"
             + " version arrived in this store, which a client cannot forge. A history that arrived on one day is"

@@ -49,7 +49,6 @@ final class ExtractCommand extends LibraryCommand {
   ExtractCommand(Intarsia program) {
     super(
         program,
-        "extract",
         "Copy files and directories out of a version.",
         "Directories are copied recursively, and paths may contain the wildcards *, ? and"
             + " [...]. Ownership, device files and attributes are preserved as far as your"

@@ -14,7 +14,6 @@ final class GcCommand extends LibraryCommand {
   GcCommand(Intarsia program) {
     super(
         program,
-        "gc",
         "Free the space used by unreferenced data.",
         "Garbage collection deletes data that no version needs any more. Check-ins and reads can continue while"
             + " gc runs.",

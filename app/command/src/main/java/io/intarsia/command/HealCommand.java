@@ -11,7 +11,6 @@ final class HealCommand extends LibraryCommand {
   HealCommand(Intarsia program) {
     super(
         program,
-        "heal",
         "Repair damaged packs from their parity data.",
         "This is the first step of 'intarsia repair', but it also works without the encryption key. It reads every"
             + " pack, and needs no second copy of the store. In each pack, parity can correct one contiguous damaged"

@@ -50,7 +50,6 @@ final class InitCommand extends LibraryCommand {
   InitCommand(Intarsia program) {
     super(
         program,
-        "init",
         "Create a new store.",
         "'intarsia checkin' creates the default store if it does not exist. Use 'intarsia init' to choose a different"
             + " location or chunk size, or to enable encryption. Only your user account can read the new store.");

@@ -82,10 +82,10 @@ public final class Intarsia extends Command {
 
   private Intarsia(Streams streams, Locator locator, @Nullable ServerContext context) {
     super(
-        "intarsia",
         "Intarsia is a deduplicating store for virtual machine images.",
         "An image is a named series of versions. Intarsia keeps only one copy of shared data, lets you browse the"
             + " files in every version, and reproduces each disk bit for bit.");
+    spec().name("intarsia");
     flag(
         OptionSpec.builder("-h", "--help")
             .usageHelp(true)
@@ -131,6 +131,11 @@ public final class Intarsia extends Command {
   public CommandLine running() {
     ParseResult parsed = line().getParseResult();
     return parsed.hasSubcommand() ? parsed.subcommand().commandSpec().commandLine() : line();
+  }
+
+  /** The declaration of the running command. A command must have been given. */
+  public CommandType command() {
+    return Objects.requireNonNull(CommandType.named(running().getCommandName()));
   }
 
   /** Creates the exception for a usage error. */

@@ -28,7 +28,6 @@ final class InventoryCommand extends LibraryCommand {
   InventoryCommand(Intarsia program) {
     super(
         program,
-        "inventory",
         "Export the file and package lists of all versions to CSV files.",
         "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can query them with"
             + " tools such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"

@@ -47,7 +47,6 @@ final class KeyCommand extends LibraryCommand {
   KeyCommand(Intarsia program) {
     super(
         program,
-        "key",
         "Manage the keys of an encrypted store.",
         "A store can have several keys, and any one of them unlocks the store. Each key is a passphrase or a key"
             + " file. Adding or removing a key does not rewrite any data.",

@@ -20,7 +20,6 @@ final class LabelCommand extends LibraryCommand {
   LabelCommand(Intarsia program) {
     super(
         program,
-        "label",
         "Set or remove the labels of an image.",
         "Use 'list --label' to find images by label.");
     modifiesStore();

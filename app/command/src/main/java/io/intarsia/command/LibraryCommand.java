@@ -23,13 +23,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 public abstract class LibraryCommand extends Subcommand {
+  private static final String MIRROR_REPAIR_ADVICE =
+      "a mirror cannot be repaired in place. If its store still exists, run 'intarsia mirror --verify 100%' there;"
+          + " otherwise download it with 'intarsia --store DIR mirror --restore', and repair that copy";
+
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable Library opened;
   private boolean modifiesStore;
   private boolean warnsOfOtherStores = true;
 
-  protected LibraryCommand(Intarsia program, String name, String... description) {
-    super(program, name, description);
+  protected LibraryCommand(Intarsia program, String... description) {
+    super(program, description);
   }
 
   /** Declares that the command modifies the store, and so must not run on two hosts at once. */
@@ -125,7 +129,7 @@ public abstract class LibraryCommand extends Subcommand {
   public Integer call() throws IOException {
     MirrorAddress mirror = program.stores().mirror();
     if (mirror != null) {
-      MirrorCommands.requireAllowed(program, mirror);
+      program.command().stores.requireAllowed(program.running(), mirror);
     }
     try {
       check();
@@ -145,12 +149,12 @@ public abstract class LibraryCommand extends Subcommand {
       int status = run(library);
       noteDamage();
       if (mirror != null && status == ExitStatus.DAMAGE_FOUND) {
-        program.note(MirrorCommands.REPAIR_ADVICE);
+        program.note(MIRROR_REPAIR_ADVICE);
       }
       return status;
     } catch (IOException e) {
       if (mirror != null && Failure.of(e).kind() == Failure.Kind.DAMAGED) {
-        program.note(MirrorCommands.REPAIR_ADVICE);
+        program.note(MIRROR_REPAIR_ADVICE);
       }
       throw e;
     } finally {

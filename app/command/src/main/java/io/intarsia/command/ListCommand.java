@@ -37,7 +37,6 @@ final class ListCommand extends LibraryCommand {
   ListCommand(Intarsia program) {
     super(
         program,
-        "list",
         "List the images in the store.",
         "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. SHARED"
             + " is the space used jointly with other images, divided by the number of images that use it. Only"

@@ -16,7 +16,6 @@ final class LiveCommand extends LibraryCommand {
   LiveCommand(Intarsia program) {
     super(
         program,
-        "live",
         "List live images.",
         "Shows each live image's size, the version that backs it, the amount of data written to it, and its"
             + " state. For a VM, it also shows the memory, ports and shared directories of its last boot, which"

@@ -15,7 +15,6 @@ final class LockCommand extends LibraryCommand {
   LockCommand(Intarsia program) {
     super(
         program,
-        "lock",
         "Lock an image so that versions cannot be added or removed.",
         "The lock can be released by the user who set it, or by anyone with the admin"
             + " permission on the image.");

@@ -35,7 +35,6 @@ final class LogCommand extends LibraryCommand {
   LogCommand(Intarsia program) {
     super(
         program,
-        "log",
         "Show who changed what in the store.",
         "Changes are listed oldest first. Older releases of Intarsia did not always record the user or the time. A"
             + " missing value is shown as '-'.");

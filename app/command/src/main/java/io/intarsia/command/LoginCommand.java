@@ -15,7 +15,6 @@ final class LoginCommand extends Subcommand {
   LoginCommand(Intarsia program) {
     super(
         program,
-        "login",
         "Save an access token for a server.",
         "Afterwards, commands that use --store URL log in automatically.",
         "The command prompts for the token or reads it from standard input. Create a token"

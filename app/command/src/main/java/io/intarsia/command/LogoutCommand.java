@@ -12,7 +12,6 @@ final class LogoutCommand extends Subcommand {
   LogoutCommand(Intarsia program) {
     super(
         program,
-        "logout",
         "Delete the saved access token for a server.",
         "The token itself remains valid. Use 'intarsia token revoke' to revoke it.");
     withoutJson();

@@ -25,7 +25,7 @@ final class LsCommand extends LibraryCommand {
   private final Argument<Boolean> isEncoded = flag(EncodedPaths.option());
 
   LsCommand(Intarsia program) {
-    super(program, "ls", "List files in a version.");
+    super(program, "List files in a version.");
     withoutOtherStoreWarning();
     flag("-l", "Ignored: the long format is always used.");
     flag("-a", "Ignored: hidden files are always listed.");

@@ -29,7 +29,6 @@ final class OptimizeCommand extends LibraryCommand {
   OptimizeCommand(Intarsia program) {
     super(
         program,
-        "optimize",
         "Defragment the store so that recent versions check out faster.",
         "As versions accumulate, the chunks of the newest one become scattered among those of older ones. This"
             + " command regroups the scattered chunks and, like 'intarsia gc', frees unreferenced data. It also"

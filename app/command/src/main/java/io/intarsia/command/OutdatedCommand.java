@@ -12,7 +12,6 @@ final class OutdatedCommand extends LibraryCommand {
   OutdatedCommand(Intarsia program) {
     super(
         program,
-        "outdated",
         "List images whose base image has a newer version.",
         "Use 'intarsia rebase' to apply the base image's updates to these images.");
     withoutOtherStoreWarning();

@@ -45,7 +45,6 @@ final class PackagesCommand extends LibraryCommand {
   PackagesCommand(Intarsia program) {
     super(
         program,
-        "packages",
         "List the packages installed in an image version.",
         "Includes system packages and Windows programs, as well as Python, Node, Java, Ruby and Go packages.");
     withoutOtherStoreWarning();

@@ -59,7 +59,6 @@ final class PictureCommand extends Subcommand {
   PictureCommand(Intarsia program) {
     super(
         program,
-        "picture",
         "Compress and encrypt a PNG or JPEG photo (a research feature).",
         "This command works on photos (PNG or JPEG), not on disk images. A photo can be reduced to a small set of"
             + " measurements, called samples. Reconstructing the photo takes a lot of computation, which an untrusted"

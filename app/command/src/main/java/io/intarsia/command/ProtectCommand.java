@@ -18,7 +18,7 @@ final class ProtectCommand extends LibraryCommand {
       parameters("NAME@V", Converters::image, "One or more versions.");
 
   private ProtectCommand(Intarsia program, boolean protects, String... description) {
-    super(program, protects ? "protect" : "unprotect", description);
+    super(program, description);
     modifiesStore();
     this.protects = protects;
     synopsis("NAME@V...");

@@ -11,7 +11,7 @@ final class ProvenanceCommand extends LibraryCommand {
   private final Argument<ImageReference> image = imageParameter();
 
   ProvenanceCommand(Intarsia program) {
-    super(program, "provenance", "Show the ancestors and descendants of a version as a tree.");
+    super(program, "Show the ancestors and descendants of a version as a tree.");
     withoutOtherStoreWarning();
     examples("intarsia provenance web");
   }

@@ -44,7 +44,6 @@ final class PublishCommand extends LibraryCommand {
   PublishCommand(Intarsia program) {
     super(
         program,
-        "publish",
         "Let anyone download an image from the server, without a login.",
         "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
             + " @V, Intarsia publishes the current default version, and also each version that becomes the default in"

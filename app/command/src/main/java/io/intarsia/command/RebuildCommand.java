@@ -11,7 +11,6 @@ final class RebuildCommand extends LibraryCommand {
   RebuildCommand(Intarsia program) {
     super(
         program,
-        "rebuild",
         "Rebuild the store's chunk index or its image catalog.",
         "The index locates stored chunks and is rebuilt from the packs. The catalog lists images and versions"
             + " and is rebuilt from the store's log of changes.");

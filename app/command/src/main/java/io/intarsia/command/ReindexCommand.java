@@ -33,7 +33,6 @@ public final class ReindexCommand extends LibraryCommand {
   public ReindexCommand(Intarsia program) {
     super(
         program,
-        "reindex",
         "Rebuild the file listings of stored versions.",
         "Run this command after upgrading to a release of Intarsia that can read more file systems, or to add a"
             + " listing that was left out for lack of memory. The contents of the disks do not change.",

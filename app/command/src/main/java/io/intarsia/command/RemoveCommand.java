@@ -63,7 +63,6 @@ final class RemoveCommand extends LibraryCommand {
   RemoveCommand(Intarsia program) {
     super(
         program,
-        "remove",
         "Remove versions of an image.",
         "Removes one version or, with --all, every version. Alternatively, use the --keep options to define a"
             + " retention policy. A version is kept if at least one --keep option selects it. Protected versions are never removed.",

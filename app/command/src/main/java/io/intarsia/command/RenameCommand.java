@@ -10,7 +10,7 @@ final class RenameCommand extends LibraryCommand {
   private final Argument<String> newName = parameter("NEW", Converters::name, "The new name.");
 
   RenameCommand(Intarsia program) {
-    super(program, "rename", "Rename an image.", "Its versions keep their numbers.");
+    super(program, "Rename an image.", "Its versions keep their numbers.");
     modifiesStore();
     examples("intarsia rename debian debian-12");
   }

@@ -49,7 +49,6 @@ final class RepairCommand extends LibraryCommand {
   RepairCommand(Intarsia program) {
     super(
         program,
-        "repair",
         "Find and repair damage in the store.",
         "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
             + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",

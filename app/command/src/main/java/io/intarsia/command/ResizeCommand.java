@@ -20,7 +20,6 @@ final class ResizeCommand extends LibraryCommand {
   ResizeCommand(Intarsia program) {
     super(
         program,
-        "resize",
         "Grow the disk of a live image.",
         "The live image must not be in use. Afterwards, grow the partition and file system"
             + " in the guest, for example with growpart and resize2fs.");

@@ -47,7 +47,6 @@ final class SbomCommand extends LibraryCommand {
   SbomCommand(Intarsia program) {
     super(
         program,
-        "sbom",
         "Generate a software bill of materials (SBOM) for an image version.",
         "The JSON document lists the operating system and all installed packages. The output"
             + " is reproducible: the same version always yields the same bytes.");

@@ -92,7 +92,6 @@ public final class SearchCommand extends LibraryCommand {
   SearchCommand(Intarsia program) {
     super(
         program,
-        "search",
         "Find files or packages across all images.",
         "Finds files in all versions by name, checksum, text or attributes. A file must match all of the given"
             + " conditions. Each result shows the size, the modification time and the newest version that contains"

@@ -18,7 +18,6 @@ final class ShowCommand extends LibraryCommand {
   ShowCommand(Intarsia program) {
     super(
         program,
-        "show",
         "Show the details of a version.",
         "Shows the operating system, disks, partitions and"
             + " file systems, and anything that could not be parsed.");

@@ -32,7 +32,6 @@ final class SimilarityCommand extends LibraryCommand {
   SimilarityCommand(Intarsia program) {
     super(
         program,
-        "similarity",
         "Show how much data is shared between images.",
         "Files with identical content are counted once, regardless of their names. Each"
             + " image is represented by its default version unless you specify another.");

@@ -25,7 +25,6 @@ final class StatsCommand extends LibraryCommand {
   StatsCommand(Intarsia program) {
     super(
         program,
-        "stats",
         "Show the size of the store and what uses the space.",
         "For each image, EXCLUSIVE is the space used only by that image. You can free about that much by removing the"
             + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"

@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 public abstract class Subcommand extends Command {
   protected final Intarsia program;
 
-  protected Subcommand(Intarsia program, String name, String... description) {
-    super(name, description);
+  protected Subcommand(Intarsia program, String... description) {
+    super(description);
     this.program = program;
   }
 

@@ -14,7 +14,6 @@ final class TakeOverCommand extends LibraryCommand {
   TakeOverCommand(Intarsia program) {
     super(
         program,
-        "takeover",
         "Move a live image to this host from another host in the cluster.",
         "On this host, the live image has the contents of its last commit. Uncommitted changes are not moved. They"
             + " stay on the other host, in a renamed live image: for example, vm1 on host2 becomes vm1-host2.");

@@ -63,7 +63,6 @@ final class TokenCommand extends LibraryCommand {
   TokenCommand(Intarsia program) {
     super(
         program,
-        "token",
         "List, create or revoke access tokens.",
         "A token lets a program authenticate as a user, with at most that user's permissions. The token is shown"
             + " only once, when it is created. Send it in an 'Authorization: Bearer TOKEN' header, or as the"

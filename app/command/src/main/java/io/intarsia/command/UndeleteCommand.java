@@ -19,7 +19,6 @@ final class UndeleteCommand extends LibraryCommand {
   UndeleteCommand(Intarsia program) {
     super(
         program,
-        "undelete",
         "Recover a removed version.",
         "Verifies the data, then restores the version under its old number. This is possible until gc frees the data."
             + " To guarantee a recovery period, set undelete.days with 'intarsia config'. Run 'intarsia list"

@@ -8,7 +8,7 @@ final class UnlockCommand extends LibraryCommand {
   private final Argument<String> name = nameParameter();
 
   UnlockCommand(Intarsia program) {
-    super(program, "unlock", "Unlock an image, so that versions can be added and removed.");
+    super(program, "Unlock an image, so that versions can be added and removed.");
     modifiesStore();
     examples("intarsia unlock debian");
   }

@@ -20,7 +20,7 @@ final class UnpublishCommand extends LibraryCommand {
               + " 'intarsia publish'. The ID 'public' ends public access and keeps the secret links.");
 
   UnpublishCommand(Intarsia program) {
-    super(program, "unpublish", "Stop publishing an image, and revoke its download links.");
+    super(program, "Stop publishing an image, and revoke its download links.");
     modifiesStore();
     examples("intarsia unpublish debian", "intarsia unpublish debian --link 1f0c9a3b");
   }

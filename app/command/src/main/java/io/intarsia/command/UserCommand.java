@@ -65,7 +65,6 @@ final class UserCommand extends LibraryCommand {
   UserCommand(Intarsia program) {
     super(
         program,
-        "user",
         "Manage the user accounts for 'intarsia serve'.",
         "Use 'intarsia access' to grant permissions to users and groups. Administrators can"
             + " manage all accounts; other users can only change their own password.",

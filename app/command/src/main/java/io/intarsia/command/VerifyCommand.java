@@ -33,7 +33,6 @@ final class VerifyCommand extends LibraryCommand {
   VerifyCommand(Intarsia program) {
     super(
         program,
-        "verify",
         "Check the integrity of the store or of one version.",
         "Reads the stored data and verifies it against its checksums.",
         "If damage is found, the affected images, versions and files are listed and the exit"

@@ -15,7 +15,6 @@ final class VersionsCommand extends LibraryCommand {
   VersionsCommand(Intarsia program) {
     super(
         program,
-        "versions",
         "List the versions of an image.",
         "Versions are listed oldest first. The default" + " version is marked with *.");
     withoutOtherStoreWarning();

@@ -16,7 +16,6 @@ public final class WhereCommand extends Subcommand {
   public WhereCommand(Intarsia program) {
     super(
         program,
-        "where",
         "Print the location of the store that commands use.",
         "The location is taken from the first of these that applies: (1) the --store option, (2) $INTARSIA_STORE, (3)"
             + " your configuration file, ~/.config/intarsia/config.toml, (4) an existing store in ~/.intarsia, (5)"

@@ -53,8 +53,12 @@ public final class MirrorDirectories {
     }
     for (List<String> words : commandLines(units)) {
       int store = words.indexOf("--store") + 1;
-      int command = words.indexOf("nbd");
-      if (store > 0 && command > store && words.get(store).matches("(?s)/.*" + MIRRORS + "/.+")) {
+      int command = store + 1;
+      while (command < words.size() && words.get(command).startsWith("-")) {
+        command += words.get(command).equals("--key-file") ? 2 : 1;
+      }
+      boolean isServer = store > 0 && command < words.size() && words.get(command).equals("nbd");
+      if (isServer && words.get(store).matches("(?s)/.*" + MIRRORS + "/.+")) {
         found
             .computeIfAbsent(Path.of(words.get(store)), _ -> new HashSet<>())
             .addAll(words.stream().filter(word -> word.startsWith("live/")).toList());

@@ -143,7 +143,6 @@ final class BackupCommand extends LibraryCommand {
   BackupCommand(Intarsia program, Function<Virsh, VmHost> hosts) {
     super(
         program,
-        "backup",
         "Back up a libvirt VM, running or not.",
         "Stores the VM's definition and a point-in-time copy of all its disks as a new version of an image. The"
             + " exit status is 1 if the backup of any VM failed.",

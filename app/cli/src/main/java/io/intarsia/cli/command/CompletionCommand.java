@@ -29,7 +29,6 @@ final class CompletionCommand extends Subcommand {
   CompletionCommand(Intarsia program) {
     super(
         program,
-        "completion",
         "Print a shell completion script.",
         "The script completes commands, options, and the names of files, images and VMs.",
         "For an encrypted store, image names are completed only if the command line includes"

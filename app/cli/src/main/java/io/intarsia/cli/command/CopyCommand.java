@@ -28,7 +28,6 @@ final class CopyCommand extends RunningVmCommand {
   CopyCommand(Intarsia program) {
     super(
         program,
-        "copy",
         "Copy files to or from a running VM.",
         "Copies with scp, to or from a VM that 'intarsia run' has started. Existing files are overwritten. To copy"
             + " files out of a stored version, use 'intarsia extract'.");

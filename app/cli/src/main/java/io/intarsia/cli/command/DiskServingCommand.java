@@ -8,8 +8,8 @@ import java.io.IOException;
 
 /** A command whose process will serve a disk that the kernel mounts. */
 abstract class DiskServingCommand extends LibraryCommand {
-  DiskServingCommand(Intarsia program, String name, String... description) {
-    super(program, name, description);
+  DiskServingCommand(Intarsia program, String... description) {
+    super(program, description);
   }
 
   @Override

@@ -48,7 +48,6 @@ final class DoctorCommand extends Subcommand {
   DoctorCommand(Intarsia program) {
     super(
         program,
-        "doctor",
         "Check that this host works.",
         "Reports on the store, KVM, QEMU, firmware, shared directories, libvirt, the security module and the services, with the next"
             + " step for each problem. It changes nothing, and touches none of your VMs. The output contains no"

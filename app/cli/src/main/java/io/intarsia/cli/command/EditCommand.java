@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.command.Commands;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
@@ -97,7 +98,6 @@ final class EditCommand extends DiskServingCommand {
   EditCommand(Intarsia program) {
     super(
         program,
-        "edit",
         "Change an image without booting it, and store the result.",
         "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
             + " left unchanged.",
@@ -181,7 +181,7 @@ final class EditCommand extends DiskServingCommand {
     if (!given.contains(END_OF_NAMES)
         && !hasOwnChanges()
         && given.stream()
-            .skip(given.indexOf("edit"))
+            .skip(Commands.indexOfCommand(program, given))
             .dropWhile(word -> !word.equals(words.get().get(commandStart())))
             .anyMatch(word -> word.matches("-[qv]+|--quiet|--verbose"))) {
       // We would consume the option, and 'grep -v' without it does the opposite.

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.command.CommandType;
 import io.intarsia.directory.LiveDirectory;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class FstabLine {
         || args.length > MAX_WORDS
         || !args[options].equals(OPTIONS)
         || args[0].startsWith("-")
-        || ProgramCommands.ALL.names().contains(args[0])) {
+        || CommandType.named(args[0]) != null) {
       return args;
     }
     List<String> words = new ArrayList<>(List.of("mount", "--background"));

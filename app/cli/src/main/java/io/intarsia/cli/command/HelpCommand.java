@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.cli.terminal.TerminalWidth;
+import io.intarsia.command.CommandType;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
@@ -17,14 +18,14 @@ public final class HelpCommand extends Subcommand {
   private final Argument<String> subject =
       optionalParameter(
           "COMMAND|TOPIC",
-          Stream.concat(ProgramCommands.ALL.names().stream(), topics().stream()).toList(),
+          Stream.concat(CommandType.words().stream(), topics().stream()).toList(),
           "The command or topic to describe. Default: list the everyday commands and the topics.");
 
   private final Argument<Boolean> all =
       flag("--all", "List all commands, terms and global options.");
 
   HelpCommand(Intarsia program) {
-    super(program, "help", "Show help for a command or topic, or list all commands.");
+    super(program, "Show help for a command or topic, or list all commands.");
     examples("intarsia help checkin", "intarsia help vms", "intarsia help --all");
     withoutJson();
   }
@@ -60,7 +61,7 @@ public final class HelpCommand extends Subcommand {
     String topic = NearestName.of(word, topics());
     return topic == null
             || !CommandSynonyms.commands(word).isEmpty()
-            || NearestName.of(word, ProgramCommands.ALL.names()) != null
+            || NearestName.of(word, CommandType.words()) != null
         ? ProgramCommands.unknown(word)
         : "unknown topic '" + word + "'; did you mean '" + topic + "'?";
   }

@@ -1,10 +1,12 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.command.CommandType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -53,6 +55,15 @@ public record HelpPage(
     }
     List<String> description = List.of(spec.usageMessage().description());
     return new HelpPage(synopsis(spec), description, arguments, options, globalOptions, examples);
+  }
+
+  /** Returns the name and the one-line summary of each command. */
+  public static List<Entry> summaries(CommandLine program, List<CommandType> commands) {
+    return commands.stream()
+        .map(type -> Objects.requireNonNull(program.getSubcommands().get(type.word)))
+        .map(CommandLine::getCommandSpec)
+        .map(spec -> new Entry(spec.name(), spec.usageMessage().description()[0]))
+        .toList();
   }
 
   /** Returns the definitions of the terms that occur in a help text. */

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.command.CommandType;
 import io.intarsia.command.Commands;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -117,13 +118,13 @@ final class KnownNames {
 
   private void run(Query query, List<String> names) {
     Streams silent = Streams.silent(OutputStream.nullOutputStream(), environment);
-    List<String> words = new ArrayList<>(List.of("names"));
+    List<String> words = new ArrayList<>(List.of(CommandType.COMPLETION.word));
     words.addAll(storeOptions);
     String[] args = words.toArray(String[]::new);
-    CommandLine line =
-        new Commands()
-            .with("names", program -> new QueryCommand(program, query, names))
-            .line(new Intarsia(silent, new StoreLocator()), args);
+    Commands commands =
+        (type, program) ->
+            type == CommandType.COMPLETION ? new QueryCommand(program, query, names) : null;
+    CommandLine line = commands.line(new Intarsia(silent, new StoreLocator()), args);
     line.setExpandAtFiles(false);
     line.setExecutionExceptionHandler((_, _, _) -> ExitStatus.FAILED);
     line.setParameterExceptionHandler((_, _) -> ExitStatus.WRONG_USAGE);
@@ -140,7 +141,7 @@ final class KnownNames {
     private final List<String> names;
 
     QueryCommand(Intarsia program, Query query, List<String> names) {
-      super(program, "names");
+      super(program);
       this.query = query;
       this.names = names;
     }

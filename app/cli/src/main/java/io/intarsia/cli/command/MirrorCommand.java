@@ -71,7 +71,6 @@ final class MirrorCommand extends LibraryCommand {
   MirrorCommand(Intarsia program) {
     super(
         program,
-        "mirror",
         "Copy the store to object storage with rclone, or restore it.",
         "The first run needs an empty destination. Later runs upload what is new, and delete what 'intarsia gc' has"
             + " freed. An encrypted store stays encrypted. Backups and other commands can run at the same time.",

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.JvmProfile;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens mirrors in place, and chooses the directories for their local state. */
 final class MirrorOpening {
-  /** These commands serve disks, and a guest survives a long wait better than an I/O error. */
-  private static final Set<String> SERVERS = Set.of("nbd", "run", "start");
-
   private static final Duration SERVER_TIMEOUT = Duration.ofHours(24);
 
   /** The variables through which rclone finds its configuration, credentials and network. */
@@ -55,7 +52,7 @@ final class MirrorOpening {
             state == null
                 ? stateDirectory(path, id, environment)
                 : requireSameStore(state, path, id),
-        SERVERS.contains(program.running().getCommandName())
+        program.command().profile == JvmProfile.VM_SERVER
             ? new Patience(SERVER_TIMEOUT, state != null || wasOpened(path, environment))
             : Patience.INTERACTIVE,
         program::note);

@@ -103,7 +103,6 @@ final class MountCommand extends LibraryCommand {
   MountCommand(Intarsia program) {
     super(
         program,
-        "mount",
         "Mount all images, or the files of one version.",
         "The command runs until you press Ctrl-C or unmount the directory with 'intarsia umount'.",
         "If you give only DIR, all images are mounted. Each version's disk appears as"

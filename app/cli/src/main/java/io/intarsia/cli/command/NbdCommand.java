@@ -76,7 +76,6 @@ final class NbdCommand extends LibraryCommand {
   NbdCommand(Intarsia program) {
     super(
         program,
-        "nbd",
         "Serve versions and live images to QEMU and other NBD clients.",
         "The server runs until you press Ctrl-C or send SIGTERM, or until the command of --run ends. It flushes all"
             + " writes to disk before it exits.");

@@ -107,7 +107,6 @@ final class NightlyCommand extends Subcommand {
   NightlyCommand(Intarsia program) {
     super(
         program,
-        "nightly",
         "Run the nightly backup job for all VMs on this host.",
         "Verifies part of the store, backs up every VM and removes its old backups. Depending on the settings, the"
             + " job then pushes the backups to another store, boots some of them, runs gc, mirrors the store and sends"

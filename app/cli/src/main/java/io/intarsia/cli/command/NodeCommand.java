@@ -50,7 +50,6 @@ final class NodeCommand extends Subcommand {
   NodeCommand(Intarsia program) {
     super(
         program,
-        "node",
         "Serve a cluster's disks to the VMs on this host.",
         "The node caches the data that it reads. When data is not in the cache, the node asks other nodes first and"
             + " then the S3 bucket. If the cluster's database and bucket are unavailable, VMs keep running, using the"

@@ -34,7 +34,6 @@ final class NodesCommand extends Subcommand {
   NodesCommand(Intarsia program) {
     super(
         program,
-        "nodes",
         "List a cluster's nodes and servers.",
         "Shows whether each node or server is responding and how much data it has cached.",
         "Each node publishes a Bloom filter, a compact summary of its cache. Other nodes use the filters to find"

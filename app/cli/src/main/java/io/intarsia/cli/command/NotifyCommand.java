@@ -57,7 +57,6 @@ final class NotifyCommand extends LibraryCommand {
   NotifyCommand(Intarsia program) {
     super(
         program,
-        "notify",
         "Configure notifications by webhook or e-mail.",
         "Once a minute, 'intarsia serve' checks the backups, the free space, the cluster nodes and the results of"
             + " 'intarsia scan'. It also checks for corrupt data, and for images whose base image has a newer"

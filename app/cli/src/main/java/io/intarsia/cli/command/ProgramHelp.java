@@ -2,6 +2,8 @@ package io.intarsia.cli.command;
 
 import io.intarsia.cli.command.HelpPage.Entry;
 import io.intarsia.command.BuildInfo;
+import io.intarsia.command.CommandGroup;
+import io.intarsia.command.CommandType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +34,8 @@ record ProgramHelp(CommandLine program, HelpLayout layout) {
     layout.usage(page.synopsis());
     layout.paragraph(page.description().getFirst());
     layout.examples("To download Debian and open a shell in it", firstSteps(page));
-    layout.table("Everyday commands", CommandGroup.everyday(program), nameWidth());
+    layout.table(
+        "Everyday commands", HelpPage.summaries(program, CommandType.EVERYDAY), nameWidth());
     layout.table("Topics", topics(), nameWidth());
     layout.paragraph("For more, run 'intarsia help COMMAND', 'help TOPIC' or 'help --all'.");
   }
@@ -53,7 +56,7 @@ record ProgramHelp(CommandLine program, HelpLayout layout) {
     }
     for (CommandGroup group : CommandGroup.values()) {
       if (group.topic().equals(name)) {
-        layout.table(group.heading(), group.summaries(program), nameWidth());
+        layout.table(group.heading(), HelpPage.summaries(program, group.commands()), nameWidth());
         layout.table("Terms", HelpPage.terms(layout.toString()));
         layout.paragraph(DETAILS + " " + manual());
       }
@@ -65,7 +68,7 @@ record ProgramHelp(CommandLine program, HelpLayout layout) {
     layout.usage(page.synopsis());
     page.description().forEach(layout::paragraph);
     for (CommandGroup group : CommandGroup.values()) {
-      layout.table(group.heading(), group.summaries(program), nameWidth());
+      layout.table(group.heading(), HelpPage.summaries(program, group.commands()), nameWidth());
     }
     topic(TERMS);
     topic(OPTIONS);
@@ -74,7 +77,7 @@ record ProgramHelp(CommandLine program, HelpLayout layout) {
   }
 
   private static int nameWidth() {
-    return ProgramCommands.ALL.names().stream().mapToInt(String::length).max().orElse(0);
+    return CommandType.words().stream().mapToInt(String::length).max().orElse(0);
   }
 
   private static String manual() {

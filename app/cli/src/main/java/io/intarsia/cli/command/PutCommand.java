@@ -25,7 +25,6 @@ final class PutCommand extends DiskServingCommand {
   PutCommand(Intarsia program) {
     super(
         program,
-        "put",
         "Replace a file in a live image with content from the store.",
         "The live image must not be in use. The file keeps its owner and mode. Run 'commit'"
             + " afterwards to create a version.");

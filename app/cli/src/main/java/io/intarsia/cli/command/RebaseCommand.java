@@ -57,7 +57,6 @@ final class RebaseCommand extends DiskServingCommand {
   RebaseCommand(Intarsia program) {
     super(
         program,
-        "rebase",
         "Apply a base image's updates to a derived image.",
         "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
             + " the image. The updated packages come from the base image, not from the network. The image keeps its"

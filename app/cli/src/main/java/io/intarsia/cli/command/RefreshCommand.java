@@ -45,7 +45,6 @@ final class RefreshCommand extends LibraryCommand {
   RefreshCommand(Intarsia program) {
     super(
         program,
-        "refresh",
         "Download an image again if its source has changed.",
         "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
             + " if the file has changed and is a plausible successor: a complete disk image, and no older release. With --all, a failed download does not stop the other downloads, but the"

@@ -114,7 +114,6 @@ final class RestoreCommand extends LibraryCommand {
   RestoreCommand(Intarsia program) {
     super(
         program,
-        "restore",
         "Restore a libvirt VM from a backup and start it.",
         "By default, the disks are not copied: the VM starts immediately from live images (copy-on-write clones in"
             + " the store). If the original VM still exists, the restored VM gets a new name, a new UUID and new MAC"

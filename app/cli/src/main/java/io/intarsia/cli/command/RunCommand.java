@@ -86,7 +86,6 @@ final class RunCommand extends VmCommand {
   RunCommand(Intarsia program) {
     super(
         program,
-        "run",
         "Boot a clone of a version and open a shell in it.",
         "Starts QEMU and logs in as root over SSH; no password is needed. For this, the image needs an SSH server,"
             + " plus either cloud-init or systemd (252 or later). If the image does not meet these requirements, you"

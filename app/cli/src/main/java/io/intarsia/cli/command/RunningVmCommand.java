@@ -16,8 +16,8 @@ import java.util.List;
 abstract class RunningVmCommand extends LibraryCommand {
   static final String LIVE = "live/";
 
-  RunningVmCommand(Intarsia program, String name, String... description) {
-    super(program, name, description);
+  RunningVmCommand(Intarsia program, String... description) {
+    super(program, description);
     withoutJson();
     withoutOtherStoreWarning();
   }

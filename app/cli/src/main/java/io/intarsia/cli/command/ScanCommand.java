@@ -76,7 +76,6 @@ final class ScanCommand extends LibraryCommand {
   ScanCommand(Intarsia program) {
     super(
         program,
-        "scan",
         "Scan image versions for vulnerable packages or malware.",
         "Use --advisories to check the installed packages for known vulnerabilities. Use"
             + " --with to check the files with an external scanner, such as ClamAV.",

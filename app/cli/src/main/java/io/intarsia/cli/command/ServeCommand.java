@@ -95,7 +95,6 @@ final class ServeCommand extends LibraryCommand {
   ServeCommand(Intarsia program) {
     super(
         program,
-        "serve",
         "Serve the store to other users, with a web UI and an HTTP API.",
         "The server enforces each user's permissions, so users need no access to the store's files or key. If you give"
             + " --socket PATH, local users can connect with --store unix:PATH. They need access to the socket's directory.",

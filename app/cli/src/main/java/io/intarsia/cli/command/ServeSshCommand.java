@@ -29,7 +29,6 @@ final class ServeSshCommand extends LibraryCommand {
   ServeSshCommand(Intarsia program) {
     super(
         program,
-        "serve-ssh",
         "Serve the store to one ssh:// client.",
         "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh. To"
             + " restrict an SSH key to one store, put the example below into the key's command=\"...\" option in"

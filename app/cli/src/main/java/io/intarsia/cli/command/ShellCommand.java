@@ -60,10 +60,9 @@ final class ShellCommand extends RunningVmCommand {
 
   private final @Nullable Argument<Boolean> consoleLog;
 
-  private ShellCommand(Intarsia program, String name, boolean isShell, String summary) {
+  private ShellCommand(Intarsia program, boolean isShell, String summary) {
     super(
         program,
-        name,
         summary,
         "Logs in to a VM that 'intarsia run' or 'intarsia start' has booted. If the guest is booting, this waits until"
             + " it is ready. The exit status is that of the shell or command, or 255 if the connection is lost. The VM"
@@ -90,7 +89,7 @@ final class ShellCommand extends RunningVmCommand {
   }
 
   static ShellCommand shell(Intarsia program) {
-    ShellCommand shell = new ShellCommand(program, "shell", true, "Open a shell in a running VM.");
+    ShellCommand shell = new ShellCommand(program, true, "Open a shell in a running VM.");
     shell.synopsis("LIVE [-- COMMAND...]");
     shell.examples(
         "intarsia shell dev",
@@ -100,7 +99,7 @@ final class ShellCommand extends RunningVmCommand {
   }
 
   static ShellCommand exec(Intarsia program) {
-    ShellCommand exec = new ShellCommand(program, "exec", false, "Run a command in a running VM.");
+    ShellCommand exec = new ShellCommand(program, false, "Run a command in a running VM.");
     exec.synopsis("LIVE -- COMMAND...");
     exec.examples(
         "intarsia exec dev -- uname -r",

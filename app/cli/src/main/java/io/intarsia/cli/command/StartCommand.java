@@ -40,7 +40,6 @@ final class StartCommand extends RunningVmCommand {
   StartCommand(Intarsia program) {
     super(
         program,
-        "start",
         "Boot a stopped VM in the background.",
         "Boots a live image with the options of its last boot, such as --memory, --mount, --port and --no-network,"
             + " and returns when the guest is ready. If the VM is already running, nothing changes.",

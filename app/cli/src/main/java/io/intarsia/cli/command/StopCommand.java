@@ -14,7 +14,6 @@ final class StopCommand extends RunningVmCommand {
   StopCommand(Intarsia program) {
     super(
         program,
-        "stop",
         "Shut down a running VM.",
         "Stops a VM that 'intarsia run' has started, and waits until it has ended. Its live image is kept for"
             + " 'intarsia start', unless the VM was started with --rm. If the guest does not shut down within the --timeout of 'run', its"

@@ -28,7 +28,6 @@ final class TestBootCommand extends VmCommand {
   TestBootCommand(Intarsia program) {
     super(
         program,
-        "test-boot",
         "Check that a version boots.",
         "Boots a temporary clone in QEMU, without network access. The test passes when a login prompt appears,"
             + " systemd reaches its default target, or the guest agent reports a running system. For a VM backup, the"

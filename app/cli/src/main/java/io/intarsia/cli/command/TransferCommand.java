@@ -81,8 +81,8 @@ final class TransferCommand extends LibraryCommand {
   private final Supplier<Double> verifyPercent;
 
   private TransferCommand(
-      Intarsia program, boolean isPush, String name, String[] examples, String... description) {
-    super(program, name, description);
+      Intarsia program, boolean isPush, String[] examples, String... description) {
+    super(program, description);
     if (!isPush) {
       modifiesStore();
     }
@@ -149,7 +149,6 @@ final class TransferCommand extends LibraryCommand {
     return new TransferCommand(
         program,
         true,
-        "push",
         new String[] {
           "intarsia push debian /backup/store",
           "intarsia push debian@3 /backup/store --as debian-12",
@@ -167,7 +166,6 @@ final class TransferCommand extends LibraryCommand {
     return new TransferCommand(
         program,
         false,
-        "pull",
         new String[] {"intarsia pull debian /backup/store", "intarsia pull --all /backup/store"},
         "Copy versions from another store.",
         "Only data that this store lacks is fetched. Changed files inside an image are fetched as deltas.",

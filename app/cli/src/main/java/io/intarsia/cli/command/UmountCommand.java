@@ -13,7 +13,7 @@ final class UmountCommand extends Subcommand {
   private final Argument<Path> directory = parameter("DIR", Path.class, "The mount point.");
 
   UmountCommand(Intarsia program) {
-    super(program, "umount", "Unmount a directory mounted with 'intarsia mount'.");
+    super(program, "Unmount a directory mounted with 'intarsia mount'.");
     withoutJson();
     examples("intarsia umount /mnt");
   }

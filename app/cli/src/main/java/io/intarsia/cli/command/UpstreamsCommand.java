@@ -16,7 +16,6 @@ final class UpstreamsCommand extends Subcommand {
   UpstreamsCommand(Intarsia program) {
     super(
         program,
-        "upstreams",
         "List the images that 'checkin --upstream' can download.",
         "Every download is verified against a checksum list. The list's signature is checked only if the entry names"
             + " a keyring. With --verbose, the URLs are shown too.",

@@ -43,8 +43,8 @@ abstract class VmCommand extends LibraryCommand {
   private final Argument<Boolean> noKvm =
       flag("--no-kvm", "Use emulation even if KVM is available.");
 
-  VmCommand(Intarsia program, String name, String... description) {
-    super(program, name, description);
+  VmCommand(Intarsia program, String... description) {
+    super(program, description);
   }
 
   private static long memory(String text) {

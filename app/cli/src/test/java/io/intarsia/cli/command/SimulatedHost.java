@@ -10,6 +10,7 @@ import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.command.CommandType;
 import io.intarsia.command.Commands;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -234,11 +235,12 @@ public final class SimulatedHost implements VmHost {
     PrintStream errors = new PrintStream(messages, true, StandardCharsets.UTF_8);
     Streams streams = new Streams(in, results, errors, false, false, environment);
     String[] args = words.toArray(String[]::new);
-    CommandLine line =
-        new Commands()
-            .with("backup", program -> new BackupCommand(program, _ -> this))
-            .withRemaining(ProgramCommands.ALL)
-            .line(new Intarsia(streams, new Locator()), args);
+    Commands commands =
+        (type, program) ->
+            type == CommandType.BACKUP
+                ? new BackupCommand(program, _ -> this)
+                : ProgramCommands.ALL.create(type, program);
+    CommandLine line = commands.line(new Intarsia(streams, new Locator()), args);
     line.setParameterExceptionHandler((e, _) -> {
       throw new AssertionError(words.toString(), e);
     });

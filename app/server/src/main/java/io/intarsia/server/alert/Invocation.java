@@ -1,12 +1,12 @@
 package io.intarsia.server.alert;
 
 import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.command.CommandType;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record Invocation(@Nullable String directory, @Nullable String server) {
   private static final String PROGRAM = "intarsia ";
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
-  /** The commands that cannot use a server. */
-  private static final Set<String> DIRECT =
-      Set.of("repair", "rebase", "test-boot", "notify", "nodes", "nbd", "run");
 
   /** {@code library} is the user's, opened by {@link Libraries}. */
   public static Invocation of(Library library, @Nullable String server) throws IOException {
@@ -45,7 +41,9 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
     if (directory != null && isDirectOn(host)) {
       return "sudo " + PROGRAM + "--store " + ShellQuoting.of(directory) + " " + rest;
     }
-    if (server == null || DIRECT.contains(rest.split(" ", 2)[0]) || rest.contains(" --with ")) {
+    CommandType type = CommandType.named(rest.split(" ", 2)[0]);
+    boolean runsScanner = rest.matches("scan \\S+ --with .*");
+    if (server == null || (type != null && !type.stores.server()) || runsScanner) {
       return "sudo " + command;
     }
     String remote = PROGRAM + "--store " + ShellQuoting.of(server) + " " + rest;

@@ -2,6 +2,8 @@ package io.intarsia.server.api;
 
 import io.intarsia.command.CommandDocuments;
 import io.intarsia.command.CommandHelp;
+import io.intarsia.command.CommandType;
+import io.intarsia.command.CommandType.Cost;
 import io.intarsia.command.ServerContext;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.GivenImage;
@@ -15,30 +17,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Responds with the document that a command prints with {@code --json}, or starts a job for it. */
 record CommandEndpoint(CommandTemplate command) implements Endpoint {
-  /** Commands that need much memory or time. */
-  private static final Set<String> EXPENSIVE =
-      Set.of("checkin", "commit", "digest", "extract", "reindex", "sbom", "similarity");
-
-  /** Commands that work on the whole store and may take hours. */
-  private static final Set<String> JOBS = Set.of("gc", "optimize", "verify");
-
-  private static final Set<String> MAY_BE_JOBS =
-      Set.of("checkin", "commit", "digest", "reindex", "similarity");
-
   private static final String BYTES = "application/octet-stream";
   private static final String UPLOAD = "upload";
-  private static final String CHECK_IN = "checkin";
 
   @Override
   public void answer(ApiRequest request) throws IOException {
     Map<String, List<String>> query = new LinkedHashMap<>(request.query());
-    String upload = command.name().equals(CHECK_IN) ? request.query(UPLOAD) : null;
+    String upload = command.type() == CommandType.CHECKIN ? request.query(UPLOAD) : null;
     if (upload != null) {
       query.remove(UPLOAD);
     }
@@ -49,7 +39,7 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
     }
     request.answer().type(isBytes() ? BYTES : "application/json");
     request.enter(
-        EXPENSIVE.contains(command.name()),
+        command.type().cost != Cost.CHEAP,
         (library, _) -> {
           if (isBytes()) {
             ByteEndpoints.beginArchive(request, library);
@@ -62,15 +52,15 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
   }
 
   private boolean isBytes() {
-    return command.name().equals("extract");
+    return command.type() == CommandType.EXTRACT;
   }
 
   /** A check-in of the request body is never a job, because the body ends with the request. */
   private boolean isJob(ApiRequest request) {
     String prefer = request.header("Prefer");
-    return JOBS.contains(command.name())
-        || (MAY_BE_JOBS.contains(command.name())
-            && !command.name().equals(CHECK_IN)
+    return command.type().cost == Cost.MAINTENANCE
+        || (command.type().cost == Cost.MAY_BE_JOB
+            && command.type() != CommandType.CHECKIN
             && prefer != null
             && prefer.contains("respond-async"));
   }
@@ -82,7 +72,7 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
       List<String> words,
       @Nullable String upload)
       throws IOException {
-    if (JOBS.contains(command.name())) {
+    if (command.type().cost == Cost.MAINTENANCE) {
       new ImagePermissions(user).requireAdministrator();
     }
     ApiServices services = request.services();
@@ -117,7 +107,7 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
     List<CommandHelp.Option> parameters = new ArrayList<>();
     command.names().forEach(name -> parameters.add(help.option(name)));
     command.options().stream().sorted().forEach(name -> parameters.add(help.option(name)));
-    boolean isCheckIn = command.name().equals(CHECK_IN);
+    boolean isCheckIn = command.type() == CommandType.CHECKIN;
     if (isCheckIn) {
       parameters.add(
           new CommandHelp.Option(
@@ -125,14 +115,14 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
               "The ID of an upload to check in as a job. The request then has no body.",
               false));
     }
-    boolean isJob = JOBS.contains(command.name());
+    boolean isJob = command.type().cost == Cost.MAINTENANCE;
     return new Description(
         help.summary(),
         parameters,
         isCheckIn ? "The image file." : null,
         isBytes() ? null : isJob ? "answer.job" : "answer." + documentName(),
         isJob ? 202 : 200,
-        MAY_BE_JOBS.contains(command.name()));
+        command.type().cost == Cost.MAY_BE_JOB);
   }
 
   /** The document's name in docs/reference/json.md, including any distinguishing word or option. */

@@ -1,9 +1,11 @@
 package io.intarsia.server.api;
 
+import io.intarsia.command.CommandType;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -25,6 +27,10 @@ record CommandTemplate(List<String> template, Set<String> options) {
 
   String name() {
     return template.getFirst();
+  }
+
+  CommandType type() {
+    return Objects.requireNonNull(CommandType.named(name()), name());
   }
 
   List<String> names() {

@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.command.CommandType;
 import io.intarsia.command.terminal.Durations;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -9,7 +10,6 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,6 @@ public record Schedule(
     @Nullable LocalTime time,
     @Nullable DayOfWeek day,
     Duration interval) {
-  private static final Set<String> KINDS = Set.of("gc", "verify", "optimize");
   private static final Pattern FORM =
       Pattern.compile(
           "(?<kind>\\w+) (?:daily (?<daily>\\S+)|weekly (?<day>\\w+) (?<weekly>\\S+)"
@@ -43,7 +42,7 @@ public record Schedule(
    */
   public static Schedule parse(String text) {
     Matcher form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
-    if (form.matches() && KINDS.contains(form.group("kind"))) {
+    if (form.matches() && CommandType.isMaintenance(form.group("kind"))) {
       try {
         String time = form.group("daily") == null ? form.group("weekly") : form.group("daily");
         return new Schedule(

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.command.CommandType;
 import io.intarsia.server.api.CommandWork;
 import io.intarsia.server.http.RequestGate;
 import io.intarsia.server.job.Job;
@@ -27,7 +28,7 @@ final class StorePage {
 
   static void run(Visit visit) throws IOException {
     String kind = visit.part("work");
-    if (!List.of("gc", "verify", "optimize").contains(kind)) {
+    if (!CommandType.isMaintenance(kind)) {
       throw RequestGate.nothingAt(visit.request());
     }
     visit.library().stats(); // rejects non-administrators before a job is created

@@ -25,7 +25,8 @@ class SystemdUnitsTest {
     Path state = work.resolve("100% \"$odd\\/intarsia/mirrors/0123456789ab-01234567");
     Files.createDirectories(state.resolve("live"));
     var program =
-        new RestoreRequest.Program(List.of("intarsia", "--store", state.toString()), Map.of());
+        new RestoreRequest.Program(
+            List.of("intarsia", "--store", state.toString(), "--key-file", "key"), Map.of());
     List<String> exports = List.of("live/web-vda", "live/web-vdb");
     var task = new DiskService.Task(program, "intarsia-vm-web", exports, work.resolve("socket"), 0);
     try (Undo undo = new Undo(_ -> {})) {
