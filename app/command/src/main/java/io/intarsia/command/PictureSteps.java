@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
@@ -24,7 +25,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the steps of {@code intarsia picture}. Each writes one file and reports it. */
@@ -103,15 +103,15 @@ final class PictureSteps {
         target.resolveSibling(
             "." + target.getFileName() + "." + Long.toHexString(System.nanoTime()) + ".tmp");
     temporary.toFile().deleteOnExit();
-    try {
-      try (OutputStream out = new BufferedOutputStream(create(temporary, target))) {
-        sink.write(out);
-      }
-      OutputGuard.requireUnused(target);
-      Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(temporary);
-    }
+    AtomicFile.replace(
+        target,
+        temporary,
+        _ -> {
+          try (OutputStream out = new BufferedOutputStream(create(temporary, target))) {
+            sink.write(out);
+          }
+          OutputGuard.requireUnused(target);
+        });
   }
 
   private static OutputStream create(Path temporary, Path target) throws IOException {

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAccess;
@@ -9,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -109,22 +108,9 @@ final class SavedTokens {
   }
 
   private void write(Map<String, String> tokens) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    Files.createDirectories(directory);
-    Path temporary =
-        Files.createTempFile(
-            directory,
-            "tokens",
-            "",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    try {
-      Files.write(
-          temporary,
-          tokens.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList(),
-          StandardCharsets.ISO_8859_1);
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(temporary);
-    }
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    var lines =
+        tokens.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList();
+    AtomicFile.replace(file, next -> Files.write(next, lines, StandardCharsets.ISO_8859_1));
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.nightly;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -9,8 +10,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,13 +114,11 @@ public final class HostState {
   void write(String suffix, List<String> lines) throws IOException {
     if (!lines.equals(read(suffix))) {
       Path draft = Files.createDirectories(directory).resolve(name + suffix + ".new");
-      Files.write(
-          draft,
-          lines,
-          StandardOpenOption.CREATE,
-          StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.SYNC);
-      Files.move(draft, directory.resolve(name + suffix), StandardCopyOption.ATOMIC_MOVE);
+      OpenOption[] options = {
+        StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC
+      };
+      AtomicFile.replace(
+          directory.resolve(name + suffix), draft, _ -> Files.write(draft, lines, options));
     }
   }
 }

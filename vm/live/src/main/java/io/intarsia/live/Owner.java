@@ -1,11 +1,10 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +39,7 @@ record Owner(long pid, String command, Path socket) {
   }
 
   void write(Path file) throws IOException {
-    Path temporary = Path.of(file + ".new");
-    Files.write(temporary, List.of(Long.toString(pid), command, socket.toString()));
-    DirectoryOwner.give(temporary);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(file, pid + "\n" + command + "\n" + socket + "\n", false);
   }
 
   /** As in {@code process 4711 (intarsia nbd live/vm)}. */

@@ -3,7 +3,7 @@ package io.intarsia.live;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
@@ -11,8 +11,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +53,7 @@ public record VmOptionsFile(List<String> options) {
         options.stream()
             .map(each -> each.replace("%", "%25").replace("\n", "%0A").replace("\r", "%0D") + "\n")
             .collect(Collectors.joining("", HEADER, TRAILER));
-    Path temporary = directory.resolve(NAME + ".new");
-    Files.deleteIfExists(temporary);
-    Files.writeString(temporary, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-    DirectoryOwner.give(temporary);
-    Files.move(temporary, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(directory.resolve(NAME), text, true);
     DirectoryBlobs.syncDirectory(directory);
   }
 

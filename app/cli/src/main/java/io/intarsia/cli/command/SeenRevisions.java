@@ -3,7 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.terminal.AtomicFile;
+import io.intarsia.library.checkout.NewFile;
 import io.intarsia.remote.download.Checksum;
 import io.intarsia.remote.download.Origin;
 import java.io.IOException;
@@ -29,7 +29,7 @@ record SeenRevisions(Intarsia program) {
   void record(Origin seen) throws IOException {
     Path path = file(seen);
     CacheTag.add(Files.createDirectories(path.getParent()));
-    AtomicFile.write(path, seen.revision());
+    NewFile.writePrivate(path, seen.revision());
   }
 
   private Path file(Origin origin) {

@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.terminal.AtomicFile;
+import io.intarsia.library.checkout.NewFile;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.remote.download.Checksum;
 import io.intarsia.remote.download.Origin;
@@ -32,7 +32,7 @@ record TrustedSources(Intarsia program) {
   void add(VersionSummary version, Origin origin, Source source) throws IOException {
     Path path = file(version, origin);
     Files.createDirectories(path.getParent());
-    AtomicFile.write(path, JsonText.of(source));
+    NewFile.writePrivate(path, JsonText.of(source));
   }
 
   /**

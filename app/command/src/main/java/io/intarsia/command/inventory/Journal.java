@@ -1,6 +1,6 @@
 package io.intarsia.command.inventory;
 
-import io.intarsia.command.terminal.AtomicFile;
+import io.intarsia.library.checkout.NewFile;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -39,7 +39,7 @@ final class Journal {
       }
     }
     lines.keySet().retainAll(kept);
-    AtomicFile.write(
+    NewFile.writePrivate(
         file, lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
   }
 

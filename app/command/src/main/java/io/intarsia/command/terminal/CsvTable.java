@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.library.checkout.NewFile;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -19,7 +20,7 @@ public final class CsvTable implements AutoCloseable {
   private static final Pattern FORMULA =
       Pattern.compile("^(?=[\\t\\r\\n])|(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]*+[-=+@])");
 
-  private final AtomicFile file;
+  private final NewFile file;
   private final BufferedWriter out;
   private final int columns;
   private final int headerBytes;
@@ -34,7 +35,7 @@ public final class CsvTable implements AutoCloseable {
    */
   public CsvTable(Path file, boolean isForSpreadsheets, String... columns) throws IOException {
     this.isForSpreadsheets = isForSpreadsheets;
-    this.file = new AtomicFile(file);
+    this.file = NewFile.createPrivate(file);
     this.columns = columns.length;
     out = new BufferedWriter(Channels.newWriter(this.file.channel(), StandardCharsets.UTF_8));
     out.write(isForSpreadsheets ? "\uFEFF" : "");
@@ -100,7 +101,7 @@ public final class CsvTable implements AutoCloseable {
   /** Completes the file and returns the number of rows. */
   public long finish() throws IOException {
     out.flush();
-    file.finish();
+    file.keep();
     return rows;
   }
 

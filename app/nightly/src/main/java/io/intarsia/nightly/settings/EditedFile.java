@@ -1,13 +1,13 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
@@ -58,22 +58,18 @@ public final class EditedFile {
    */
   public void save(String newText, String mode) throws IOException {
     requireWritable();
-    Path draft = Files.createTempFile(directory(), ".intarsia-", ".tmp");
-    try {
-      Files.writeString(draft, newText, StandardOpenOption.SYNC);
-      if (Files.exists(file)) {
-        for (String name : new String[] {"unix:uid", "unix:gid", "unix:permissions"}) {
-          Files.setAttribute(draft, name, Files.getAttribute(file, name));
-        }
-      } else {
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(mode));
-      }
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(draft);
-    }
-    try (FileChannel directory = FileChannel.open(directory())) {
-      directory.force(true);
-    }
+    AtomicFile.replace(
+        file,
+        draft -> {
+          Files.writeString(draft, newText, StandardOpenOption.SYNC);
+          if (Files.exists(file)) {
+            for (String name : new String[] {"unix:uid", "unix:gid", "unix:permissions"}) {
+              Files.setAttribute(draft, name, Files.getAttribute(file, name));
+            }
+          } else {
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(mode));
+          }
+        });
+    DirectoryBlobs.syncDirectory(directory());
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.cache;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.store.blob.DirectoryBlobs;
@@ -15,7 +16,6 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Arrays;
@@ -174,12 +174,7 @@ public final class RangeCache {
       Files.createDirectories(folder);
       CacheTag.add(directory);
       Path temporary = Files.createTempFile(folder, CacheSpace.UNFINISHED, null);
-      try {
-        Files.write(temporary, all.array());
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(temporary);
-      }
+      AtomicFile.replace(file, temporary, _ -> Files.write(temporary, all.array()));
     } catch (ClosedByInterruptException e) {
       return; // the reader was interrupted
     } catch (IOException e) {

@@ -1,15 +1,17 @@
 package io.intarsia.library.checkout;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.DirectFile;
 import io.intarsia.bytes.EarlyWriteback;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,19 +27,24 @@ public final class NewFile implements AutoCloseable {
   private final Path target;
   private final Path temporary;
   private final FileChannel channel;
-  private final boolean syncs;
+  private final Sync sync;
   private final @Nullable EarlyWriteback writeback;
-  private boolean kept;
+
+  private enum Sync {
+    NONE,
+    DATA,
+    DATA_AND_NAME
+  }
 
   /** The destination of a file; {@code syncs} is false if it can be recreated after a crash. */
   record Target(Path path, boolean syncs) {}
 
-  private NewFile(Path target, Path temporary, FileChannel channel, boolean syncs) {
-    this.syncs = syncs;
+  private NewFile(Path target, Path temporary, FileChannel channel, Sync sync) {
+    this.sync = sync;
     this.target = target;
     this.temporary = temporary;
     this.channel = channel;
-    this.writeback = syncs ? EarlyWriteback.start(temporary) : null;
+    this.writeback = sync == Sync.DATA_AND_NAME ? EarlyWriteback.start(temporary) : null;
   }
 
   /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
@@ -60,9 +67,25 @@ public final class NewFile implements AutoCloseable {
                   StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
               permissions(absolute));
       temporary.toFile().deleteOnExit();
-      return new NewFile(absolute, temporary, channel, target.syncs());
+      return new NewFile(
+          absolute, temporary, channel, target.syncs() ? Sync.DATA_AND_NAME : Sync.NONE);
     } catch (FileSystemException e) {
       throw UnwritableException.ofCreation(target.path().toString(), e);
+    }
+  }
+
+  /** Starts a file that only its owner can read. Its data is synced, but not its directory. */
+  public static NewFile createPrivate(Path target) throws IOException {
+    Path temporary = AtomicFile.createTemporary(target);
+    FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+    return new NewFile(target, temporary, channel, Sync.DATA);
+  }
+
+  /** Replaces a file with a text, as {@link #createPrivate} does. */
+  public static void writePrivate(Path target, String text) throws IOException {
+    try (NewFile next = createPrivate(target)) {
+      Channels.newOutputStream(next.channel).write(text.getBytes(StandardCharsets.UTF_8));
+      next.keep();
     }
   }
 
@@ -92,27 +115,21 @@ public final class NewFile implements AutoCloseable {
     return DirectFile.open(temporary, channel);
   }
 
-  /**
-   * Renames the file into place, replacing any existing file. If it syncs, data and name are then
-   * durable.
-   */
+  /** Renames the file into place, replacing any existing file. What it syncs is then durable. */
   public void keep() throws IOException {
     stopWriteback();
-    if (syncs) {
-      channel.force(true);
+    if (sync != Sync.NONE) {
+      channel.force(sync == Sync.DATA_AND_NAME);
     }
     channel.close();
-    OutputGuard.requireUnused(target);
-    Files.move(
-        temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    kept = true;
+    AtomicFile.replace(target, temporary, _ -> OutputGuard.requireUnused(target));
     syncDirectory();
   }
 
   /** A writable directory is not necessarily readable, and then cannot be synced. */
   private void syncDirectory() throws IOException {
     Path directory = target.getParent();
-    if (syncs && directory != null && Files.isReadable(directory)) {
+    if (sync == Sync.DATA_AND_NAME && directory != null && Files.isReadable(directory)) {
       DirectoryBlobs.syncDirectory(directory);
     }
   }
@@ -126,8 +143,9 @@ public final class NewFile implements AutoCloseable {
   @Override
   public void close() throws IOException {
     stopWriteback();
-    channel.close();
-    if (!kept) {
+    try {
+      channel.close();
+    } finally {
       Files.deleteIfExists(temporary);
     }
   }

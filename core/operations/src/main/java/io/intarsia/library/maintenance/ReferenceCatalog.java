@@ -1,5 +1,6 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.LowSpace;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -104,14 +104,13 @@ final class ReferenceCatalog {
     }
     try (var session = workspace.location().coordination().begin()) {
       String name = "tmp/" + session.name() + Catalogs.REFERENCE_SUFFIX;
-      Path draft = workspace.directory().resolve(name);
-      try {
-        DirectoryOwner.createFile(draft);
-        rebuilt.save(name);
-        Files.move(draft, file(workspace), StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(draft);
-      }
+      AtomicFile.replace(
+          file(workspace),
+          workspace.directory().resolve(name),
+          draft -> {
+            DirectoryOwner.createFile(draft);
+            rebuilt.save(name);
+          });
     } catch (IOException e) {
       DebugLog.ignored("cannot save the catalog's reference", e);
     }

@@ -1,6 +1,6 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.LowSpace;
 import java.io.File;
 import java.io.IOException;
@@ -10,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /** How large the read cache may be, given its setting and the free space of its file system. */
 public final class CacheLimit {
@@ -68,11 +66,7 @@ public final class CacheLimit {
 
   /** Requires the commit lock. */
   void set(long setting) throws IOException {
-    Path next = store.resolve(FILE + ".new");
-    Files.deleteIfExists(next);
-    Files.writeString(next, setting + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-    DirectoryOwner.give(next);
-    Files.move(next, store.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(store.resolve(FILE), setting + "\n", true);
   }
 
   /** The limit in bytes. It shrinks as other files fill the disk, and is 0 before that is full. */

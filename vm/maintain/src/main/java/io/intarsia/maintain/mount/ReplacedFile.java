@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -58,7 +58,10 @@ public final class ReplacedFile {
 
   /** Keeps the owner, mode and attributes of the old file, but not its times. */
   void write(Content content) throws IOException {
-    Path temporary = file.resolveSibling(TEMPORARY_NAME);
+    AtomicFile.replace(file, file.resolveSibling(TEMPORARY_NAME), next -> write(content, next));
+  }
+
+  private void write(Content content, Path temporary) throws IOException {
     Files.deleteIfExists(temporary);
     try (FileChannel channel =
             FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -77,9 +80,6 @@ public final class ReplacedFile {
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
       }
       channel.force(true);
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(temporary);
     }
   }
 }
