@@ -1,6 +1,6 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
@@ -154,18 +154,12 @@ final class Notifier {
 
   /** Unlike a message, a ping does no harm if it arrives twice. */
   private void ping(Webhook monitor) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        monitor.ping(outward);
-        return;
-      } catch (IOException e) {
-        if (attempt == PING_ATTEMPTS) {
-          throw e;
-        }
-        DebugLog.retry("the ping failed", e);
-        LockSupport.parkNanos(PING_PAUSE.toNanos());
-      }
-    }
+    RetryPolicy.upTo(PING_ATTEMPTS, _ -> true)
+        .then((_, _) -> LockSupport.parkNanos(PING_PAUSE.toNanos()))
+        .run(_ -> {
+          monitor.ping(outward);
+          return true;
+        });
   }
 
   /** Enforces an overall deadline, since a slow response never trips the connection's timeouts. */

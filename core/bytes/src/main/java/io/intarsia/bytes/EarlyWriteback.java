@@ -46,10 +46,6 @@ public final class EarlyWriteback implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(thread::join);
   }
 }

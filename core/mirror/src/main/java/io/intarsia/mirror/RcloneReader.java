@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
@@ -190,12 +191,7 @@ public final class RcloneReader implements MirrorSource {
 
   private byte[] get(StallWatch.Request<byte[]> request, Duration stall) throws IOException {
     Semaphore limit = permits();
-    try {
-      limit.acquire();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for rclone");
-    }
+    Waits.await("rclone", limit::acquire);
     try {
       return watch.run(stall, stall, request);
     } catch (StalledException e) {

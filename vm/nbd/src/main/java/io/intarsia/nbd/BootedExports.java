@@ -3,6 +3,7 @@ package io.intarsia.nbd;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ThreadPriority;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.boot.RecordedDisk;
@@ -143,10 +144,7 @@ public final class BootedExports implements Exports, AutoCloseable {
       last = List.copyOf(running);
     }
     for (Thread boot : last) {
-      try {
-        boot.join(CLOSE_TIMEOUT);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Waits.untilInterrupted(() -> boot.join(CLOSE_TIMEOUT))) {
         return;
       }
     }

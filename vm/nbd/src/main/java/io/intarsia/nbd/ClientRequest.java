@@ -1,9 +1,9 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -134,12 +134,7 @@ final class ClientRequest {
   }
 
   void await() throws IOException {
-    try {
-      done.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
+    Waits.await("the NBD server", done::await);
     if (problem != null) {
       throw problem;
     }

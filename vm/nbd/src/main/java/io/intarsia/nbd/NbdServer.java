@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.Waits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -137,11 +138,7 @@ public final class NbdServer implements AutoCloseable {
 
   /** Sleeps for a fraction of the shortest timeout. */
   private void pause() {
-    try {
-      Thread.sleep(limits.handshake().dividedBy(CHECKS_PER_TIMEOUT));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(() -> Thread.sleep(limits.handshake().dividedBy(CHECKS_PER_TIMEOUT)));
   }
 
   /** Waits for the present clients to disconnect, and returns whether all of them have. */

@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ClientHandshake.ExportInfo;
 import java.io.Closeable;
@@ -152,12 +153,7 @@ final class ReconnectingClient implements Closeable {
   }
 
   private static void pause(long millis) throws InterruptedIOException {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
+    Waits.await("the NBD server", () -> Thread.sleep(millis));
   }
 
   @Override

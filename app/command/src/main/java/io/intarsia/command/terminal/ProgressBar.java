@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.progress.Progress;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.LongAdder;
@@ -48,11 +49,7 @@ public final class ProgressBar implements Progress {
     }
     painter = null;
     thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(thread::join);
     terminal.print(CLEAR_LINE);
     terminal.flush();
   }

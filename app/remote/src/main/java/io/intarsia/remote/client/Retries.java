@@ -1,15 +1,18 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,10 @@ public final class Retries {
   private static final long FIRST_WAIT_MILLIS = 250;
   private static final long MAX_WAIT_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
+  private long beginNanos = System.nanoTime();
+  private long waitedMillis;
+  private long waitMillis = FIRST_WAIT_MILLIS;
+
   private Retries() {}
 
   @FunctionalInterface
@@ -29,12 +36,13 @@ public final class Retries {
 
   /** Retries while the server is busy. This is always safe: the server has not started the call. */
   static <T> @Nullable T whileBusy(Attempt<T> attempt) throws IOException {
-    return run(attempt, false);
+    return run(attempt, e -> e instanceof TransientException refusal && refusal.isBusy());
   }
 
   /** Retries an idempotent attempt, also after a broken connection. */
   public static <T> T whileBroken(Attempt<T> attempt) throws IOException {
-    return Objects.requireNonNull(run(attempt, true));
+    return Objects.requireNonNull(
+        run(attempt, e -> e instanceof TransientException || isBroken(e)));
   }
 
   /**
@@ -54,39 +62,30 @@ public final class Retries {
     }
   }
 
-  private static <T> @Nullable T run(Attempt<T> attempt, boolean mayRepeat) throws IOException {
-    long waited = 0;
-    long wait = FIRST_WAIT_MILLIS;
-    while (true) {
-      long begin = System.nanoTime();
-      IOException failure;
-      long pause = wait;
-      try {
-        return attempt.run();
-      } catch (TransientException e) {
-        pause = Math.max(wait, TimeUnit.SECONDS.toMillis(e.afterSeconds()));
-        failure = e;
-        if (!e.isBusy() && !mayRepeat) {
-          throw e;
-        }
-      } catch (IOException e) {
-        failure = e;
-        if (!mayRepeat || !isBroken(e)) {
-          throw e;
-        }
-      }
-      if (System.nanoTime() - begin > RESET_BACKOFF_NANOS) {
-        waited = 0; // it may have made progress; if not, Outage ends the retries
-        wait = FIRST_WAIT_MILLIS;
-      }
-      waited += pause;
-      if (waited > TIMEOUT_MILLIS) {
-        throw failure;
-      }
-      DebugLog.retry("a call to the server failed; waiting {} ms", failure, pause);
-      pause(pause);
-      wait = Math.min(MAX_WAIT_MILLIS, 2 * wait);
+  private static <T> @Nullable T run(Attempt<T> attempt, Predicate<IOException> isTransient)
+      throws IOException {
+    Retries state = new Retries();
+    RetryPolicy policy = (failure, _) -> state.backOff(failure, isTransient.test(failure));
+    return policy.run(_ -> Optional.ofNullable(attempt.run())).orElse(null);
+  }
+
+  private void backOff(IOException failure, boolean isTransient) throws IOException {
+    long requestedSeconds = failure instanceof TransientException e ? e.afterSeconds() : 0;
+    long pause = Math.max(waitMillis, TimeUnit.SECONDS.toMillis(requestedSeconds));
+    if (System.nanoTime() - beginNanos > RESET_BACKOFF_NANOS) {
+      waitedMillis = 0; // it may have made progress; if not, Outage ends the retries
+      waitMillis = FIRST_WAIT_MILLIS;
     }
+    waitedMillis += pause;
+    if (!isTransient || waitedMillis > TIMEOUT_MILLIS) {
+      throw failure;
+    }
+    DebugLog.retry("a call to the server failed; waiting {} ms", failure, pause);
+    // Adds jitter, so that clients do not all retry at once.
+    long jitter = ThreadLocalRandom.current().nextLong(pause / 2 + 1);
+    Waits.await("the server", () -> Thread.sleep(pause + jitter));
+    waitMillis = Math.min(MAX_WAIT_MILLIS, 2 * waitMillis);
+    beginNanos = System.nanoTime();
   }
 
   /** Whether the connection failed, as opposed to a local file or disk. */
@@ -95,15 +94,5 @@ public final class Retries {
         || e instanceof SocketTimeoutException
         || e instanceof SSLException
         || e instanceof EOFException;
-  }
-
-  /** Adds jitter, so that clients do not all retry at once. */
-  private static void pause(long millis) throws IOException {
-    try {
-      Thread.sleep(millis + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for the server");
-    }
   }
 }

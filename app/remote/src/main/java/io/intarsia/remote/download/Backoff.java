@@ -1,14 +1,15 @@
 package io.intarsia.remote.download;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.download.RetryableException.Remedy;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /** Waits between attempts, and gives up once there has been no progress for too long. */
-final class Backoff {
+final class Backoff implements RetryPolicy {
   /** The longest time to wait in response to Retry-After headers. */
   static final Duration MAX_REQUESTED = Duration.ofMinutes(5);
 
@@ -31,20 +32,13 @@ final class Backoff {
     this.client = client;
   }
 
-  @FunctionalInterface
-  interface Attempt<T> {
-    T run() throws IOException;
-  }
-
   /** Repeats an attempt for as long as that is worthwhile. */
-  <T> T retry(Attempt<T> attempt) throws IOException {
-    while (true) {
-      try {
-        return attempt.run();
-      } catch (RetryableException e) {
-        await(e);
-      }
+  @Override
+  public void afterFailure(IOException failure, int earlierFailures) throws IOException {
+    if (!(failure instanceof RetryableException retryable)) {
+      throw failure;
     }
+    await(retryable);
   }
 
   /** Returns when the next attempt is due. If there is none, throws a final exception. */
@@ -58,11 +52,12 @@ final class Backoff {
         || requested.compareTo(MAX_REQUESTED) > 0) {
       throw new LibraryException(String.valueOf(failure.getMessage()), failure);
     }
-    Duration wait = FIRST_WAIT;
+    Duration wait;
     if (isOutage) {
-      wait = FIRST_WAIT.multipliedBy(1L << waits++);
-      wait = wait.compareTo(failure.retryAfter()) < 0 ? failure.retryAfter() : wait;
+      Duration doubled = FIRST_WAIT.multipliedBy(1L << waits++);
+      wait = doubled.compareTo(failure.retryAfter()) < 0 ? failure.retryAfter() : doubled;
     } else {
+      wait = FIRST_WAIT;
       mirrors++;
     }
     if (wait.compareTo(NOTICEABLE) >= 0) {
@@ -70,11 +65,6 @@ final class Backoff {
     }
     DebugLog.retry("a download failed; waiting {}", failure, wait);
     client.preferNextAddress();
-    try {
-      Thread.sleep(wait);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
+    Waits.await("the server", () -> Thread.sleep(wait));
   }
 }

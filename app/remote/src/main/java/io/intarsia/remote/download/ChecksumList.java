@@ -20,7 +20,7 @@ record ChecksumList(String text, @Nullable String signer) {
   private static final List<String> SIGNATURE_SUFFIXES = List.of(".gpg", ".sign", ".asc", ".sig");
 
   static Keyring keyring(WebClient client, String location) throws IOException {
-    byte[] file = new Backoff(client).retry(() -> read(client, location));
+    byte[] file = new Backoff(client).run(_ -> read(client, location));
     return new Keyring(Source.shown(location), file);
   }
 

@@ -143,7 +143,7 @@ public final class VerifiedDownload {
       return new Expected(source.sha256() == null ? null : new Checksum(source.sha256()), null);
     }
     Keyring keys = source.keyring() == null ? null : ChecksumList.keyring(client, source.keyring());
-    return new Backoff(client).retry(() -> listed(location, keys));
+    return new Backoff(client).run(_ -> listed(location, keys));
   }
 
   private Expected listed(String location, @Nullable Keyring keys) throws IOException {

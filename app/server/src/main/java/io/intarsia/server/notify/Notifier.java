@@ -1,6 +1,7 @@
 package io.intarsia.server.notify;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Waits;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
@@ -60,10 +61,6 @@ public final class Notifier implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    try {
-      thread.join(SHUTDOWN_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(() -> thread.join(SHUTDOWN_TIMEOUT));
   }
 }

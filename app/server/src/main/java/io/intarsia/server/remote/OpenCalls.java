@@ -1,5 +1,6 @@
 package io.intarsia.server.remote;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Operation;
@@ -94,10 +95,7 @@ final class OpenCalls implements AutoCloseable {
       calls.values().forEach(ResumableCall::stopReading);
     }
     while (isAnyLeft()) {
-      try {
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Waits.untilInterrupted(() -> Thread.sleep(PAUSE_MILLIS))) {
         return;
       }
     }

@@ -1,5 +1,6 @@
 package io.intarsia.server.user;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.TryLaterException;
@@ -71,10 +72,7 @@ final class PasswordLogin {
   }
 
   private static void pause() throws TryLaterException {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Waits.untilInterrupted(() -> Thread.sleep(PAUSE))) {
       throw new TryLaterException("the server is stopping: try again later");
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.database;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
 import io.intarsia.store.session.StoreNode;
@@ -59,11 +60,7 @@ public final class HostLeases implements StoreHost {
   /** Waits only briefly, so that VMs can start and stop without the database. */
   private static void runInBackground(Task work) {
     Thread thread = Thread.ofVirtual().name("host-use").start(() -> Task.attempt(work));
-    try {
-      thread.join(TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(() -> thread.join(TIMEOUT_MILLIS));
   }
 
   /** Failures are retried at the next renewal; the row of an ended use expires. */

@@ -1,6 +1,7 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.Waits;
 import io.intarsia.cluster.database.Task;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,10 +69,7 @@ final class PeriodicTasks implements AutoCloseable {
       threads.add(Thread.ofVirtual().start(() -> attempt(() -> work.run(one))));
     }
     for (Thread thread : threads) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Waits.untilInterrupted(thread::join)) {
         return;
       }
     }

@@ -1,6 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.record.Checkpoint;
@@ -81,16 +82,9 @@ record FoundCheckpoint(Checkpoint head, boolean isCurrent) {
     if (length > Checkpoint.MAX_HEAD_BYTES) {
       throw new DamagedException(file, "the file is too large");
     }
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return parser.parse(MirrorClient.tryRead(source, file, 0, (int) length));
-      } catch (IOException e) {
-        if (attempt == ATTEMPTS || e instanceof StalledException) {
-          throw e;
-        }
-        DebugLog.retry("cannot read the mirror's checkpoint", e);
-        source.reconnect(); // rclone remembers the size of a file that has since been replaced
-      }
-    }
+    // rclone remembers the size of a file that has since been replaced.
+    return RetryPolicy.upTo(ATTEMPTS, e -> !(e instanceof StalledException))
+        .then((_, _) -> source.reconnect())
+        .run(_ -> parser.parse(MirrorClient.tryRead(source, file, 0, (int) length)));
   }
 }

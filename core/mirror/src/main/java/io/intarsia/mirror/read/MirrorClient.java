@@ -1,6 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.mirror.read.MirrorSource.Range;
@@ -289,10 +290,6 @@ final class MirrorClient implements AutoCloseable {
     retrying.close();
     background.shutdownNow();
     source.close();
-    try {
-      background.awaitTermination(5, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Waits.untilInterrupted(() -> background.awaitTermination(5, TimeUnit.SECONDS));
   }
 }

@@ -2,6 +2,8 @@ package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.RetryPolicy.Attempt;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.error.UnreadableException;
 import java.io.EOFException;
@@ -28,12 +30,6 @@ final class Retrying {
   Retrying(Patience patience, Consumer<String> warnings) {
     this.patience = patience;
     this.warnings = warnings;
-  }
-
-  @FunctionalInterface
-  interface Attempt<T> {
-    /** Receives the number of earlier attempts. */
-    T run(int failures) throws IOException;
   }
 
   /** Retries the first request, unless its failure shows that the address is wrong. */
@@ -65,33 +61,33 @@ final class Retrying {
   private <T> T run(Attempt<T> attempt, Duration timeout, Predicate<IOException> isFinal)
       throws IOException {
     long start = System.nanoTime();
-    for (int failures = 0; ; failures++) {
-      try {
-        T result = attempt.run(failures);
-        if (failures > 0 && isReported.getAndSet(false)) {
-          warnings.accept("the mirror can be read again");
-        }
-        return result;
-      } catch (IOException e) {
-        if (isFinal.test(e)) {
-          throw e;
-        }
-        DebugLog.event("a read from the mirror failed: {}", e);
-        pause(0);
-        if (failures < 2 && !(e instanceof StalledException)) {
-          continue;
-        }
-        if (System.nanoTime() - start >= timeout.toNanos()) {
-          throw new LibraryException(String.valueOf(e.getMessage()), e);
-        }
-        if (!isReported.getAndSet(true)) {
-          String limit =
-              timeout.toHours() > 1 ? timeout.toHours() + " hours" : DurationText.of(timeout);
-          warnings.accept(e.getMessage() + "; retrying for up to " + limit);
-        }
-        pause(Math.min(MAX_PAUSE_MILLIS, 100L * failures * failures));
+    RetryPolicy policy =
+        (e, failures) -> {
+          if (isFinal.test(e)) {
+            throw e;
+          }
+          DebugLog.event("a read from the mirror failed: {}", e);
+          pause(0);
+          if (failures < 2 && !(e instanceof StalledException)) {
+            return;
+          }
+          if (System.nanoTime() - start >= timeout.toNanos()) {
+            throw new LibraryException(String.valueOf(e.getMessage()), e);
+          }
+          if (!isReported.getAndSet(true)) {
+            String limit =
+                timeout.toHours() > 1 ? timeout.toHours() + " hours" : DurationText.of(timeout);
+            warnings.accept(e.getMessage() + "; retrying for up to " + limit);
+          }
+          pause(Math.min(MAX_PAUSE_MILLIS, 100L * failures * failures));
+        };
+    return policy.run(failures -> {
+      T result = attempt.run(failures);
+      if (failures > 0 && isReported.getAndSet(false)) {
+        warnings.accept("the mirror can be read again");
       }
-    }
+      return result;
+    });
   }
 
   /** Throws if the thread was interrupted or the mirror closed. */

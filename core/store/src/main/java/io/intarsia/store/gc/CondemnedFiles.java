@@ -1,5 +1,6 @@
 package io.intarsia.store.gc;
 
+import io.intarsia.bytes.Waits;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -54,10 +55,7 @@ final class CondemnedFiles {
   long delete(Duration timeout) throws IOException {
     long freed = delete();
     for (long left = timeout.toMillis(); left > 0 && waitingBytes() > 0; left -= PAUSE_MILLIS) {
-      try {
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Waits.untilInterrupted(() -> Thread.sleep(PAUSE_MILLIS))) {
         return freed;
       }
       freed += delete();

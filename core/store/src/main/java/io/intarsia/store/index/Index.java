@@ -1,5 +1,6 @@
 package io.intarsia.store.index;
 
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.BlobStore;
@@ -67,17 +68,12 @@ public final class Index {
 
   /** Reads which packs are condemned, then opens the current segments. */
   public synchronized IndexView refresh() throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      Condemned condemned = fixed == null ? Condemned.read(blobs) : fixed;
-      try {
-        view = new IndexView(openAll(), condemned, counts);
-        return view;
-      } catch (NoSuchFileException e) {
-        if (attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+    return RetryPolicy.upTo(MAX_ATTEMPTS, e -> e instanceof NoSuchFileException)
+        .run(_ -> {
+          Condemned condemned = fixed == null ? Condemned.read(blobs) : fixed;
+          view = new IndexView(openAll(), condemned, counts);
+          return view;
+        });
   }
 
   private List<IndexSegment> openAll() throws IOException {

@@ -1,6 +1,6 @@
 package io.intarsia.store.repair;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
@@ -124,7 +124,7 @@ public final class RebuildIndex {
         continue;
       }
       try {
-        PackFile pack = withRetries(() -> PackFile.read(blobs, id));
+        PackFile pack = withRetries(_ -> PackFile.read(blobs, id));
         if (kinds.contains(pack.kind())) {
           PackIndexer.add(pending, pack);
           indexed.add(id);
@@ -168,7 +168,7 @@ public final class RebuildIndex {
     Set<PackId> others = new HashSet<>(indexed);
     for (String key : unreadable.isEmpty() ? List.<String>of() : old) {
       try {
-        IndexSegment segment = withRetries(() -> openVerified(key));
+        IndexSegment segment = withRetries(_ -> openVerified(key));
         intact.add(segment);
         for (SegmentPack pack : segment.packs()) {
           if (!unreadableIds.contains(pack.id())) {
@@ -188,25 +188,13 @@ public final class RebuildIndex {
     return segment;
   }
 
-  @FunctionalInterface
-  private interface Read<T> {
-    T run() throws IOException;
-  }
-
   /**
    * The old segments are deleted afterwards, so transient corruption of both a pack and its segment
    * would otherwise drop an intact pack from the index.
    */
-  private static <T> T withRetries(Read<T> read) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return read.run();
-      } catch (EOFException | StoreException e) {
-        if (attempt == READ_ATTEMPTS) {
-          throw e;
-        }
-        DebugLog.retry("cannot read a pack", e);
-      }
-    }
+  private static <T> T withRetries(RetryPolicy.Attempt<T> read) throws IOException {
+    return RetryPolicy.upTo(
+            READ_ATTEMPTS, e -> e instanceof EOFException || e instanceof StoreException)
+        .run(read);
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.bytes.Workers;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
@@ -61,20 +62,17 @@ final class SegmentCheck {
    */
   static SegmentCheck run(BlobStore blobs, Collection<PackId> packs, Damages damages, int threads)
       throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      SegmentCheck check = new SegmentCheck(blobs);
-      Damages found = new Damages();
-      try (CheckQueue queue = new CheckQueue(threads, 0)) {
-        check.checkAll(found, queue);
-        check.isComplete &= check.covered.keySet().containsAll(packs);
-        found.list().forEach(one -> damages.add(one.file(), one.what()));
-        return check;
-      } catch (NoSuchFileException e) {
-        if (attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
+    return RetryPolicy.upTo(MAX_ATTEMPTS, e -> e instanceof NoSuchFileException)
+        .run(_ -> {
+          SegmentCheck check = new SegmentCheck(blobs);
+          Damages found = new Damages();
+          try (CheckQueue queue = new CheckQueue(threads, 0)) {
+            check.checkAll(found, queue);
+            check.isComplete &= check.covered.keySet().containsAll(packs);
+            found.list().forEach(one -> damages.add(one.file(), one.what()));
+            return check;
+          }
+        });
   }
 
   private void checkAll(Damages damages, CheckQueue queue) throws IOException {

@@ -1,7 +1,7 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;
@@ -318,17 +318,9 @@ public final class Workspace implements AutoCloseable {
    * @throws CondemnedException if that happens repeatedly
    */
   public <T> T storing(Storing<T> action) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return action.store(attempt);
-      } catch (CondemnedException e) {
-        if (attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-        DebugLog.retry("gc freed data that the operation needs", e);
-        reopenStore();
-      }
-    }
+    return RetryPolicy.upTo(MAX_ATTEMPTS, e -> e instanceof CondemnedException)
+        .then((_, _) -> reopenStore())
+        .run(failures -> action.store(failures + 1));
   }
 
   public ObjectSource objects() throws IOException {

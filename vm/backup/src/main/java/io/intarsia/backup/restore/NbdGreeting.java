@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.bytes.Waits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
@@ -44,12 +45,7 @@ final class NbdGreeting {
 
   /** Returns whether there is time left. */
   private static boolean pause(long startNanos) throws InterruptedIOException {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
+    Waits.await("the NBD server", () -> Thread.sleep(PAUSE));
     return System.nanoTime() - startNanos < TIMEOUT.toNanos();
   }
 }

@@ -4,6 +4,7 @@ import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machines;
 import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.reference.ImageReference;
@@ -191,12 +192,7 @@ public final class Qemu implements AutoCloseable {
    * running. So does a guest that has suspended itself, which nothing else would wake.
    */
   public String pollState() throws IOException {
-    try {
-      Thread.sleep(POLL);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
+    Waits.await("QEMU", () -> Thread.sleep(POLL));
     String state = execute("query-status", "").text("status");
     if (state.equals("suspended")) {
       execute("system_wakeup", "");

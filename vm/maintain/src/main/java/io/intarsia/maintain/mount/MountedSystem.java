@@ -1,6 +1,6 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
@@ -245,17 +245,11 @@ final class MountedSystem {
 
   /** A process that has just exited may briefly keep the file system busy. */
   private static void unmountWithRetries(Mounted mounted) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        HostMounts.unmountCleanly(mounted);
-        return;
-      } catch (LibraryException e) {
-        if (attempt == ATTEMPTS) {
-          throw e;
-        }
-        DebugLog.retry("cannot unmount a guest file system", e);
-        LockSupport.parkNanos(RETRY_DELAY.toNanos());
-      }
-    }
+    RetryPolicy.upTo(ATTEMPTS, e -> e instanceof LibraryException)
+        .then((_, _) -> LockSupport.parkNanos(RETRY_DELAY.toNanos()))
+        .run(_ -> {
+          HostMounts.unmountCleanly(mounted);
+          return true;
+        });
   }
 }
