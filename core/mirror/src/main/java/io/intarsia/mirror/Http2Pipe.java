@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,7 +22,7 @@ import java.util.function.LongConsumer;
  * and output. The JDK's client needs a TCP port, which other users could reach. Thread-safe.
  *
  * <p>Of a response's headers only the status matters. It comes first, and the two successful values
- * are in HPACK's static table, so nothing has to be decoded.
+ * are in HPACK's static table, so nothing has to be decoded. Padded frames fail the request.
  */
 final class Http2Pipe implements AutoCloseable {
   private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -35,6 +36,7 @@ final class Http2Pipe implements AutoCloseable {
   private static final int END_STREAM = 1;
   private static final int ACK = 1;
   private static final int END_HEADERS = 4;
+  private static final int PADDED = 8;
   private static final int CANCEL = 8;
   private static final short INITIAL_WINDOW_SIZE = 4;
   private static final short MAX_FRAME_SIZE = 5;
@@ -52,6 +54,7 @@ final class Http2Pipe implements AutoCloseable {
 
   private record Response(
       ByteArrayOutputStream body,
+      AtomicBoolean isSuccess,
       int maxBytes,
       LongConsumer progress,
       CompletableFuture<byte[]> end) {
@@ -98,6 +101,7 @@ final class Http2Pipe implements AutoCloseable {
     Response response =
         new Response(
             new ByteArrayOutputStream(Math.min(maxBytes, 1 << 20)),
+            new AtomicBoolean(),
             maxBytes,
             progress,
             new CompletableFuture<>());
@@ -207,10 +211,12 @@ final class Http2Pipe implements AutoCloseable {
     if (response == null || response.end.isDone()) {
       return;
     }
+    if (type == HEADERS) {
+      response.isSuccess.set(length > 0 && (payload[0] == STATUS_200 || payload[0] == STATUS_206));
+    }
     if (type == RST_STREAM && response.body.size() > 0) {
       response.end.complete(response.body.toByteArray());
-    } else if (type == RST_STREAM
-        || (type == HEADERS && payload[0] != STATUS_200 && payload[0] != STATUS_206)) {
+    } else if (type == RST_STREAM || !response.isSuccess.get() || (flags & PADDED) != 0) {
       response.fail("rclone's request failed");
     } else if (type == DATA && length > response.maxBytes - response.body.size()) {
       response.fail(

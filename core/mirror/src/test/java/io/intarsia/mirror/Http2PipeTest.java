@@ -1,10 +1,12 @@
 package io.intarsia.mirror;
 
 import static io.intarsia.mirror.ScriptedPeer.ACK;
+import static io.intarsia.mirror.ScriptedPeer.DATA;
 import static io.intarsia.mirror.ScriptedPeer.END_HEADERS;
 import static io.intarsia.mirror.ScriptedPeer.END_STREAM;
 import static io.intarsia.mirror.ScriptedPeer.GOAWAY;
 import static io.intarsia.mirror.ScriptedPeer.HEADERS;
+import static io.intarsia.mirror.ScriptedPeer.PADDED;
 import static io.intarsia.mirror.ScriptedPeer.PING;
 import static io.intarsia.mirror.ScriptedPeer.RST_STREAM;
 import static io.intarsia.mirror.ScriptedPeer.SETTINGS;
@@ -218,5 +220,33 @@ class Http2PipeTest {
 
     assertThat(request.body()).isEqualTo("abcd");
     assertThat(pipe.isOpen()).isFalse();
+  }
+
+  @Test
+  void dataWithoutAStatusFails() throws Exception {
+    Request request = start("/a");
+
+    peer.send(Frame.last(1, "abcd"));
+
+    request.assertFails("request failed");
+  }
+
+  @Test
+  void emptyHeadersDoNotInheritThePreviousStatus() throws Exception {
+    start("/a");
+    Request request = start("/b");
+
+    peer.send(Frame.ok(1), new Frame(HEADERS, END_HEADERS, 3, ""), Frame.last(3, "abcd"));
+
+    request.assertFails("request failed");
+  }
+
+  @Test
+  void paddingIsNotTakenForData() throws Exception {
+    Request request = start("/a");
+
+    peer.send(Frame.ok(1), new Frame(DATA, PADDED | END_STREAM, 1, "\1ab\0"));
+
+    request.assertFails("request failed");
   }
 }
