@@ -160,13 +160,18 @@ final class Http2Pipe implements AutoCloseable {
     return stream;
   }
 
-  private synchronized void send(int type, int flags, int stream, byte[] payload)
-      throws IOException {
-    out.writeInt(payload.length << 8 | type);
-    out.write(flags);
-    out.writeInt(stream);
-    out.write(payload);
-    out.flush();
+  /** A failure closes the connection, since part of the frame may have been written. */
+  private synchronized void send(int type, int flags, int stream, byte[] payload) {
+    try {
+      out.writeInt(payload.length << 8 | type);
+      out.write(flags);
+      out.writeInt(stream);
+      out.write(payload);
+      out.flush();
+    } catch (IOException e) {
+      DebugLog.event("cannot write to rclone: {}", e);
+      close();
+    }
   }
 
   private static byte[] number(int value) {
@@ -205,8 +210,7 @@ final class Http2Pipe implements AutoCloseable {
     }
   }
 
-  private void receive(int type, int flags, int stream, byte[] payload, int length)
-      throws IOException {
+  private void receive(int type, int flags, int stream, byte[] payload, int length) {
     Response response = responses.get(stream);
     if (response == null || response.end.isDone()) {
       return;

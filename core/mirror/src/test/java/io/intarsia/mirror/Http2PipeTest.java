@@ -249,4 +249,22 @@ class Http2PipeTest {
 
     request.assertFails("request failed");
   }
+
+  @Test
+  void aFailedWriteClosesTheConnection() {
+    peer.closeInput();
+
+    assertThatThrownBy(() -> get("/a")).isInstanceOf(IOException.class);
+    assertThat(pipe.isOpen()).isFalse();
+  }
+
+  @Test
+  void aFailedCancellationIsStillAnInterrupt() throws Exception {
+    Request request = start("/a");
+    peer.closeInput();
+
+    request.thread.interrupt();
+
+    assertThatThrownBy(request::body).isInstanceOf(InterruptedIOException.class);
+  }
 }
