@@ -4,11 +4,12 @@
   <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.5.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>intarsia-command</artifactId>
   <name>Intarsia: command</name>
-  <description>The commands that work on a library, their reports and JSON documents</description>
+  <description>The commands that work on a library, their reports, JSON documents and notifications</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-remote</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-pictures</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
   </dependencies>
 </project>

@@ -8,7 +8,7 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-backup</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-mirror</artifactId></dependency>
-    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-server</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-command</artifactId></dependency>
     <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,4 +1,4 @@
-@import io.intarsia.server.alert.Alert
+@import io.intarsia.command.notify.Alert
 @import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Shown
 @import java.util.List

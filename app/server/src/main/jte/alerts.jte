@@ -1,4 +1,4 @@
-@import io.intarsia.server.alert.Alert
+@import io.intarsia.command.notify.Alert
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Paginated
 @param Frame frame

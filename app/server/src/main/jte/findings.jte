@@ -1,8 +1,8 @@
+@import io.intarsia.command.notify.Alert
 @import io.intarsia.library.scan.ScanFindings
-@import io.intarsia.server.alert.Alert
 @import io.intarsia.server.alert.AlertRules
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Paginated
 @import io.intarsia.server.page.Shown
 @import java.util.Set

@@ -1,8 +1,8 @@
-@import io.intarsia.server.notify.MailServer
+@import io.intarsia.command.notify.MailServer
+@import io.intarsia.command.notify.NotifySettings
 @import io.intarsia.server.notify.Notifications
-@import io.intarsia.server.notify.NotifySettings
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Shown
 @import java.util.List
 @import java.util.Map

@@ -91,7 +91,7 @@ class ArchitectureTest {
     "command, bytes formats store catalog packages library live pictures remote",
     "server, bytes formats store catalog packages library live pictures remote command",
     "cluster, bytes store sqlite",
-    "nightly, bytes store catalog library mirror backup remote command server",
+    "nightly, bytes store catalog library mirror backup remote command",
     "cli, bytes formats store catalog packages library live nbd fuse directory pictures maintain"
         + " text remote command server cluster backup boot mirror nightly",
   })

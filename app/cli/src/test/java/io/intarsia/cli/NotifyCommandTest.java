@@ -2,13 +2,13 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutboundConnections;
-import io.intarsia.server.notify.Mail;
 import io.intarsia.server.notify.Notifications;
-import io.intarsia.server.notify.NotifySettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

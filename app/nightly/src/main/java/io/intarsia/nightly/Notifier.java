@@ -1,6 +1,9 @@
 package io.intarsia.nightly;
 
 import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.Message;
+import io.intarsia.command.notify.Webhook;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
@@ -8,9 +11,6 @@ import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.protocol.Failure;
-import io.intarsia.server.notify.Mail;
-import io.intarsia.server.notify.Message;
-import io.intarsia.server.notify.Webhook;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;

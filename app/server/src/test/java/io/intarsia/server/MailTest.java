@@ -3,10 +3,10 @@ package io.intarsia.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.command.notify.Alert;
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.Message;
 import io.intarsia.remote.client.OutboundConnections;
-import io.intarsia.server.alert.Alert;
-import io.intarsia.server.notify.Mail;
-import io.intarsia.server.notify.Message;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;

@@ -3,6 +3,7 @@ package io.intarsia.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.command.CommandRuns;
+import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.user.StoredAccounts;
@@ -10,7 +11,6 @@ import io.intarsia.remote.user.StoredSessions;
 import io.intarsia.remote.user.StoredTokens;
 import io.intarsia.server.job.JobRecord;
 import io.intarsia.server.notify.Delivery;
-import io.intarsia.server.notify.NotifySettings;
 import io.intarsia.server.upload.StoredUpload;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;

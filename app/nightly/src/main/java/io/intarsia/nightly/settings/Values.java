@@ -1,13 +1,13 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.remote.client.ServerAddress;
-import io.intarsia.server.notify.Mail;
-import io.intarsia.server.notify.NotifySettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.intarsia.nightly.setup;
 
 import io.intarsia.bytes.WrittenText;
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.MailServer;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.settings.EditedFile;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
-import io.intarsia.server.notify.Mail;
-import io.intarsia.server.notify.MailServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -1,17 +1,19 @@
 package io.intarsia.server.alert;
 
 import io.intarsia.catalog.Image;
+import io.intarsia.command.notify.Alert;
+import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.overview.DiskSpace;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.library.workspace.Threads;
-import io.intarsia.server.alert.Alert.Kind;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
 import java.time.Instant;

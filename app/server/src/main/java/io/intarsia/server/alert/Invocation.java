@@ -2,6 +2,7 @@ package io.intarsia.server.alert;
 
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.CommandType;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import java.io.IOException;

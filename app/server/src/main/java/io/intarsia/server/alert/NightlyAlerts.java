@@ -1,6 +1,7 @@
 package io.intarsia.server.alert;
 
 import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;

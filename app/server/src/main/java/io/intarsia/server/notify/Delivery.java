@@ -1,6 +1,7 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.server.alert.Alert;
+import io.intarsia.command.notify.Alert;
+import io.intarsia.command.notify.Message;
 import io.intarsia.server.alert.HealthCheck;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,10 @@
 package io.intarsia.server.notify;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.command.notify.Channel;
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.Message;
+import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.service.ServiceFiles;

@@ -2,10 +2,10 @@ package io.intarsia.server.page;
 
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.maintenance.LibraryStats;
+import io.intarsia.library.overview.DiskSpace;
+import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.overview.UsageSample;
-import io.intarsia.server.alert.DiskSpace;
-import io.intarsia.server.alert.Forecast;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.overview.UsageSample;
-import io.intarsia.server.alert.Forecast;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.intarsia.server.start;
 
-import io.intarsia.server.alert.Alert;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.server.page.PageUrl;
 import java.util.List;
 

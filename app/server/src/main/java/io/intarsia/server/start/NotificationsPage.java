@@ -1,14 +1,14 @@
 package io.intarsia.server.start;
 
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.MailServer;
+import io.intarsia.command.notify.NotifySettings;
+import io.intarsia.command.notify.Webhook;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.protocol.Failure;
-import io.intarsia.server.notify.Mail;
-import io.intarsia.server.notify.MailServer;
 import io.intarsia.server.notify.Notifications;
-import io.intarsia.server.notify.NotifySettings;
-import io.intarsia.server.notify.Webhook;
 import io.intarsia.server.page.PageUrl;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;

@@ -2,6 +2,9 @@ package io.intarsia.server.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.notify.Alert;
+import io.intarsia.library.overview.DiskSpace;
+import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.overview.UsageSample;
 import java.time.LocalDate;

@@ -2,18 +2,21 @@ package io.intarsia.server.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.notify.Alert;
+import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.overview.DiskSpace;
+import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.remote.protocol.Failure;
-import io.intarsia.server.alert.Alert.Kind;
 import io.intarsia.server.job.Job;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.session.StoreNode;

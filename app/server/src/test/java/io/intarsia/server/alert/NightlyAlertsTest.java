@@ -2,6 +2,7 @@ package io.intarsia.server.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.notify.Alert;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import java.time.Duration;

@@ -3,6 +3,9 @@ package io.intarsia.server.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.intarsia.command.notify.Mail;
+import io.intarsia.command.notify.NotifySettings;
+import io.intarsia.command.notify.Webhook;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;

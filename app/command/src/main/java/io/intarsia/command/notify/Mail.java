@@ -1,4 +1,4 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.error.LibraryException;
@@ -37,8 +37,8 @@ public record Mail(List<String> to, String from, String server, @Nullable String
   private static final String REFUSED = "the mail server did not accept the message: ";
 
   /** Only some recipients were accepted. */
-  static final class PartlySentException extends IOException {
-    final Set<String> reached;
+  public static final class PartlySentException extends IOException {
+    public final Set<String> reached;
 
     PartlySentException(String message, Set<String> reached) {
       super(message);

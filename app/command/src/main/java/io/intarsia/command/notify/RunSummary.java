@@ -1,4 +1,4 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.Durations;

@@ -1,8 +1,7 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyRun;
-import io.intarsia.server.alert.Alert;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +34,7 @@ public record Message(
     return new Message(List.of(), null, Set.of(), new RunSummary(run, warnings, isRecorded));
   }
 
-  boolean isTest() {
+  public boolean isTest() {
     return alerts.isEmpty() && summary == null;
   }
 

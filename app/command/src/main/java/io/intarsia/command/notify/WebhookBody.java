@@ -1,7 +1,6 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.server.alert.Alert;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Comparator;

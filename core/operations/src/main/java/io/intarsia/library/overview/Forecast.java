@@ -1,6 +1,5 @@
-package io.intarsia.server.alert;
+package io.intarsia.library.overview;
 
-import io.intarsia.library.overview.UsageSample;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

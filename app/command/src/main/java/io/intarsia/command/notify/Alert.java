@@ -1,4 +1,4 @@
-package io.intarsia.server.alert;
+package io.intarsia.command.notify;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param subject what it is about, such as a VM or a version
  * @param text what is wrong with the subject; includes untrusted text from users and images
  * @param page the path segments of the page with details
- * @param command a suggested command; see {@link Invocation}
+ * @param command a suggested command; see the server's {@code Invocation}
  * @param host the VM host on which the command must run; empty for other commands
  */
 public record Alert(

@@ -1,7 +1,6 @@
-package io.intarsia.server.alert;
+package io.intarsia.library.overview;
 
 import io.intarsia.bytes.LowSpace;
-import io.intarsia.library.overview.StoreUse;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 

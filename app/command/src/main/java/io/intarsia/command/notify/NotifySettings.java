@@ -1,4 +1,4 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.library.error.LibraryException;
 import java.net.URI;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NotifySettings(
     @Nullable Webhook webhook, @Nullable Mail mail, @Nullable String link) {
-  static final NotifySettings OFF = new NotifySettings(null, null, null);
+  public static final NotifySettings OFF = new NotifySettings(null, null, null);
 
   public List<Channel> channels() {
     return Stream.<Channel>of(webhook, mail).filter(Objects::nonNull).toList();

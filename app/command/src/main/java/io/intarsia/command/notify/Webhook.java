@@ -1,4 +1,4 @@
-package io.intarsia.server.notify;
+package io.intarsia.command.notify;
 
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.error.LibraryException;
