@@ -8,6 +8,5 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>
-    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId></dependency>
   </dependencies>
 </project>

@@ -77,7 +77,7 @@ class ArchitectureTest {
     "catalog, sqlite",
     "packages, bytes",
     "library, bytes formats store catalog packages",
-    "mirror, bytes store catalog library cluster",
+    "mirror, bytes store catalog library",
     "live, bytes formats store catalog packages library",
     "nbd, bytes formats store catalog packages library live",
     "backup, bytes formats store catalog packages library live nbd",

@@ -1,7 +1,7 @@
 package io.intarsia.benchmarks.starts;
 
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.library.boot.BootTrace;
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

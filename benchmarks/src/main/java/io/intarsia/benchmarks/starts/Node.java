@@ -2,10 +2,10 @@ package io.intarsia.benchmarks.starts;
 
 import io.intarsia.cluster.peer.FetchStep;
 import io.intarsia.cluster.peer.FilterShape;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.cluster.peer.RangeFilter;
 import io.intarsia.library.boot.BootTrace;
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.intarsia.benchmarks.starts;
 
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.BootTrace;
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.intarsia.cluster;
 
 import io.intarsia.bytes.Activity;
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.database.BlobRows.Row;
 import io.intarsia.store.blob.Blob;
+import io.intarsia.store.range.RangeCache;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,5 @@
 package io.intarsia.cluster;
 
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.database.BlobRows.Row;
 import io.intarsia.cluster.database.Values;
@@ -9,6 +8,7 @@ import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.MemoryBlob;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

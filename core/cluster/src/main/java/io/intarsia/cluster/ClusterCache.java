@@ -1,10 +1,10 @@
 package io.intarsia.cluster;
 
-import io.intarsia.cluster.cache.FilledRanges;
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.range.FilledRanges;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.util.function.Function;
 

@@ -1,6 +1,5 @@
 package io.intarsia.cluster;
 
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.database.ClusterCoordination;
 import io.intarsia.cluster.database.Database;
@@ -15,6 +14,7 @@ import io.intarsia.store.StoreHeaderFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.StoreExistsException;
+import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;

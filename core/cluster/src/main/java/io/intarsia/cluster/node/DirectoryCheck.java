@@ -1,6 +1,6 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.cluster.cache.RangeCache;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

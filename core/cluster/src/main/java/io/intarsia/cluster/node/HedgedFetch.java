@@ -1,10 +1,10 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.net.PeerClient.BusyException;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.error.StoreException;
+import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.peer.FilterShape;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.RangeFilter;
 import io.intarsia.cluster.peer.net.PeerServer.Filter;
+import io.intarsia.store.range.ObjectRange;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;

@@ -2,13 +2,13 @@ package io.intarsia.cluster.node;
 
 import io.intarsia.cluster.CachedBlob;
 import io.intarsia.cluster.ClusterLocation.Parts;
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.cluster.database.BlobRows;
 import io.intarsia.cluster.database.Changes.Entry;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.MemoryBlob;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.cluster.ClusterLocation;
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreHeaderFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;

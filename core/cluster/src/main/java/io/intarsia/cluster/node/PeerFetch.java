@@ -2,9 +2,9 @@ package io.intarsia.cluster.node;
 
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.cluster.peer.FetchStep;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.cluster.peer.net.PeerClient;
+import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.cluster.cache.RangeCache;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.store.error.ClusterException;
+import io.intarsia.store.range.ObjectRange;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;

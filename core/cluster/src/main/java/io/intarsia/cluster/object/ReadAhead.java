@@ -1,6 +1,6 @@
 package io.intarsia.cluster.object;
 
-import io.intarsia.cluster.cache.RangeCache.Source;
+import io.intarsia.store.range.RangeCache.Source;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;

@@ -1,5 +1,7 @@
 package io.intarsia.cluster.peer;
 
+import io.intarsia.store.range.ObjectRange;
+
 /** The cluster-wide Bloom filter size in bits (a multiple of 64) and number of hash functions. */
 public record FilterShape(int bits, int hashes) {
   private static final int MAX_HASHES = 32;

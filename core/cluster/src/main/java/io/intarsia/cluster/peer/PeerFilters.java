@@ -1,5 +1,6 @@
 package io.intarsia.cluster.peer;
 
+import io.intarsia.store.range.ObjectRange;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.peer;
 
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,7 @@
 package io.intarsia.cluster.peer;
 
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

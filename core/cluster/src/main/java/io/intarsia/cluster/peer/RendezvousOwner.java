@@ -1,5 +1,6 @@
 package io.intarsia.cluster.peer;
 
+import io.intarsia.store.range.ObjectRange;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.intarsia.cluster.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.store.range.ObjectRange;
 import org.junit.jupiter.api.Test;
 
 class PeerFiltersTest {

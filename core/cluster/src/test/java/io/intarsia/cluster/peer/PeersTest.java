@@ -2,6 +2,7 @@ package io.intarsia.cluster.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.store.range.ObjectRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

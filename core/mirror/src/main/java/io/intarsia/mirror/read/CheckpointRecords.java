@@ -3,7 +3,7 @@ package io.intarsia.mirror.read;
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.cluster.cache.RangeCache;
+import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.Checkpoint.Part;
 import io.intarsia.store.record.RecordBundle;

@@ -2,10 +2,10 @@ package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.cluster.cache.RangeCache;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.range.ObjectRange;
+import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.error.UnreadableException;
+import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.cluster.cache.RangeCache;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreFile;
@@ -12,6 +11,7 @@ import io.intarsia.store.blob.MemoryBlobs;
 import io.intarsia.store.cache.SpaceWatch;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.ReadOnlyStoreException;
+import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;

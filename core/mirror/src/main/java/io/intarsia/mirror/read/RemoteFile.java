@@ -1,10 +1,10 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.Activity;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.UnreadableException;
+import io.intarsia.store.range.ObjectRange;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -1,6 +1,6 @@
 package io.intarsia.cluster.peer.net;
 
-import io.intarsia.cluster.peer.ObjectRange;
+import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

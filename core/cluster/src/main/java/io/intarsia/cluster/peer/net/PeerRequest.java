@@ -1,7 +1,7 @@
 package io.intarsia.cluster.peer.net;
 
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.range.ObjectRange;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

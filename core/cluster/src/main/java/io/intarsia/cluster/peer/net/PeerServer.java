@@ -1,9 +1,9 @@
 package io.intarsia.cluster.peer.net;
 
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.store.error.ClusterException;
+import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.range.ObjectRange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

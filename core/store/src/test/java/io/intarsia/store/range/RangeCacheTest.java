@@ -1,4 +1,4 @@
-package io.intarsia.cluster.cache;
+package io.intarsia.store.range;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package io.intarsia.cluster.peer;
+package io.intarsia.store.range;
 
 /** A byte range of an immutable object: the unit of reading and caching. */
 public record ObjectRange(String object, long position, int length) {
@@ -22,7 +22,7 @@ public record ObjectRange(String object, long position, int length) {
   }
 
   /** A hash that is the same on all nodes, and for a range parsed by {@link #named}. */
-  long hash() {
+  public long hash() {
     long hash = 0;
     for (int i = 0; i < object.length(); i++) {
       char c = object.charAt(i);
@@ -32,7 +32,7 @@ public record ObjectRange(String object, long position, int length) {
   }
 
   /** Spreads a number over 64 bits (the last step of SplitMix64). */
-  static long mixed(long value) {
+  public static long mixed(long value) {
     long z = value + 0x9E3779B97F4A7C15L;
     z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
     z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;

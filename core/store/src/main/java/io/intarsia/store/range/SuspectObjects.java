@@ -1,4 +1,4 @@
-package io.intarsia.cluster.cache;
+package io.intarsia.store.range;
 
 import io.intarsia.bytes.RecentlyUsed;
 import java.util.HashSet;
