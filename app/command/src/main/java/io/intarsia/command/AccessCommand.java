@@ -37,7 +37,6 @@ final class AccessCommand extends LibraryCommand {
             + " @everybody means all users.",
         "Permissions apply to users who connect through 'intarsia serve'. They do not restrict the store's"
             + " administrators, or anyone with direct access to the store's files.");
-    modifiesStore();
     examples(
         "intarsia access debian",
         "intarsia access debian --grant alice:write --grant @everybody:read",

@@ -128,7 +128,6 @@ public class CheckInCommand extends LibraryCommand {
         "The formats qcow2, VMDK, VDI, VHD, VHDX, OVA and OVF are detected automatically;"
             + " anything else is treated as raw. FILE may be compressed with gzip, xz, zstd, bzip2"
             + " or lzma, or packed in a tar or zip archive.");
-    modifiesStore();
     file = requiresParameters ? parameter("FILE", FILE_HELP) : optionalParameter("FILE", FILE_HELP);
     name =
         requiresParameters

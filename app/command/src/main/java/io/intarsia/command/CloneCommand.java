@@ -35,7 +35,6 @@ public class CloneCommand extends LibraryCommand {
         "Create a writable live image from a version.",
         "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store the"
             + " live image as a new version.");
-    modifiesStore();
     synopsis("NAME[@V] LIVE");
     examples(
         "intarsia clone debian vm1",

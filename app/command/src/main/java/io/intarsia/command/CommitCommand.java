@@ -34,7 +34,6 @@ public class CommitCommand extends LibraryCommand {
             + " commit; the version is then a crash-consistent snapshot of the disk.",
         "Give a new NAME to keep a VM apart from the image that it was cloned from. A warning says if the commit"
             + " changes what clones of that image get, or replaces the contents of another image.");
-    modifiesStore();
     examples(
         "intarsia commit vm1 web --message \"with nginx\"  # Save vm1 as the image web",
         "intarsia commit vm1 web --keep-default  # Add a version, but do not use it yet");

@@ -27,7 +27,6 @@ final class DefaultCommand extends LibraryCommand {
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default.");
-    modifiesStore();
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 

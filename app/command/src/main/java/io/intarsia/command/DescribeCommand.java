@@ -14,7 +14,6 @@ final class DescribeCommand extends LibraryCommand {
         program,
         "Set the description of an image.",
         "The description is shown by 'list' and 'show'.");
-    modifiesStore();
     examples(
         "intarsia describe debian \"Base of all web servers\"", "intarsia describe debian \"\"");
   }

@@ -18,7 +18,6 @@ final class DiscardCommand extends LibraryCommand {
         program,
         "Delete a live image and its uncommitted changes.",
         "Versions committed from it are kept.");
-    modifiesStore();
     examples("intarsia discard vm1");
   }
 

@@ -46,7 +46,6 @@ final class ExpireCommand extends LibraryCommand {
         "This includes images that are not VM backups. Locked images and the safety backups of 'restore --replace'"
             + " are skipped. Unless the store is short of space, 'undelete' can recover a version for 48 hours.",
         "An image that fails does not stop the others, and the exit status is then 1.");
-    modifiesStore();
     examples(
         "intarsia expire --keep-within 30d --keep-monthly 12 --dry-run",
         "intarsia expire --keep-within 30d --keep-monthly 12");

@@ -19,7 +19,6 @@ final class GcCommand extends LibraryCommand {
             + " gc runs.",
         "In a store that has a mirror, gc repacks only about twice as much data as was added since its last run,"
             + " because the mirror has to upload it again. This limit does not apply if the disk is short of space, if gc.slack is 0, or to 'intarsia optimize'.");
-    modifiesStore();
     examples("intarsia gc --dry-run", "intarsia gc");
   }
 

@@ -17,7 +17,6 @@ final class HealCommand extends LibraryCommand {
             + " range of up to about 3% of the pack's size.",
         "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
             + " restore the data from other sources.");
-    modifiesStore();
     examples("intarsia heal", "intarsia --store /backup/store heal");
   }
 

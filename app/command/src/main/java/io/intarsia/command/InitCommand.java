@@ -53,7 +53,6 @@ final class InitCommand extends LibraryCommand {
         "Create a new store.",
         "'intarsia checkin' creates the default store if it does not exist. Use 'intarsia init' to choose a different"
             + " location or chunk size, or to enable encryption. Only your user account can read the new store.");
-    modifiesStore();
     examples(
         "intarsia init",
         "intarsia --store /srv/store init --chunk-size 32KiB",

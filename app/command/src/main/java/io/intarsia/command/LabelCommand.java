@@ -22,7 +22,6 @@ final class LabelCommand extends LibraryCommand {
         program,
         "Set or remove the labels of an image.",
         "Use 'list --label' to find images by label.");
-    modifiesStore();
     examples("intarsia label debian team=web stage=test", "intarsia label debian stage=");
   }
 

@@ -29,16 +29,10 @@ public abstract class LibraryCommand extends Subcommand {
 
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable Library opened;
-  private boolean modifiesStore;
   private boolean warnsOfOtherStores = true;
 
   protected LibraryCommand(Intarsia program, String... description) {
     super(program, description);
-  }
-
-  /** Declares that the command modifies the store, and so must not run on two hosts at once. */
-  protected final void modifiesStore() {
-    modifiesStore = true;
   }
 
   /**
@@ -179,7 +173,7 @@ public abstract class LibraryCommand extends Subcommand {
 
   private void noteSharedStore(Library library) throws IOException {
     String shared =
-        modifiesStore && program.stores().server() == null
+        program.command().stores.writes() && program.stores().server() == null
             ? Libraries.sharedFileSystem(library.directory())
             : null;
     if (shared != null) {

@@ -18,7 +18,6 @@ final class LockCommand extends LibraryCommand {
         "Lock an image so that versions cannot be added or removed.",
         "The lock can be released by the user who set it, or by anyone with the admin"
             + " permission on the image.");
-    modifiesStore();
     examples(
         "intarsia lock debian", "intarsia lock debian --mine --reason \"upgrade until Friday\"");
   }

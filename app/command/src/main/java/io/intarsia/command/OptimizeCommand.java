@@ -37,7 +37,6 @@ final class OptimizeCommand extends LibraryCommand {
         "Afterwards, checking out an older version can be slower, because Intarsia may have to read up to 30% more"
             + " data.",
         "Check-ins and reads can continue while the command runs. If the command is interrupted, run it again to resume.");
-    modifiesStore();
     examples(
         "intarsia optimize --dry-run", "intarsia optimize", "intarsia optimize debian nginx@7");
   }

@@ -19,7 +19,6 @@ final class ProtectCommand extends LibraryCommand {
 
   private ProtectCommand(Intarsia program, boolean protects, String... description) {
     super(program, description);
-    modifiesStore();
     this.protects = protects;
     synopsis("NAME@V...");
   }

@@ -48,7 +48,6 @@ final class PublishCommand extends LibraryCommand {
         "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published. Without"
             + " @V, Intarsia publishes the current default version, and also each version that becomes the default in"
             + " the future.");
-    modifiesStore();
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 

@@ -14,7 +14,6 @@ final class RebuildCommand extends LibraryCommand {
         "Rebuild the store's chunk index or its image catalog.",
         "The index locates stored chunks and is rebuilt from the packs. The catalog lists images and versions"
             + " and is rebuilt from the store's log of changes.");
-    modifiesStore();
     examples("intarsia rebuild index", "intarsia rebuild catalog");
   }
 

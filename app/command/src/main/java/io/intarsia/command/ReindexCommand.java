@@ -37,7 +37,6 @@ public final class ReindexCommand extends LibraryCommand {
         "Run this command after upgrading to a release of Intarsia that can read more file systems, or to add a"
             + " listing that was left out for lack of memory. The contents of the disks do not change.",
         "The exit status is 1 if a listing is still missing for lack of memory.");
-    modifiesStore();
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");
   }
 

@@ -71,7 +71,6 @@ final class RemoveCommand extends LibraryCommand {
             + " undelete.days. Version numbers are never reused.",
         "A warning names any derived image that needs a removed version for 'rebase'; gc then does not run"
             + " automatically. Use --dry-run to see the warning beforehand.");
-    modifiesStore();
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",

@@ -11,7 +11,6 @@ final class RenameCommand extends LibraryCommand {
 
   RenameCommand(Intarsia program) {
     super(program, "Rename an image.", "Its versions keep their numbers.");
-    modifiesStore();
     examples("intarsia rename debian debian-12");
   }
 

@@ -62,7 +62,6 @@ final class RepairCommand extends LibraryCommand {
         "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
             + " images, and nothing is removed or freed, until you accept the loss.",
         "Any remaining damage is listed, and the exit status is then 3.");
-    modifiesStore();
     examples(
         "intarsia repair --from /backup/store",
         "intarsia repair --from debian.qcow2 old/debian.raw",

@@ -9,16 +9,22 @@ import picocli.CommandLine;
  *
  * @param server whether it works through a server; if not, it is never suggested with a URL
  * @param mirror whether it works on a mirror: it reads, or writes only to live images
+ * @param writes whether it modifies the store, and so must not run on two hosts at once
  * @param writingOption an option that makes it change the store, which a mirror refuses
  */
-public record StoreSupport(boolean server, boolean mirror, @Nullable String writingOption) {
-  static final StoreSupport ANY_STORE = new StoreSupport(true, true, null);
-  static final StoreSupport NO_MIRROR = new StoreSupport(true, false, null);
-  static final StoreSupport NO_SERVER = new StoreSupport(false, true, null);
-  static final StoreSupport DIRECT_ONLY = new StoreSupport(false, false, null);
+public record StoreSupport(
+    boolean server, boolean mirror, boolean writes, @Nullable String writingOption) {
+  static final StoreSupport ANY_STORE = new StoreSupport(true, true, false, null);
+  static final StoreSupport NO_MIRROR = new StoreSupport(true, false, false, null);
+  static final StoreSupport NO_SERVER = new StoreSupport(false, true, false, null);
+  static final StoreSupport DIRECT_ONLY = new StoreSupport(false, false, false, null);
+
+  StoreSupport writing() {
+    return new StoreSupport(server, mirror, true, writingOption);
+  }
 
   StoreSupport writingWith(String option) {
-    return new StoreSupport(server, mirror, option);
+    return new StoreSupport(server, mirror, writes, option);
   }
 
   /** Refuses the running command, before it does any work, if it would change the store. */

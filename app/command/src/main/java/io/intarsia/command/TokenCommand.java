@@ -67,7 +67,6 @@ final class TokenCommand extends LibraryCommand {
         "A token lets a program authenticate as a user, with at most that user's permissions. The token is shown"
             + " only once, when it is created. Send it in an 'Authorization: Bearer TOKEN' header, or as the"
             + " password in HTTP Basic authentication.");
-    modifiesStore();
     examples(
         "intarsia token create 'nightly build' --user anna --image web --expires 30d",
         "intarsia token create --user anna --read-only",

@@ -23,7 +23,6 @@ final class UndeleteCommand extends LibraryCommand {
         "Verifies the data, then restores the version under its old number. This is possible until gc frees the data."
             + " To guarantee a recovery period, set undelete.days with 'intarsia config'. Run 'intarsia list"
             + " --removed' to see the removed versions.");
-    modifiesStore();
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }
 

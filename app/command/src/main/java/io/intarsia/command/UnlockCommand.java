@@ -9,7 +9,6 @@ final class UnlockCommand extends LibraryCommand {
 
   UnlockCommand(Intarsia program) {
     super(program, "Unlock an image, so that versions can be added and removed.");
-    modifiesStore();
     examples("intarsia unlock debian");
   }
 

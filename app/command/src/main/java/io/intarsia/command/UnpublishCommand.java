@@ -21,7 +21,6 @@ final class UnpublishCommand extends LibraryCommand {
 
   UnpublishCommand(Intarsia program) {
     super(program, "Stop publishing an image, and revoke its download links.");
-    modifiesStore();
     examples("intarsia unpublish debian", "intarsia unpublish debian --link 1f0c9a3b");
   }
 

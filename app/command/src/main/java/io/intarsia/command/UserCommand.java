@@ -70,7 +70,6 @@ final class UserCommand extends LibraryCommand {
             + " manage all accounts; other users can only change their own password.",
         "When you remove a user, their images are kept. If you later reuse the user name, the new account inherits"
             + " those images only if you use --take-over.");
-    modifiesStore();
     examples(
         "intarsia user add anna --group web",
         "intarsia user change anna --group web --group db",

@@ -150,7 +150,6 @@ final class BackupCommand extends LibraryCommand {
             + " modes. By default, the bitmaps are in QEMU's memory: the disk files are not modified, and the first backup"
             + " after a restart reads the disks in full. With --checkpoint, they are stored in the qcow2 disks and survive"
             + " a restart. With --no-checkpoint, there are none. In --set, the modes are checkpoint=memory, yes and no.");
-    modifiesStore();
     this.hosts = hosts;
     examples(
         "sudo intarsia backup web",

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.command.CommandType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,42 +11,42 @@ final class CommandSynonyms {
   private static final Map<String, List<String>> COMMANDS = new HashMap<>();
 
   static {
-    put("checkin", "add", "commit", "create", "import", "load", "put", "store");
-    put("checkout", "clone", "dd", "export", "get", "restore", "save");
-    put("run", "boot", "launch");
-    put("start", "resume", "up");
-    put("shell", "attach", "ssh");
-    put("copy", "cp", "scp", "transfer");
-    put("stop", "halt", "kill", "poweroff", "shutdown");
-    put("live", "ps");
-    put("list", "images");
-    put("versions", "reflog", "snapshots", "tags");
-    put("show", "info", "inspect");
-    put("ls", "dir", "ls-files", "ls-tree", "tree");
-    put("cat", "dump");
-    put("compare", "diff");
-    put("search", "find", "grep", "locate");
-    put("provenance", "history");
-    put("log", "audit", "journal");
-    put("access", "chmod", "chown", "acl", "share");
-    put("user", "useradd", "adduser", "passwd", "account");
-    put("label", "tag");
-    put("rename", "mv", "move");
-    put("remove", "delete", "del", "forget", "rm", "rmi");
-    put("protect", "hold", "keep", "pin");
-    put("gc", "compact", "prune");
-    put("backups", "status");
-    put("stats", "df", "du", "status");
-    put("verify", "check", "fsck");
-    put("rebuild", "rebuild-index");
-    put("digest", "sha256sum", "hash");
+    put(CommandType.CHECKIN, "add", "commit", "create", "import", "load", "put", "store");
+    put(CommandType.CHECKOUT, "clone", "dd", "export", "get", "restore", "save");
+    put(CommandType.RUN, "boot", "launch");
+    put(CommandType.START, "resume", "up");
+    put(CommandType.SHELL, "attach", "ssh");
+    put(CommandType.COPY, "cp", "scp", "transfer");
+    put(CommandType.STOP, "halt", "kill", "poweroff", "shutdown");
+    put(CommandType.LIVE, "ps");
+    put(CommandType.LIST, "images");
+    put(CommandType.VERSIONS, "reflog", "snapshots", "tags");
+    put(CommandType.SHOW, "info", "inspect");
+    put(CommandType.LS, "dir", "ls-files", "ls-tree", "tree");
+    put(CommandType.CAT, "dump");
+    put(CommandType.COMPARE, "diff");
+    put(CommandType.SEARCH, "find", "grep", "locate");
+    put(CommandType.PROVENANCE, "history");
+    put(CommandType.LOG, "audit", "journal");
+    put(CommandType.ACCESS, "chmod", "chown", "acl", "share");
+    put(CommandType.USER, "useradd", "adduser", "passwd", "account");
+    put(CommandType.LABEL, "tag");
+    put(CommandType.RENAME, "mv", "move");
+    put(CommandType.REMOVE, "delete", "del", "forget", "rm", "rmi");
+    put(CommandType.PROTECT, "hold", "keep", "pin");
+    put(CommandType.GC, "compact", "prune");
+    put(CommandType.BACKUPS, "status");
+    put(CommandType.STATS, "df", "du", "status");
+    put(CommandType.VERIFY, "check", "fsck");
+    put(CommandType.REBUILD, "rebuild-index");
+    put(CommandType.DIGEST, "sha256sum", "hash");
   }
 
   private CommandSynonyms() {}
 
-  private static void put(String command, String... others) {
+  private static void put(CommandType command, String... others) {
     for (String other : others) {
-      COMMANDS.computeIfAbsent(other, _ -> new ArrayList<>()).add(command);
+      COMMANDS.computeIfAbsent(other, _ -> new ArrayList<>()).add(command.word);
     }
   }
 

@@ -108,7 +108,6 @@ final class EditCommand extends DiskServingCommand {
             + " keys and passwords are set afterwards.",
         "With root privileges, all file systems in the guest's fstab are mounted. Otherwise only one partition is"
             + " mounted (by default the root file system), using fuse2fs or ntfs-3g.");
-    modifiesStore();
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",

@@ -28,7 +28,6 @@ final class PutCommand extends DiskServingCommand {
         "Replace a file in a live image with content from the store.",
         "The live image must not be in use. The file keeps its owner and mode. Run 'commit'"
             + " afterwards to create a version.");
-    modifiesStore();
     withoutJson();
     examples("intarsia put vm1:/usr/bin/openssl $(sha256sum < openssl | cut -c 1-64)");
   }

@@ -63,7 +63,6 @@ final class RebaseCommand extends DiskServingCommand {
             + " host name, keys and logs. The command requires root, except with --dry-run.",
         "A conflict occurs when a file has changed in both images. By default, the derived image's copy is kept and"
             + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.");
-    modifiesStore();
     examples(
         "intarsia rebase web --onto debian --dry-run",
         "sudo intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",

@@ -51,7 +51,6 @@ final class RefreshCommand extends LibraryCommand {
             + " exit status is 1.",
         "An image that was checked in with --upstream follows its entry in 'intarsia upstreams', even if the"
             + " entry's URLs have changed.");
-    modifiesStore();
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 

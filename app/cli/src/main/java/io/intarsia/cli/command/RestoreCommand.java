@@ -119,7 +119,6 @@ final class RestoreCommand extends LibraryCommand {
             + " the store). If the original VM still exists, the restored VM gets a new name, a new UUID and new MAC"
             + " addresses, and its NICs are disconnected. If the restored VM fails to start, it stays defined and the"
             + " exit status is 1.");
-    modifiesStore();
     examples(
         "sudo intarsia restore web",
         "sudo intarsia restore web --move-to /var/lib/libvirt/images",

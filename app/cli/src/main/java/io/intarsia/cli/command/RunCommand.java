@@ -94,7 +94,6 @@ final class RunCommand extends VmCommand {
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
             + " image, which you can commit or discard. If the VM does not shut down in time, that clone may lack the"
             + " guest's last writes, and the exit status is 1.");
-    modifiesStore();
     withoutJson();
     synopsis("NAME[@V]|live/NAME [-- COMMAND...]");
     examples(

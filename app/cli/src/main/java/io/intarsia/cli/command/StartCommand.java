@@ -45,7 +45,6 @@ final class StartCommand extends RunningVmCommand {
             + " and returns when the guest is ready. If the VM is already running, nothing changes.",
         "To change the options, boot it once with 'intarsia run live/NAME --detach' and all the options that you"
             + " want.");
-    modifiesStore();
     examples("intarsia start dev", "intarsia start dev --disk 40GiB");
   }
 

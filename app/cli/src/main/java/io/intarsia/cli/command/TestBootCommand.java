@@ -33,7 +33,6 @@ final class TestBootCommand extends VmCommand {
             + " systemd reaches its default target, or the guest agent reports a running system. For a VM backup, the"
             + " test uses the VM's firmware and all of its disks. Neither root nor libvirt is needed.",
         "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
-    modifiesStore();
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }
 

@@ -83,9 +83,6 @@ final class TransferCommand extends LibraryCommand {
   private TransferCommand(
       Intarsia program, boolean isPush, String[] examples, String... description) {
     super(program, description);
-    if (!isPush) {
-      modifiesStore();
-    }
     this.isPush = isPush;
     String other = isPush ? "destination" : "source";
     words =

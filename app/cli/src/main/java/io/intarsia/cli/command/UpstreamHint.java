@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.command.CommandType;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -35,7 +36,7 @@ public record UpstreamHint(Intarsia program) {
     }
     try {
       if (!Upstreams.namesIfReadable(program).contains(name)) {
-        return program.running().getCommandName().equals("run") && !message.endsWith("?")
+        return program.command() == CommandType.RUN && !message.endsWith("?")
             ? new LibraryException(
                 message + "; 'intarsia upstreams' lists images to download", failure)
             : failure;
