@@ -205,6 +205,12 @@ class CoverageMatrixTest {
     assertThat(messages(old)).hasSize(1).isEqualTo(messages(new ImageReference(image, 1)));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ls -R NAME", "--store URL ls NAME:/srv/data"})
+  void warnsOnceAboutAMount(String request) throws Exception {
+    assertThat(output("stderr", request, "mount", true)).containsOnlyOnce("mounts UUID=1");
+  }
+
   @Test
   void distrustsDynamicDisksThatEarlierReleasesRead() throws IOException {
     ImageReference old = new ImageReference("dynamic", 1);

@@ -8,6 +8,8 @@ import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.UnreadPlace;
+import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.remote.client.UnknownOperationException;
@@ -112,13 +114,8 @@ public final class UnexaminedParts {
         .filter(place ->
             place.problem() != null
                 && (place.filesystem() == null || !place.filesystem().understood()))
-        .forEach(place ->
-            parts.add(
-                new Unexamined(
-                    exact,
-                    place.name(),
-                    place.name() + " was not examined: " + place.problem(),
-                    true)));
+        .map(place -> UnreadPlace.unread(place.name(), Kind.OTHER, String.valueOf(place.problem())))
+        .forEach(place -> parts.add(Unexamined.of(exact, place)));
   }
 
   private static ImageReference exact(VersionDetails details) {

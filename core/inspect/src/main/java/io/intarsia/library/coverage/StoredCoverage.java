@@ -8,6 +8,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchedVersions;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.view.UnreadPlace;
+import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.library.view.VersionCoverage;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredCoverage(Workspaces workspaces) implements Coverage {
   /** Increment the number when the rules or the messages change. */
-  private static final String KIND = "unread-4";
+  private static final String KIND = "unread-5";
 
   @Override
   public List<Unexamined> ofVersion(ImageReference version) throws IOException {
@@ -39,28 +40,14 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
   /** What was not examined in a version. */
   public static List<Unexamined> of(Workspace workspace, VersionFinder.Found version)
       throws IOException {
-    try {
-      return describe(version, new VersionTree(workspace, version).coverage().all());
-    } catch (DamagedException
-        | MissingChunkException
-        | InvalidObjectException
-        | LibraryException e) {
-      return List.of();
-    }
+    return describe(version, () -> new VersionTree(workspace, version).coverage().all());
   }
 
   @Override
   public List<Unexamined> ofPath(PathReference path) throws IOException {
     return workspaces.call(workspace -> {
       VersionFinder.Found version = VersionFinder.version(workspace, path.image());
-      try {
-        return describe(version, new VersionTree(workspace, version).coverage().of(path));
-      } catch (DamagedException
-          | MissingChunkException
-          | InvalidObjectException
-          | LibraryException e) {
-        return List.of();
-      }
+      return describe(version, () -> new VersionTree(workspace, version).coverage().of(path));
     });
   }
 
@@ -71,14 +58,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
       DerivedFacts facts = workspace.facts();
       List<Unexamined> all = new ArrayList<>();
       for (VersionFinder.Found version : SearchedVersions.of(workspace, image, allVersions)) {
-        try {
-          all.addAll(cached(workspace, facts, version));
-        } catch (DamagedException
-            | MissingChunkException
-            | InvalidObjectException
-            | LibraryException e) {
-          // not cached, because a repair may make the version readable
-        }
+        all.addAll(describe(version, () -> cached(workspace, facts, version)));
       }
       facts.save();
       return all;
@@ -98,36 +78,45 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     });
   }
 
-  private static List<Unexamined> cached(
+  private static List<UnreadPlace> cached(
       Workspace workspace, DerivedFacts facts, VersionFinder.Found version) throws IOException {
     byte[] known = facts.find(version.manifest(), KIND);
     if (known == null) {
       VersionCoverage coverage = new VersionTree(workspace, version).coverage();
-      List<Unexamined> found = describe(version, coverage.all());
+      List<UnreadPlace> found = coverage.all();
       BodyWriter body = new BodyWriter();
-      for (Unexamined each : found) {
-        Texts.write(body, each.partition());
+      for (UnreadPlace each : found) {
+        Texts.write(body, each.name());
+        Texts.write(body, each.kind().name());
         Texts.write(body, each.message());
-        body.u8(each.isUnread() ? 1 : 0);
       }
       if (!coverage.metDamage()) {
         facts.put(version.manifest(), KIND, body.toByteArray());
       }
       return found;
     }
-    List<Unexamined> found = new ArrayList<>();
+    List<UnreadPlace> found = new ArrayList<>();
     BodyReader body = new BodyReader(known, 0, known.length);
     while (body.remaining() > 0) {
       found.add(
-          new Unexamined(version.reference(), Texts.read(body), Texts.read(body), body.u8() == 1));
+          new UnreadPlace(Texts.read(body), Kind.valueOf(Texts.read(body)), Texts.read(body)));
     }
     return found;
   }
 
-  private static List<Unexamined> describe(VersionFinder.Found version, List<UnreadPlace> places) {
-    return places.stream()
-        .map(place ->
-            new Unexamined(version.reference(), place.name(), place.message(), place.isUnread()))
-        .toList();
+  private interface Places {
+    List<UnreadPlace> find() throws IOException;
+  }
+
+  private static List<Unexamined> describe(VersionFinder.Found version, Places places)
+      throws IOException {
+    try {
+      return places.find().stream().map(each -> Unexamined.of(version.reference(), each)).toList();
+    } catch (DamagedException
+        | MissingChunkException
+        | InvalidObjectException
+        | LibraryException e) {
+      return List.of(); // not cached, because a repair may make the version readable
+    }
   }
 }

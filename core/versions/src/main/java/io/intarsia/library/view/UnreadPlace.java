@@ -9,7 +9,7 @@ package io.intarsia.library.view;
  */
 public record UnreadPlace(String name, Kind kind, String message) {
 
-  /** How a place affects the files that are shown. */
+  /** How a place affects the files that are shown. Clients reject kinds they do not know. */
   public enum Kind {
     /** None of its files are known, and it could be the root file system. */
     POSSIBLE_ROOT,
@@ -27,7 +27,19 @@ public record UnreadPlace(String name, Kind kind, String message) {
     MOUNT,
 
     /** It holds the root, but the guest may see other files there. */
-    UNCERTAIN_SYSTEM
+    UNCERTAIN_SYSTEM,
+
+    /** It is a package database that could not be read completely. */
+    PACKAGES
+  }
+
+  public static UnreadPlace unread(String name, Kind kind, String reason) {
+    return new UnreadPlace(name, kind, name + " was not examined: " + reason);
+  }
+
+  public static UnreadPlace ofMount(String point, String problem) {
+    return new UnreadPlace(
+        point, Kind.MOUNT, "a mount was not examined, so files may be missing: " + problem);
   }
 
   /** Whether it is a part of a disk, and none of its files are known. */

@@ -48,7 +48,9 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
     for (StoredDisk disk : image.disks()) {
       DiskManifest manifest = disk.manifest();
       if (manifest.partitions().isEmpty() && !manifest.problems().isEmpty()) {
-        found.add(unread(disk.name(), Kind.POSSIBLE_ROOT, "its partition table is unreadable"));
+        found.add(
+            UnreadPlace.unread(
+                disk.name(), Kind.POSSIBLE_ROOT, "its partition table is unreadable"));
       }
     }
     for (StoredPlace place : image.places()) {
@@ -76,11 +78,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
         place.kind() != StoredPlace.Kind.FILE
             && !isBootPartition(place)
             && !isOnHybridIso(image, place);
-    return unread(place.name(), mayBeRoot ? Kind.POSSIBLE_ROOT : Kind.OTHER, reason);
-  }
-
-  private static UnreadPlace unread(String name, Kind kind, String reason) {
-    return new UnreadPlace(name, kind, name + " was not examined: " + reason);
+    return UnreadPlace.unread(place.name(), mayBeRoot ? Kind.POSSIBLE_ROOT : Kind.OTHER, reason);
   }
 
   private static String problem(StoredPlace place) {

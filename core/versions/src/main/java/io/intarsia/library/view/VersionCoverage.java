@@ -177,9 +177,7 @@ public final class VersionCoverage {
   }
 
   private static UnreadPlace describe(MountedPath.Problem mount) {
-    String point = new String(mount.path(), StandardCharsets.UTF_8);
-    return new UnreadPlace(
-        point, Kind.MOUNT, "a mount was not examined, so files may be missing: " + mount.reason());
+    return UnreadPlace.ofMount(new String(mount.path(), StandardCharsets.UTF_8), mount.reason());
   }
 
   private static UnreadPlace describe(String place, String type, ListingGap gap) {
