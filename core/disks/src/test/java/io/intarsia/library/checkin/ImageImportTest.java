@@ -188,7 +188,7 @@ class ImageImportTest {
     fs.file("a", 50_000, List.of(FakeFileSystem.plain(0, 50_000, 3_000)));
     fs.file("b", 20_500, List.of(FakeFileSystem.plain(500, 20_000, 60_000)));
     Volume logical =
-        new Volume("vg/lv", "uuid", "linear+striped", volume.size(), map, null, Set.of(), null);
+        new Volume("vg/lv", "uuid", List.of(new Volume.Layer(Volume.Mapping.STRIPED, "linear+striped")), volume.size(), map, null, Set.of(), null);
     Map<DiskRegion, FakeFileSystem> regions = Map.of(new DiskRegion.OfVolume(0, logical), fs);
 
     store(TestPlans.planRegions(disk, regions, false));

@@ -1,13 +1,12 @@
 package io.intarsia.formats.partition;
 
-import java.util.List;
+import io.intarsia.formats.partition.Volume.Mapping;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The partitions and volumes whose bytes belong to their contents alone, and so may be dropped. */
 public final class SafeLayouts {
-  private static final Set<String> VOLUME_KINDS =
-      Set.of("partition", "linear", "striped", "simple", "spanned");
+  private static final Set<Mapping> MAPPINGS = Set.of(Mapping.LINEAR, Mapping.STRIPED);
 
   /** FAT, NTFS and exFAT, also hidden; recovery; Linux swap, data and LVM; boot; EFI system. */
   private static final Set<Integer> MBR_TYPES =
@@ -41,7 +40,7 @@ public final class SafeLayouts {
   private SafeLayouts() {}
 
   /** Why nothing may be dropped from a partition or from the volumes on it; otherwise null. */
-  public static @Nullable String doubt(Partition partition) {
+  public static @Nullable String whyUnsafe(Partition partition) {
     String type = partition.type();
     boolean isSafe =
         partition.number() == 0
@@ -53,11 +52,11 @@ public final class SafeLayouts {
   }
 
   /** Why nothing may be dropped from a volume; otherwise null. */
-  public static @Nullable String doubt(Volume volume) {
-    if (volume.sharing() != null) {
-      return volume.sharing();
+  public static @Nullable String whyUnsafe(Volume volume) {
+    if (volume.sharingReason() != null) {
+      return volume.sharingReason();
     }
-    boolean isSafe = VOLUME_KINDS.containsAll(List.of(volume.kind().split(" on |\\+", -1)));
+    boolean isSafe = MAPPINGS.containsAll(volume.mappings());
     return isSafe ? null : "the volume's type " + volume.kind() + " is not known to be safe";
   }
 }

@@ -53,7 +53,7 @@ class RealVolumesTest {
     Assembly both = new DevicePair(set).assemble(0, 1);
     assertThat(both.problems()).isEmpty();
     assertThat(both.mirrors()).isNotEmpty();
-    assertThat(both.volumes().getFirst().sharing()).isNotNull();
+    assertThat(both.volumes().getFirst().sharingReason()).isNotNull();
   }
 
   @ParameterizedTest
@@ -98,7 +98,7 @@ class RealVolumesTest {
   void readsThinVolumesTheirSnapshotsAndExternalOrigins() throws IOException {
     assertThat(read("lvm-thin", 0, 1)).containsExactlyInAnyOrderElementsOf(readByLinux("lvm-thin"));
     assertThat(new DevicePair("lvm-thin").assemble(0, 1).volumes())
-        .allMatch(volume -> volume.sharing() != null)
+        .allMatch(volume -> volume.sharingReason() != null)
         .extracting(Volume::name, Volume::kind)
         .startsWith(tuple("vg/base", "linear"), tuple("vg/large", "thin"))
         .endsWith(tuple("vg/copy", "thin-snapshot"));

@@ -79,13 +79,13 @@ public record DefaultVersion(Library library) {
     List<String> notes = new ArrayList<>(after(received));
     received.stream()
         .collect(Collectors.groupingBy(ImageReference::name, TreeMap::new, Collectors.toSet()))
-        .forEach(
-            (image, own) -> Stream.ofNullable(doubt(versions(image), own)).forEach(notes::add));
+        .forEach((image, own) ->
+            Stream.ofNullable(whyUncertain(versions(image), own)).forEach(notes::add));
     return notes;
   }
 
   /** Warns if only implausible dates put the received versions after the previous newest one. */
-  private static @Nullable String doubt(
+  private static @Nullable String whyUncertain(
       List<VersionSummary> versions, Set<ImageReference> received) {
     List<VersionSummary> latest =
         versions.reversed().stream()

@@ -39,11 +39,11 @@ record OstreeBoot(
     return List.copyOf(found);
   }
 
-  /** Adds a doubt to a deployment if a script of GRUB may start another one. */
+  /** Marks a deployment as uncertain if a script of GRUB may start another one. */
   static Root checked(ChunkReader reader, Root root, List<BootLoaders.Found> menus)
       throws IOException {
     SystemRoot system = root.system();
-    if (system == null || system.doubt() != null || system.inactive().size() < 2) {
+    if (system == null || system.whyUncertain() != null || system.inactive().size() < 2) {
       return root;
     }
     OstreeBoot boot =
@@ -60,7 +60,7 @@ record OstreeBoot(
     return found.stream()
         .filter(system.inactive()::contains)
         .findFirst()
-        .map(other -> new Root(root.named(), system.withDoubt(maySelect(other))))
+        .map(other -> new Root(root.named(), system.uncertain(maySelect(other))))
         .orElse(root);
   }
 

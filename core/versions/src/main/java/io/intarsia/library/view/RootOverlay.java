@@ -63,19 +63,20 @@ record RootOverlay(MergedTree reader, StoredImage image) {
     StoredPlace overlay = overlayOf(lower);
     if (overlay == null) {
       return hasUnlistedOverlay(lower)
-          ? doubted(root, "an earlier release did not index its overlay; run 'intarsia reindex'")
+          ? uncertain(root, "an earlier release did not index its overlay; run 'intarsia reindex'")
           : root;
     }
     FileSystemManifest fs = overlay.fileSystem();
     if (fs == null) { // without a signature, the first boot has yet to format it
       return overlay.signature() == null
           ? root
-          : doubted(root, "the changes in its overlay " + overlay.name() + " were not read");
+          : uncertain(root, "the changes in its overlay " + overlay.name() + " were not read");
     }
     try {
       return merge(root, fs, overlay);
     } catch (LibraryException e) {
-      return doubted(root, "its overlay " + overlay.name() + " was not applied: " + e.getMessage());
+      return uncertain(
+          root, "its overlay " + overlay.name() + " was not applied: " + e.getMessage());
     }
   }
 
@@ -84,10 +85,10 @@ record RootOverlay(MergedTree reader, StoredImage image) {
     if (upper == null || upper.type() != FileType.DIRECTORY) {
       return find(overlay, "/etc") == null
           ? root
-          : doubted(root, "its overlay " + place.name() + " has no directory named upper");
+          : uncertain(root, "its overlay " + place.name() + " has no directory named upper");
     }
     if (isPending(overlay)) {
-      return doubted(
+      return uncertain(
           root, "the next boot erases its overlay " + place.name() + ", which is incomplete");
     }
     FileSystemManifest lower = root.named().fileSystem();
@@ -109,7 +110,7 @@ record RootOverlay(MergedTree reader, StoredImage image) {
             new SystemRoot(TreePath.top(fs), Map.of()),
             place.name());
     return hasExtroot(fs)
-        ? doubted(merged, "its /etc/config/fstab moves the overlay to another device (extroot)")
+        ? uncertain(merged, "its /etc/config/fstab moves the overlay to another device (extroot)")
         : merged;
   }
 
@@ -148,10 +149,10 @@ record RootOverlay(MergedTree reader, StoredImage image) {
     }
   }
 
-  private static Root doubted(Root root, String reason) {
+  private static Root uncertain(Root root, String reason) {
     SystemRoot system = root.system();
     system =
         system == null ? new SystemRoot(TreePath.top(root.named().fileSystem()), Map.of()) : system;
-    return new Root(root.named(), system.withDoubt(reason), root.overlay());
+    return new Root(root.named(), system.uncertain(reason), root.overlay());
   }
 }

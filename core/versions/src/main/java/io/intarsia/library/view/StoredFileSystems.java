@@ -124,9 +124,9 @@ public final class StoredFileSystems {
   public List<UnreadPlace> unread() throws IOException {
     List<UnreadPlace> all = new ArrayList<>(unreadPlaces());
     Root found = systemRoot();
-    String doubt = systems().doubt();
-    if (found != null && doubt != null) {
-      all.add(new UnreadPlace(found.partition(), UnreadPlace.Kind.UNCERTAIN_SYSTEM, doubt));
+    String whyUncertain = systems().whyUncertain();
+    if (found != null && whyUncertain != null) {
+      all.add(new UnreadPlace(found.partition(), UnreadPlace.Kind.UNCERTAIN_SYSTEM, whyUncertain));
     }
     return all;
   }

@@ -32,7 +32,7 @@ public record SystemChoice(List<Root> systems, List<String> candidates, @Nullabl
   }
 
   /** Why the guest may boot another system than {@link #root}, as a clause; null if it does not. */
-  public @Nullable String doubt() {
+  public @Nullable String whyUncertain() {
     Root root = root();
     if (root == null) {
       return null;
@@ -45,8 +45,8 @@ public record SystemChoice(List<Root> systems, List<String> candidates, @Nullabl
       reasons.add(cause);
     }
     SystemRoot system = root.system();
-    if (system != null && system.doubt() != null) {
-      reasons.add(system.doubt());
+    if (system != null && system.whyUncertain() != null) {
+      reasons.add(system.whyUncertain());
     }
     return reasons.isEmpty()
         ? null

@@ -113,7 +113,7 @@ final class SystemFinder {
     SystemRoot top = new SystemRoot(TreePath.top(only.fileSystem()), Map.of());
     return SystemChoice.of(
         new Root(
-            only, top.withDoubt("that system is in a composefs image, which is not supported")));
+            only, top.uncertain("that system is in a composefs image, which is not supported")));
   }
 
   private static boolean isWindowsType(Named candidate) {

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param directory the directory whose path is displayed as {@code /}
  * @param mounts the directories of the same file system that the guest mounts below it, keyed by
  *     mount point with one character per byte
- * @param doubt why the guest may boot another system than this; null if it does not
+ * @param whyUncertain why the guest may boot another system than this; null if it does not
  * @param inactive directories with software that does not run: OSTree's repository and other
  *     deployments
  */
 public record SystemRoot(
     TreePath directory,
     Map<String, TreePath> mounts,
-    @Nullable String doubt,
+    @Nullable String whyUncertain,
     List<String> inactive) {
 
   SystemRoot(TreePath directory, Map<String, TreePath> mounts) {
     this(directory, mounts, null, List.of());
   }
 
-  SystemRoot withDoubt(@Nullable String reason) {
+  SystemRoot uncertain(@Nullable String reason) {
     return new SystemRoot(directory, mounts, reason, inactive);
   }
 

@@ -70,7 +70,7 @@ record SystemRootFinder(
     SystemRoot root = root(path + "/", Map.of());
     return booted(path, deployments(path)).isEmpty()
         ? root
-        : root.withDoubt("the boot menu also starts an OSTree deployment in /ostree/deploy");
+        : root.uncertain("the boot menu also starts an OSTree deployment in /ostree/deploy");
   }
 
   /** The most obvious system, or null if there is none. A btrfs may have more. */
@@ -136,17 +136,18 @@ record SystemRootFinder(
     }
     List<String> booted = booted(below, all);
     String path = booted.isEmpty() ? newest(all) : booted.getFirst();
-    String doubt = null;
+    String whyUncertain = null;
     if (booted.size() > 1) {
-      doubt = OstreeBoot.maySelect(booted.get(1));
+      whyUncertain = OstreeBoot.maySelect(booted.get(1));
     } else if (booted.isEmpty() && all.size() > 1) {
-      doubt = "no default boot entry names one of its OSTree deployments, so the newest is used";
+      whyUncertain =
+          "no default boot entry names one of its OSTree deployments, so the newest is used";
     }
     SystemRoot root =
         root(path, Map.of("/var", path.substring(0, path.lastIndexOf("/deploy/")) + "/var"));
     all.remove(path);
     all.add(below + "/ostree/repo");
-    return new SystemRoot(root.directory(), root.mounts(), doubt, all);
+    return new SystemRoot(root.directory(), root.mounts(), whyUncertain, all);
   }
 
   /** The deployments below a directory: {@code ostree/deploy/OS/deploy/COMMIT.N}. */

@@ -99,7 +99,7 @@ public final class EditImage {
     String root;
     try (OpenTrees trees = library.openTrees()) {
       StoredVersion stored = trees.version(image);
-      boolean isChosen = part != null && VersionSystems.of(stored).doubt() != null;
+      boolean isChosen = part != null && VersionSystems.of(stored).whyUncertain() != null;
       StoredFileSystems.Root system = EditedSystem.select(stored, isChosen ? part : null);
       root = system != null ? system.partition() : isChosen ? part : null;
     }

@@ -39,8 +39,8 @@ public final class EditedSystem {
   public static @Nullable Root requireCertain(StoredVersion version, String advice)
       throws IOException {
     SystemChoice choice = VersionSystems.of(version);
-    if (choice.doubt() != null) {
-      throw new LibraryException(version.name() + ": " + choice.doubt() + "; " + advice);
+    if (choice.whyUncertain() != null) {
+      throw new LibraryException(version.name() + ": " + choice.whyUncertain() + "; " + advice);
     }
     return choice.root();
   }

@@ -70,7 +70,9 @@ final class VolumeGrowth {
     Member member = new Member("pv", physical, VolumeMap.of(0, physical.size()), null, null);
     for (Volume each : LvmReader.read(physical, List.of(member)).volumes()) {
       VolumeMap map = each.map();
-      if (each.name().equals(volume) && each.kind().equals("linear") && map != null) {
+      if (each.name().equals(volume)
+          && each.mappings().equals(List.of(Volume.Mapping.LINEAR))
+          && map != null) {
         return map.segments().stream()
             .map(segment ->
                 new Segment(

@@ -64,7 +64,7 @@ public sealed interface DiskRegion {
     public boolean isMapStored() {
       VolumeMap map = volume.map();
       return map != null
-          && !volume.kind().contains("thin")
+          && !volume.mappings().contains(Volume.Mapping.THIN)
           && map.segments().size() <= PlaceEntry.MAX_SEGMENTS
           && map.segments().stream()
               .allMatch(

@@ -44,7 +44,7 @@ final class HashTrees {
   }
 
   /** Why a tree may cover a region, or null. */
-  @Nullable String doubt(DiskRegion region) throws IOException {
+  @Nullable String whyUnsafe(DiskRegion region) throws IOException {
     if (!isSearched) {
       searchAll();
       isSearched = true;

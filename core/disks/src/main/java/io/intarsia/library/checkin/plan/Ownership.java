@@ -22,30 +22,30 @@ record Ownership(ByteSource space, List<RegionPlan> regions, HashTrees hashTrees
 
   /** Throws {@link MalformedException} with the reason for any doubt. */
   void require(RegionPlan plan, VolumeMap map) throws IOException {
-    String doubt = doubtAboutRegion(plan.region(), map);
-    if (doubt == null) {
-      doubt =
+    String reason = whyRegionIsUnsafe(plan.region(), map);
+    if (reason == null) {
+      reason =
           plan.files() != null && plan.files().fileSystem().isTruncated()
               ? "the file system is larger than its partition or volume"
               : otherSignature(VolumeSource.open(space, plan.region().name(), map));
     }
     Set<String> layers = withMembers(plan.region());
     for (RegionPlan other : regions) {
-      if (doubt == null && layers.contains(other.region().name())) {
-        doubt = doubtAboutLayer(other, !other.region().name().equals(plan.region().name()));
+      if (reason == null && layers.contains(other.region().name())) {
+        reason = whyLayerIsUnsafe(other, !other.region().name().equals(plan.region().name()));
       }
     }
-    if (doubt == null) {
-      doubt = hashTrees.doubt(plan.region());
+    if (reason == null) {
+      reason = hashTrees.whyUnsafe(plan.region());
     }
-    if (doubt != null) {
-      throw new MalformedException(plan.region().name(), doubt);
+    if (reason != null) {
+      throw new MalformedException(plan.region().name(), reason);
     }
   }
 
-  private @Nullable String doubtAboutRegion(DiskRegion region, VolumeMap map) {
-    if (region instanceof DiskRegion.OfVolume at && SafeLayouts.doubt(at.volume()) != null) {
-      return SafeLayouts.doubt(at.volume());
+  private @Nullable String whyRegionIsUnsafe(DiskRegion region, VolumeMap map) {
+    if (region instanceof DiskRegion.OfVolume at && SafeLayouts.whyUnsafe(at.volume()) != null) {
+      return SafeLayouts.whyUnsafe(at.volume());
     }
     if (Areas.overlapsItself(map)) {
       return "its extents overlap";
@@ -63,7 +63,7 @@ record Ownership(ByteSource space, List<RegionPlan> regions, HashTrees hashTrees
   }
 
   /** Examines the region itself, or a member below it, whose metadata may be stale. */
-  private @Nullable String doubtAboutLayer(RegionPlan layer, boolean isMember) throws IOException {
+  private @Nullable String whyLayerIsUnsafe(RegionPlan layer, boolean isMember) throws IOException {
     DiskRegion region = layer.region();
     VolumeMap map = region.map();
     if (isMember && layer.problem() != null) {
@@ -73,14 +73,14 @@ record Ownership(ByteSource space, List<RegionPlan> regions, HashTrees hashTrees
       return region.name() + " also has a ZFS label";
     }
     if (region instanceof DiskRegion.OfPartition at) {
-      String doubt = SafeLayouts.doubt(at.partition());
-      return doubt != null ? doubt : doubtAboutTable(at);
+      String reason = SafeLayouts.whyUnsafe(at.partition());
+      return reason != null ? reason : whyTableIsUnsafe(at);
     }
     return null;
   }
 
   /** Formatting a whole disk may leave its old partition table intact. */
-  private @Nullable String doubtAboutTable(DiskRegion.OfPartition partition) throws IOException {
+  private @Nullable String whyTableIsUnsafe(DiskRegion.OfPartition partition) throws IOException {
     long first = partition.partition().offset();
     for (RegionPlan other : regions) {
       if (other.region() instanceof DiskRegion.OfPartition at && at.disk() == partition.disk()) {

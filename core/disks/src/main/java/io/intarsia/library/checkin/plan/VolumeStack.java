@@ -47,7 +47,7 @@ final class VolumeStack {
   private final ByteSource space;
   private final List<ImagePlan.Disk> disks;
   private final RegionReader reader;
-  private final List<Layer> partitions = new ArrayList<>();
+  private final List<Node> partitions = new ArrayList<>();
 
   /** The partitions, followed by the volumes in order of depth. */
   record Result(List<RegionPlan> regions, List<Mirror> mirrors) {}
@@ -55,7 +55,7 @@ final class VolumeStack {
   /**
    * A region with {@code depth} others below it; {@code member} is null if nothing can be on it.
    */
-  private record Layer(RegionPlan plan, @Nullable Member member, int depth) {
+  private record Node(RegionPlan plan, @Nullable Member member, int depth) {
     String name() {
       return plan.region().name();
     }
@@ -77,13 +77,13 @@ final class VolumeStack {
   /** Identifies a partition of a disk, and adds it. */
   RegionPlan probe(DiskRegion.OfPartition region, Member disk) throws IOException {
     Member member = member(region.name(), region.map(), region.partition(), disk);
-    partitions.add(new Layer(reader.probe(region, member), member, 0));
+    partitions.add(new Node(reader.probe(region, member), member, 0));
     return partitions.getLast().plan;
   }
 
   /** Adds a partition that is not looked into. */
   void add(RegionPlan partition) {
-    partitions.add(new Layer(partition, null, 0));
+    partitions.add(new Node(partition, null, 0));
   }
 
   int size() {
@@ -92,27 +92,28 @@ final class VolumeStack {
 
   /** If the volumes are nested too deeply, none is listed, and their partitions count as unread. */
   Result assemble() throws IOException {
-    List<Layer> known = partitions;
+    List<Node> known = partitions;
     for (int i = 0; i < MAX_DEPTH; i++) {
       Round round = new Round(known);
       round.run();
-      if (members(round.layers).equals(members(known))) {
+      if (members(round.nodes).equals(members(known))) {
         return round.result();
       }
-      known = round.layers;
+      known = round.nodes;
     }
-    return new Result(partitions.stream().map(Layer::plan).toList(), List.of());
+    return new Result(partitions.stream().map(Node::plan).toList(), List.of());
   }
 
   /** Everything about the managers' members that their volumes depend on. */
-  private List<Object> members(List<Layer> layers) {
+  private List<Object> members(List<Node> nodes) {
     List<Object> members = new ArrayList<>();
-    for (Layer layer : layers) {
-      Volume volume = layer.volume();
-      String signature = layer.plan.signature();
-      if (layer.member != null && signature != null && managers.containsKey(signature)) {
-        members.add(List.of(layer.name(), signature, layer.member.map().segments()));
-        members.add(volume == null ? List.of() : Arrays.asList(volume.kind(), volume.sharing()));
+    for (Node node : nodes) {
+      Volume volume = node.volume();
+      String signature = node.plan.signature();
+      if (node.member != null && signature != null && managers.containsKey(signature)) {
+        members.add(List.of(node.name(), signature, node.member.map().segments()));
+        members.add(
+            volume == null ? List.of() : Arrays.asList(volume.layers(), volume.sharingReason()));
       }
     }
     return members;
@@ -126,9 +127,9 @@ final class VolumeStack {
 
   /** The volumes that can be assembled from the regions of the previous round. */
   private final class Round {
-    private final List<Layer> known;
-    private final Map<String, Layer> byName = new HashMap<>();
-    private final List<Layer> layers = new ArrayList<>(partitions);
+    private final List<Node> known;
+    private final Map<String, Node> byName = new HashMap<>();
+    private final List<Node> nodes = new ArrayList<>(partitions);
     private final List<Mirror> mirrors = new ArrayList<>();
     private final Map<String, Integer> names = new HashMap<>();
 
@@ -138,20 +139,20 @@ final class VolumeStack {
     private final Map<String, String> problems = new HashMap<>();
     private long fragments;
 
-    Round(List<Layer> known) {
+    Round(List<Node> known) {
       this.known = known;
-      known.forEach(layer -> byName.put(layer.name(), layer));
-      partitions.forEach(layer -> names.put(layer.name(), 1));
+      known.forEach(node -> byName.put(node.name(), node));
+      partitions.forEach(node -> names.put(node.name(), 1));
     }
 
     void run() throws IOException {
       List<Volume> volumes = new ArrayList<>();
       for (Map.Entry<String, VolumeManager> manager : managers.entrySet()) {
         List<Member> members = new ArrayList<>();
-        for (Layer layer : known) {
-          if (layer.member != null && manager.getKey().equals(layer.plan.signature())) {
-            members.add(layer.member);
-            opened.add(layer.name());
+        for (Node node : known) {
+          if (node.member != null && manager.getKey().equals(node.plan.signature())) {
+            members.add(node.member);
+            opened.add(node.name());
           }
         }
         if (!members.isEmpty()) {
@@ -161,7 +162,7 @@ final class VolumeStack {
           mirrors.addAll(assembly.mirrors());
         }
       }
-      for (Layer partition : partitions) {
+      for (Node partition : partitions) {
         addPartitions(partition);
         addOverlay(partition);
       }
@@ -169,34 +170,34 @@ final class VolumeStack {
       for (Volume volume : volumes) {
         addVolume(volume, below(volume), null);
       }
-      layers.sort(Comparator.comparingInt(Layer::depth));
+      nodes.sort(Comparator.comparingInt(Node::depth));
     }
 
     Result result() {
       List<RegionPlan> regions = new ArrayList<>();
-      for (Layer layer : layers) {
-        RegionPlan plan = layer.plan;
+      for (Node node : nodes) {
+        RegionPlan plan = node.plan;
         regions.add(
-            opened.contains(layer.name())
-                ? new RegionPlan(plan.region(), plan.signature(), null, problems.get(layer.name()))
+            opened.contains(node.name())
+                ? new RegionPlan(plan.region(), plan.signature(), null, problems.get(node.name()))
                 : plan);
       }
       return new Result(regions, mirrors);
     }
 
     /** A volume's members, the deepest last. */
-    private List<Layer> below(Volume volume) {
+    private List<Node> below(Volume volume) {
       return volume.members().stream()
           .sorted()
           .map(name -> Objects.requireNonNull(byName.get(name)))
-          .sorted(Comparator.comparingInt(Layer::depth))
+          .sorted(Comparator.comparingInt(Node::depth))
           .toList();
     }
 
     /** Whether another volume may be added. If not, that becomes a problem of its member. */
-    private boolean hasRoom(Layer member) {
+    private boolean hasRoom(Node member) {
       boolean hasRoom =
-          layers.size() < PlanLimits.MAX_REGIONS && fragments <= 2L * VolumeMap.MAX_SEGMENTS;
+          nodes.size() < PlanLimits.MAX_REGIONS && fragments <= 2L * VolumeMap.MAX_SEGMENTS;
       if (!hasRoom) {
         problems.putIfAbsent(member.name(), "the image has too many volumes" + AS_BLOCKS);
       }
@@ -204,7 +205,7 @@ final class VolumeStack {
     }
 
     /** The partition is null unless the volume is one of its only member's. */
-    private void addVolume(Volume found, List<Layer> below, @Nullable Partition partition)
+    private void addVolume(Volume found, List<Node> below, @Nullable Partition partition)
         throws IOException {
       VolumeMap map = found.map();
       if (!hasRoom(below.getFirst())) {
@@ -213,9 +214,8 @@ final class VolumeStack {
       DiskRegion.OfVolume region = new DiskRegion.OfVolume(disk(map, below), stacked(found, below));
       int depth = below.getLast().depth + 1;
       if (map == null) {
-        layers.add(
-            new Layer(
-                new RegionPlan(region, null, null, found.problem() + AS_BLOCKS), null, depth));
+        nodes.add(
+            new Node(new RegionPlan(region, null, null, found.problem() + AS_BLOCKS), null, depth));
         return;
       }
       fragments += map.segments().size();
@@ -231,35 +231,38 @@ final class VolumeStack {
           plan = plan.withProblem("unrecognized data" + AS_BLOCKS);
         }
       }
-      layers.add(new Layer(plan, member, depth));
-      addPartitions(layers.getLast());
+      nodes.add(new Node(plan, member, depth));
+      addPartitions(nodes.getLast());
     }
 
     /**
      * Adds what a volume inherits from its members, and makes its name unique with a suffix that
      * LVM does not allow. Groups on two disks may have the same name, or be called {@code d1}.
      */
-    private Volume stacked(Volume volume, List<Layer> below) {
+    private Volume stacked(Volume volume, List<Node> below) {
       int same = names.merge(volume.name(), 1, Integer::sum);
       Volume deepest = below.getLast().volume();
-      String sharing = volume.sharing();
-      for (Layer layer : below) {
-        Volume lower = layer.volume();
-        sharing = sharing == null && lower != null ? lower.sharing() : sharing;
+      List<Volume.Layer> stack = new ArrayList<>(volume.layers());
+      stack.addAll(deepest == null ? List.of() : deepest.layers());
+      String sharingReason = volume.sharingReason();
+      for (Node node : below) {
+        Volume lower = node.volume();
+        sharingReason =
+            sharingReason == null && lower != null ? lower.sharingReason() : sharingReason;
       }
       return new Volume(
           same == 1 ? volume.name() : volume.name() + "~" + same,
           volume.uuid(),
-          deepest == null ? volume.kind() : volume.kind() + " on " + deepest.kind(),
+          stack,
           volume.length(),
           volume.map(),
           volume.problem(),
           volume.members(),
-          sharing);
+          sharingReason);
     }
 
     /** Adds the file system that OpenWrt keeps behind the squashfs in a partition. */
-    private void addOverlay(Layer outer) throws IOException {
+    private void addOverlay(Node outer) throws IOException {
       Member partition = outer.member;
       if (partition == null
           || outer.plan.files() == null
@@ -276,7 +279,7 @@ final class VolumeStack {
           new Volume(
               SquashfsOverlay.name(outer.name()),
               "",
-              SquashfsOverlay.TYPE,
+              List.of(new Volume.Layer(Volume.Mapping.OTHER, SquashfsOverlay.TYPE)),
               map.size(),
               map,
               null,
@@ -287,11 +290,11 @@ final class VolumeStack {
           overlay.signature().startsWith("ext")
               ? reader.probe(region, VolumeSource.open(space, region.name(), map))
               : RegionReader.unread(region, overlay.signature());
-      layers.add(new Layer(plan, null, 1));
+      nodes.add(new Node(plan, null, 1));
     }
 
     /** Adds the partitions of a region that holds a partition table. */
-    private void addPartitions(Layer outer) throws IOException {
+    private void addPartitions(Node outer) throws IOException {
       Member disk = outer.member;
       if (disk == null
           || !RegionReader.isTable(outer.plan.signature())
@@ -311,18 +314,11 @@ final class VolumeStack {
           VolumeMap map = disk.map().slice(partition.offset(), partition.length());
           String name = disk.name() + "/" + partition.name();
           String uuid = Objects.requireNonNullElse(partition.uuid(), "");
-          addVolume(
-              new Volume(
-                  name,
-                  uuid,
-                  "partition",
-                  map.size(),
-                  map,
-                  null,
-                  Set.of(disk.name()),
-                  SafeLayouts.doubt(partition)),
-              List.of(outer),
-              partition);
+          var own = List.of(new Volume.Layer(Volume.Mapping.LINEAR, "partition"));
+          String whyUnsafe = SafeLayouts.whyUnsafe(partition);
+          Volume volume =
+              new Volume(name, uuid, own, map.size(), map, null, Set.of(disk.name()), whyUnsafe);
+          addVolume(volume, List.of(outer), partition);
         }
       } catch (MalformedException | UnsupportedException e) {
         problems.put(disk.name(), Volume.reason(e) + AS_BLOCKS);
@@ -331,7 +327,7 @@ final class VolumeStack {
   }
 
   /** The disk that holds a volume's first mapped byte, or else its first member. */
-  private int disk(@Nullable VolumeMap map, List<Layer> below) {
+  private int disk(@Nullable VolumeMap map, List<Node> below) {
     for (VolumeMap.Segment segment : map == null ? List.<VolumeMap.Segment>of() : map.segments()) {
       if (!segment.areas().isEmpty()) {
         int disk = 0;

@@ -4,6 +4,8 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Mirror;
 import io.intarsia.formats.partition.Volume;
+import io.intarsia.formats.partition.Volume.Layer;
+import io.intarsia.formats.partition.Volume.Mapping;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.ldm.Database.Extent;
 import io.intarsia.formats.partition.ldm.Database.Layout;
@@ -65,12 +67,12 @@ final class VolumeAssembler {
     for (Copy copy : copies) {
       try {
         VolumeMap map = map(copy).slice(0, record.length());
-        String doubt = doubt(copy);
-        if (chosen == null && doubt == null) {
+        String whyStale = whyStale(copy);
+        if (chosen == null && whyStale == null) {
           chosen = map;
         } else {
           others.add(map);
-          problem = doubt;
+          problem = whyStale;
         }
       } catch (MalformedException | UnsupportedException e) {
         problem = problem == null ? Volume.reason(e) : problem;
@@ -84,7 +86,7 @@ final class VolumeAssembler {
     return new Volume(
         database.group() + "/" + record.name(),
         record.uuid(),
-        kind(copies),
+        List.of(layer(copies)),
         record.length(),
         chosen,
         chosen == null ? problem : null,
@@ -93,7 +95,7 @@ final class VolumeAssembler {
   }
 
   /** Why a copy might not hold the current data, or null. */
-  private @Nullable String doubt(Copy copy) {
+  private @Nullable String whyStale(Copy copy) {
     if (copy.extents.stream().anyMatch(each -> refused.contains(disk(each)))) {
       return "one of its dynamic disks disagrees with the others";
     }
@@ -102,16 +104,16 @@ final class VolumeAssembler {
         : "its data is marked as " + copy.plex.state();
   }
 
-  private static String kind(List<Copy> copies) {
+  private static Layer layer(List<Copy> copies) {
     Copy copy = copies.getFirst();
     if (copies.size() > 1) {
-      return "mirrored";
+      return new Layer(Mapping.OTHER, "mirrored");
     }
+    long diskCount = copy.extents.stream().map(Extent::disk).distinct().count();
     return switch (copy.plex.layout()) {
-      case STRIPED -> "striped";
-      case RAID5 -> "raid5";
-      case CONCATENATED ->
-          copy.extents.stream().map(Extent::disk).distinct().count() > 1 ? "spanned" : "simple";
+      case STRIPED -> new Layer(Mapping.STRIPED, "striped");
+      case RAID5 -> new Layer(Mapping.OTHER, "raid5");
+      case CONCATENATED -> new Layer(Mapping.LINEAR, diskCount > 1 ? "spanned" : "simple");
     };
   }
 

@@ -3,6 +3,7 @@ package io.intarsia.formats.partition.lvm;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Volume;
+import io.intarsia.formats.partition.Volume.Mapping;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ final class VolumeGroup {
   private static final String THIN_SNAPSHOT = "thin-snapshot";
 
   /** Volumes of these kinds come last, so that they are the first to meet any limit. */
-  private static final List<String> LAST_KINDS = List.of("thin", THIN_SNAPSHOT);
+  private static final List<String> THIN_KINDS = List.of("thin", THIN_SNAPSHOT);
 
   private final String name;
   private final Section text;
@@ -37,7 +38,11 @@ final class VolumeGroup {
   /** The device numbers of the thin volumes in each pool. */
   private final Map<String, Set<Long>> thinDevices = new HashMap<>();
 
-  private record Listed(String name, String uuid, String kind, long length) {}
+  private record Listed(String name, String uuid, String kind, Mapping mapping, long length) {
+    List<Volume.Layer> layers() {
+      return List.of(new Volume.Layer(mapping, kind));
+    }
+  }
 
   /** Takes the group's section, and the name of the physical volume that it was read from. */
   VolumeGroup(String name, Section text, String member, Devices devices) throws MalformedException {
@@ -111,7 +116,7 @@ final class VolumeGroup {
         devices.problem(member, name + "/" + volume + ": " + Volume.reason(e) + ".");
       }
     }
-    listed.sort(Comparator.comparingInt(each -> LAST_KINDS.indexOf(each.kind)));
+    listed.sort(Comparator.comparingInt(each -> THIN_KINDS.indexOf(each.kind)));
     return listed;
   }
 
@@ -125,8 +130,15 @@ final class VolumeGroup {
         throw new MalformedException(volume, "invalid volume size");
       }
     }
-    String kind = snapshots.contains(volume) ? "snapshot" : String.join("+", kinds);
-    return new Listed(volume, section.text("id"), kind, length);
+    kinds = snapshots.contains(volume) ? Set.of("snapshot") : kinds;
+    return new Listed(volume, section.text("id"), String.join("+", kinds), mapping(kinds), length);
+  }
+
+  private static Mapping mapping(Set<String> kinds) {
+    if (Set.of("linear", "striped").containsAll(kinds)) {
+      return kinds.contains("striped") ? Mapping.STRIPED : Mapping.LINEAR;
+    }
+    return THIN_KINDS.containsAll(kinds) ? Mapping.THIN : Mapping.OTHER;
   }
 
   private static String kind(Section segment) throws MalformedException {
@@ -146,12 +158,12 @@ final class VolumeGroup {
       return new Volume(
           name + "/" + listed.name,
           listed.uuid,
-          listed.kind,
+          listed.layers(),
           listed.length,
           layout.map(),
           null,
           layout.members(),
-          layout.sharing() != null ? layout.sharing() : sharing.of(listed.name));
+          layout.sharingReason() != null ? layout.sharingReason() : sharing.of(listed.name));
     } catch (MalformedException | UnsupportedException e) {
       return unread(listed, Volume.reason(e));
     }
@@ -170,14 +182,8 @@ final class VolumeGroup {
   }
 
   private Volume unread(Listed listed, String problem) {
+    String path = name + "/" + listed.name;
     return new Volume(
-        name + "/" + listed.name,
-        listed.uuid,
-        listed.kind,
-        listed.length,
-        null,
-        problem,
-        Set.of(member),
-        null);
+        path, listed.uuid, listed.layers(), listed.length, null, problem, Set.of(member), null);
   }
 }

@@ -32,13 +32,13 @@ final class VolumeLayouts {
   private int depth;
 
   /** A readable volume; see {@link Volume}. */
-  record Layout(VolumeMap map, Set<String> members, @Nullable String sharing) {}
+  record Layout(VolumeMap map, Set<String> members, @Nullable String sharingReason) {}
 
   /** A layout under construction. */
   private static final class Draft {
     private final VolumeMapBuilder map = new VolumeMapBuilder();
     private final Set<String> members = new TreeSet<>();
-    private @Nullable String sharing;
+    private @Nullable String sharingReason;
   }
 
   VolumeLayouts(String group, Section text, Devices devices) throws MalformedException {
@@ -77,7 +77,7 @@ final class VolumeLayouts {
     depth++;
     try {
       addSegments(volume, draft);
-      Layout layout = new Layout(draft.map.build(), draft.members, draft.sharing);
+      Layout layout = new Layout(draft.map.build(), draft.members, draft.sharingReason);
       layouts.put(volume, layout);
       return layout;
     } catch (MalformedException | UnsupportedException e) {
@@ -183,7 +183,7 @@ final class VolumeLayouts {
       throw new UnsupportedException(group, missing);
     }
     draft.map.add(chosen.data().map, 0, bytes);
-    draft.sharing = Volume.MIRRORED;
+    draft.sharingReason = Volume.MIRRORED;
     for (RaidImage image : images) {
       draft.members.addAll(image.data().members);
       if (image.position() != chosen.position()) {
@@ -207,7 +207,7 @@ final class VolumeLayouts {
             origin == null ? null : origin.map,
             draft.map);
     draft.members.addAll(of(section(pool).section("segment1").text("pool")).members);
-    draft.sharing = "thin volumes can share blocks";
+    draft.sharingReason = "thin volumes can share blocks";
   }
 
   private long bytes(long extents) throws MalformedException {

@@ -88,16 +88,10 @@ public final class MdReader {
         mirrors.add(new Mirror(chosen.map, copy.map));
       }
     }
+    VolumeMap map = chosen.map;
+    var layers = List.of(new Volume.Layer(Volume.Mapping.OTHER, "raid1"));
     volumes.add(
-        new Volume(
-            name,
-            newest.uuid(),
-            "raid1",
-            chosen.map.size(),
-            chosen.map,
-            null,
-            members,
-            Volume.MIRRORED));
+        new Volume(name, newest.uuid(), layers, map.size(), map, null, members, Volume.MIRRORED));
   }
 
   private void problem(String member, String problem) {

@@ -90,7 +90,7 @@ class LdmReaderTest {
     assertThat(disks.assemble().problems()).isEmpty();
     assertThat(volume.name()).isEqualTo("HOST-Dg0/V");
     assertThat(volume.kind()).isEqualTo(type);
-    assertThat(volume.sharing()).isEqualTo(kind == Kind.MIRRORED ? Volume.MIRRORED : null);
+    assertThat(volume.sharingReason()).isEqualTo(kind == Kind.MIRRORED ? Volume.MIRRORED : null);
     String shown = ldmtool("volume", "V");
     assertThat(shown)
         .contains(

@@ -128,7 +128,7 @@ class LvmReaderTest {
                 + volume("user", linear, unknown)),
         512);
     assertThat(read(first.at(0)).volumes())
-        .filteredOn(each -> each.sharing() != null)
+        .filteredOn(each -> each.sharingReason() != null)
         .extracting(Volume::name)
         .containsExactly("vg/used", "vg/locked");
   }
