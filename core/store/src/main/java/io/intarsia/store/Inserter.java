@@ -218,6 +218,10 @@ public final class Inserter implements AutoCloseable {
     return parts.fingerprints();
   }
 
+  public int chunkSize() {
+    return chunkSize;
+  }
+
   /**
    * Lets objects reference lost data. The caller must take such references from a version that gc
    * keeps, and mark the new version as damaged.

@@ -24,10 +24,13 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** Stores a planned image: pieces, contents, block maps, trees, manifests. */
-final class ImageImport {
+record ImageImport(
+    ImagePlan plan,
+    Guides guides,
+    Inserter inserter,
+    ExecutorService threads,
+    ReadProgress progress) {
   private static final int BATCH_BYTES = 1 << 20;
-
-  private ImageImport() {}
 
   /**
    * The result of an import.
@@ -63,20 +66,24 @@ final class ImageImport {
     }
   }
 
-  /** The file's recipe, the manifest to reproduce and the base are optional. */
-  static Result run(
-      ImagePlan plan,
-      List<Attachment> attachments,
-      @Nullable Fingerprint file,
-      @Nullable Fingerprint before,
-      Guides guides,
-      @Nullable BaseDisk base,
-      FileHashing hashing,
-      Inserter inserter,
-      int chunkSize,
-      ExecutorService threads,
-      ReadProgress progress)
+  /** Stores a new version. The base is optional. */
+  Result checkIn(List<Attachment> attachments, @Nullable BaseDisk base, FileHashing hashing)
       throws IOException {
+    ImageAssembler assembler = storeChunks(attachments, base, hashing);
+    return result(assembler.finish(null, null), assembler);
+  }
+
+  /** Stores a version again, given its file's recipe, if any, and the manifest to reproduce. */
+  Result reindex(List<Attachment> attachments, @Nullable Fingerprint file, Fingerprint before)
+      throws IOException {
+    ImageAssembler assembler = storeChunks(attachments, null, FileHashing.ALL);
+    return result(assembler.finish(file, before), assembler);
+  }
+
+  private ImageAssembler storeChunks(
+      List<Attachment> attachments, @Nullable BaseDisk base, FileHashing hashing)
+      throws IOException {
+    int chunkSize = inserter.chunkSize();
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
     ImageAssembler assembler =
         new ImageAssembler(inserter, plan, guides, base, hashing, chunkSize, threads);
@@ -95,7 +102,10 @@ final class ImageImport {
     }
     assembler.attach(attachments);
     inserter.sealChunks();
-    Fingerprint manifest = assembler.finish(file, before);
+    return assembler;
+  }
+
+  private static Result result(Fingerprint manifest, ImageAssembler assembler) {
     return new Result(
         manifest,
         assembler.regions(),

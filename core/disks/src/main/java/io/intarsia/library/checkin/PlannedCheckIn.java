@@ -154,25 +154,14 @@ final class PlannedCheckIn {
       Planning planning, ImagePlan plan, @Nullable VersionId derivedFrom, long dataBytes)
       throws IOException {
     ReadProgress reads = ReadProgress.begin(progress, "checking in " + request.name(), dataBytes);
-    int chunkSize = workspace.store().header().chunkSize();
     ExecutorService threads =
         WorkerPool.ofOperation("check-in", Budget.OPERATION_BYTES + plan.heapBytes());
     try (Inserter inserter = workspace.store().inserter(threads);
         ExecutorService readers = readers()) {
-      Guides guides = guides(plan, derivedFrom, chunkSize);
+      Guides guides = guides(plan, derivedFrom, inserter.chunkSize());
       ImageImport.Result imported =
-          ImageImport.run(
-              plan,
-              image.attachments(),
-              null,
-              null,
-              guides,
-              baseDisk(plan, guides, inserter),
-              fileHashing(),
-              inserter,
-              chunkSize,
-              readers == null ? threads : readers,
-              reads);
+          new ImageImport(plan, guides, inserter, readers == null ? threads : readers, reads)
+              .checkIn(image.attachments(), baseDisk(plan, guides, inserter), fileHashing());
       context.unchanged().run();
       inserter.seal();
       reads.end();

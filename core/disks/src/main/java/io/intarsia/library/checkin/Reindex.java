@@ -7,7 +7,6 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.Attachment;
-import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
@@ -145,7 +144,8 @@ public final class Reindex {
     ReadProgress reads = begin(plan);
     ExecutorService threads = Threads.start("reindex");
     try (Inserter inserter = workspace.store().inserter(threads)) {
-      importImage(plan, List.of(), null, inserter, threads, reads);
+      new ImageImport(plan, guides(plan), inserter, threads, reads)
+          .reindex(List.of(), null, found.manifest());
       reads.end();
       for (Fingerprint object : lost) {
         if (inserter.known(object)) {
@@ -201,7 +201,8 @@ public final class Reindex {
     ExecutorService threads = Threads.start("reindex");
     try (Inserter inserter = workspace.store().inserter(threads)) {
       ImageImport.Result imported =
-          importImage(plan, attachments, keptFile(), inserter, threads, reads);
+          new ImageImport(plan, guides(plan), inserter, threads, reads)
+              .reindex(attachments, keptFile(), found.manifest());
       inserter.seal();
       reads.end();
       if (!imported.manifest().equals(found.manifest()) && !(keepIfComplete && isComplete())) {
@@ -220,28 +221,6 @@ public final class Reindex {
   private ReadProgress begin(ImagePlan plan) throws IOException {
     return ReadProgress.begin(
         progress, "reindexing " + found.name(), DataBytes.of(List.of(plan.bytes())));
-  }
-
-  private ImageImport.Result importImage(
-      ImagePlan plan,
-      List<Attachment> attachments,
-      @Nullable Fingerprint file,
-      Inserter inserter,
-      ExecutorService threads,
-      ReadProgress reads)
-      throws IOException {
-    return ImageImport.run(
-        plan,
-        attachments,
-        file,
-        found.manifest(),
-        guides(plan),
-        null,
-        FileHashing.ALL,
-        inserter,
-        workspace.store().header().chunkSize(),
-        threads,
-        reads);
   }
 
   /**

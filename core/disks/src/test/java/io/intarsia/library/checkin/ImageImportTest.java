@@ -96,18 +96,8 @@ class ImageImportTest {
         Inserter inserter = store.inserter(threads)) {
       ReadProgress reads = ReadProgress.begin(Progress.none(), "test", bytes.length);
       ImageImport.Result result =
-          ImageImport.run(
-              plan,
-              List.of(),
-              null,
-              null,
-              Guides.none(),
-              null,
-              FileHashing.ALL,
-              inserter,
-              CHUNK,
-              threads,
-              reads);
+          new ImageImport(plan, Guides.none(), inserter, threads, reads)
+              .checkIn(List.of(), null, FileHashing.ALL);
       inserter.seal();
       image = ImageManifest.get(store.reader()::readObject, result.manifest());
       return result;
@@ -188,7 +178,15 @@ class ImageImportTest {
     fs.file("a", 50_000, List.of(FakeFileSystem.plain(0, 50_000, 3_000)));
     fs.file("b", 20_500, List.of(FakeFileSystem.plain(500, 20_000, 60_000)));
     Volume logical =
-        new Volume("vg/lv", "uuid", List.of(new Volume.Layer(Volume.Mapping.STRIPED, "linear+striped")), volume.size(), map, null, Set.of(), null);
+        new Volume(
+            "vg/lv",
+            "uuid",
+            List.of(new Volume.Layer(Volume.Mapping.STRIPED, "linear+striped")),
+            volume.size(),
+            map,
+            null,
+            Set.of(),
+            null);
     Map<DiskRegion, FakeFileSystem> regions = Map.of(new DiskRegion.OfVolume(0, logical), fs);
 
     store(TestPlans.planRegions(disk, regions, false));
