@@ -7,6 +7,7 @@ import io.intarsia.command.notify.Webhook;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
+import io.intarsia.nightly.settings.JobSettings.Notify;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.client.OutboundConnections;
@@ -31,31 +32,32 @@ final class Notifier {
   private static final int PING_ATTEMPTS = 3;
   private static final Duration PING_PAUSE = Duration.ofSeconds(2);
 
-  private final NightlySettings settings;
+  private final Notify settings;
   private final OutboundConnections outward;
   private final @Nullable Mail mail;
 
   /** Reports inconsistent mail settings as problems, before anything is removed. */
   Notifier(NightlySettings settings) {
-    this.settings = settings;
+    this.settings = settings.general().notifications();
     this.outward = new OutboundConnections(settings.environment());
     this.mail = mail(settings);
   }
 
   static @Nullable Mail mail(NightlySettings settings) {
-    List<String> to = settings.list(Key.MAIL, null);
-    if (to.isEmpty()) {
+    Notify given = settings.general().notifications();
+    if (given.mailTo().isEmpty()) {
       return null;
     }
-    boolean hasPassword = settings.isOn(Key.SMTP_PASSWORD_FILE);
+    String from = Objects.requireNonNullElse(given.mailFrom(), given.mailTo().getFirst());
+    String file = given.passwordFile();
     try {
       return Mail.of(
-          to,
-          settings.isOn(Key.MAIL_FROM) ? settings.get(Key.MAIL_FROM) : to.getFirst(),
-          settings.get(Key.SMTP),
-          hasPassword ? PasswordInput.choose(Path.of(settings.get(Key.SMTP_PASSWORD_FILE))) : null);
+          given.mailTo(),
+          from,
+          given.smtp(),
+          file == null ? null : PasswordInput.choose(Path.of(file)));
     } catch (IOException e) {
-      String source = settings.source(hasPassword ? Key.SMTP_PASSWORD_FILE : Key.SMTP);
+      String source = settings.source(file != null ? Key.SMTP_PASSWORD_FILE : Key.SMTP);
       settings.addProblem(source + ": " + Failure.of(e).message());
       return null;
     }
@@ -63,9 +65,9 @@ final class Notifier {
 
   boolean isConfigured() {
     return mail != null
-        || settings.isOn(Key.WEBHOOK)
-        || settings.isOn(Key.PING)
-        || settings.isOn(Key.PING_FAILURE);
+        || settings.webhook() != null
+        || settings.ping() != null
+        || settings.pingFailure() != null;
   }
 
   /**
@@ -73,13 +75,13 @@ final class Notifier {
    * turn report a failed ping, because a monitor that has never had one raises no alarm.
    */
   void send(RunRecorder recorder, List<String> warnings) {
-    if (recorder.snapshot().state().isFailure() || settings.general().alwaysNotifies()) {
+    if (recorder.snapshot().state().isFailure() || settings.always()) {
       sendSummary(recorder, warnings);
     }
     boolean hasFailed = recorder.snapshot().state().isFailure();
-    String url = hasFailed ? failureUrl() : settings.get(Key.PING);
-    if (!url.isEmpty()) {
-      boolean hasPinged = recorder.add("ping").run(withDeadline(_ -> ping(new Webhook(url))));
+    Webhook monitor = hasFailed ? settings.failureMonitor() : settings.ping();
+    if (monitor != null) {
+      boolean hasPinged = recorder.add("ping").run(withDeadline(_ -> ping(monitor)));
       if (!hasPinged && !hasFailed) {
         sendSummary(recorder, warnings);
       }
@@ -88,13 +90,12 @@ final class Notifier {
 
   private void sendSummary(RunRecorder recorder, List<String> warnings) {
     Message message = Message.of(recorder.snapshot(), warnings, recorder.wasRecorded());
-    if (settings.isOn(Key.WEBHOOK)) {
-      Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
+    Webhook webhook = settings.webhook();
+    if (webhook != null) {
       recorder.add("webhook").run(withDeadline(_ -> webhook.send(message, outward)));
     }
     if (mail != null) {
-      Mail channel = mail;
-      recorder.add("mail").run(withDeadline(_ -> channel.send(message, outward)));
+      recorder.add("mail").run(withDeadline(_ -> mail.send(message, outward)));
     }
   }
 
@@ -102,20 +103,19 @@ final class Notifier {
   void test(Checklist checks) throws InterruptedIOException {
     Message message = new Message(List.of(), null, Set.of());
     if (mail != null) {
-      Mail channel = mail;
       checks.run(
           "mail",
-          "sent a test message to " + channel.target(),
+          "sent a test message to " + mail.target(),
           failure ->
               Objects.requireNonNullElse(
                   Mail.remedy(failure),
                   "check that the mail server "
-                      + channel.server()
+                      + mail.server()
                       + " is running, and check the settings 'smtp', 'smtp-password-file', 'mail-from' and 'mail'"),
-          withDeadline(_ -> channel.send(message, outward)));
+          withDeadline(_ -> mail.send(message, outward)));
     }
-    if (settings.isOn(Key.WEBHOOK)) {
-      Webhook webhook = new Webhook(settings.get(Key.WEBHOOK));
+    Webhook webhook = settings.webhook();
+    if (webhook != null) {
       checks.run(
           "webhook",
           "sent a test message to " + webhook.target(),
@@ -123,8 +123,8 @@ final class Notifier {
           withDeadline(_ -> webhook.send(message, outward)));
     }
     for (Key key : List.of(Key.PING, Key.PING_FAILURE)) {
-      if (settings.isOn(key)) {
-        Webhook monitor = new Webhook(settings.get(key));
+      Webhook monitor = key == Key.PING ? settings.ping() : settings.pingFailure();
+      if (monitor != null) {
         checks.run(
             key.text(),
             "connected to " + monitor.target() + " without requesting the URL",
@@ -143,13 +143,6 @@ final class Notifier {
 
   private String urlRemedy(Key key) {
     return "check the URL in the setting '" + key.text() + "', and that this host can reach it";
-  }
-
-  /** Healthchecks and compatible services treat a request for URL/fail as a failure. */
-  private String failureUrl() {
-    return settings.isSet(Key.PING_FAILURE) || !settings.isOn(Key.PING)
-        ? settings.get(Key.PING_FAILURE)
-        : settings.get(Key.PING).replaceFirst("/*(\\?|$)", "/fail$1");
   }
 
   /** Unlike a message, a ping does no harm if it arrives twice. */

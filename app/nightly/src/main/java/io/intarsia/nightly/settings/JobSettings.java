@@ -1,5 +1,6 @@
 package io.intarsia.nightly.settings;
 
+import io.intarsia.command.notify.Webhook;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public record JobSettings(
     Push push,
     Mirror mirror,
     TestBoot testBoot,
-    boolean alwaysNotifies) {
+    Notify notifications) {
 
   public record Push(
       List<String> destinations,
@@ -44,6 +45,25 @@ public record JobSettings(
       @Nullable String firmware,
       @Nullable String output,
       boolean kvm) {}
+
+  public record Notify(
+      boolean always,
+      List<String> mailTo,
+      @Nullable String mailFrom,
+      String smtp,
+      @Nullable String passwordFile,
+      @Nullable Webhook webhook,
+      @Nullable Webhook ping,
+      @Nullable Webhook pingFailure,
+      boolean isPingFailureSet) {
+
+    /** Healthchecks and compatible services treat a request for URL/fail as a failure. */
+    public @Nullable Webhook failureMonitor() {
+      return isPingFailureSet || ping == null
+          ? pingFailure
+          : new Webhook(ping.url().replaceFirst("/*(\\?|$)", "/fail$1"));
+    }
+  }
 
   static JobSettings parse(NightlySettings from) {
     String bootShare = from.optional(Key.TEST_BOOT);
@@ -75,6 +95,19 @@ public record JobSettings(
             from.optional(Key.TEST_BOOT_FIRMWARE),
             from.optional(Key.TEST_BOOT_OUTPUT),
             from.isOn(Key.TEST_BOOT_KVM)),
-        from.get(Key.NOTIFY).equals("always"));
+        new Notify(
+            from.get(Key.NOTIFY).equals("always"),
+            from.list(Key.MAIL, null),
+            from.optional(Key.MAIL_FROM),
+            from.get(Key.SMTP),
+            from.optional(Key.SMTP_PASSWORD_FILE),
+            webhook(from, Key.WEBHOOK),
+            webhook(from, Key.PING),
+            webhook(from, Key.PING_FAILURE),
+            from.isSet(Key.PING_FAILURE)));
+  }
+
+  private static @Nullable Webhook webhook(NightlySettings from, Key key) {
+    return from.isOn(key) ? new Webhook(from.get(key)) : null;
   }
 }
