@@ -6,7 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.formats.image.mapped.ZeroDisk;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the files of docs/internals/formats/stable.md against QEMU and GNU tar. */
 class StableFilesTest {
   @TempDir Path directory;
-  private Library library;
+  private LocalServices library;
   private StableFiles files;
 
   @BeforeEach
   void create() throws IOException {
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
-    files = StableFiles.of(library);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
+    files = library.stableFiles();
   }
 
   @AfterEach
@@ -91,9 +91,10 @@ class StableFilesTest {
     assertThat(reindexed).isNotEqualTo(plain);
     assertThat(files.known(reindexed, Kind.QCOW2, 0)).isEqualTo(expected);
 
-    try (Library other = Libraries.create(directory.resolve("other"), 1 << 16)) {
+    try (LocalServices other =
+        LocalServices.of(Libraries.create(directory.resolve("other"), 1 << 16))) {
       String id = other.checkIn(CheckInRequest.of(raw, "disk"), Progress.none()).id();
-      assertThat(StableFiles.of(other).digest(id, Kind.QCOW2, 0, Progress.none()))
+      assertThat(other.stableFiles().digest(id, Kind.QCOW2, 0, Progress.none()))
           .isEqualTo(expected);
     }
 

@@ -7,7 +7,7 @@ import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.image.mapped.ZeroDisk;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -53,11 +53,11 @@ class VagrantBoxTest {
 
   @TempDir Path directory;
   private Path in;
-  private Library library;
+  private LocalServices library;
 
   @BeforeEach
   void create() throws IOException {
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     in = Files.createDirectory(directory.resolve("in"));
     Files.writeString(in.resolve("Vagrantfile"), "Vagrant.configure('2') { }\n");
   }
@@ -104,7 +104,7 @@ class VagrantBoxTest {
     Files.writeString(in.resolve("metadata.json"), ONE_DISK);
     Files.write(in.resolve("firmware.fd"), new byte[(1 << 20) + 1]);
     disk("box.img");
-    assertThat(StableFiles.of(library).box(checkIn("-cf"))).isNull();
+    assertThat(library.stableFiles().box(checkIn("-cf"))).isNull();
     assertThat(library.show(ImageReference.parse("base")).leftOut())
         .anyMatch(phrase -> phrase.contains("firmware.fd"));
   }
@@ -121,14 +121,14 @@ class VagrantBoxTest {
 
     CheckInResult changed = grow(id, 8 << 20);
     assertThat(changed.notes()).anyMatch(note -> note.contains("cannot be used as a Vagrant box"));
-    assertThat(StableFiles.of(library).box(changed.id())).isNull();
+    assertThat(library.stableFiles().box(changed.id())).isNull();
   }
 
   @Test
   void aSplitDiskMakesABoxOnlyWithKeepFile() throws IOException {
     foreignBox("vmware_desktop", "twoGbMaxExtentSparse");
     Path box = directory.resolve("base.box");
-    assertThat(StableFiles.of(library).box(checkIn("-czf"))).isNull();
+    assertThat(library.stableFiles().box(checkIn("-czf"))).isNull();
     CheckInRequest request = CheckInRequest.of(box, "base");
     assertThat(library.checkIn(request, Progress.none()).notes())
         .anyMatch(note -> note.contains("--keep-file"));
@@ -201,7 +201,7 @@ class VagrantBoxTest {
 
   private Path serve(String id) throws IOException {
     Path box = directory.resolve("served.box");
-    try (ByteSource bytes = StableFiles.of(library).open(id, StableFiles.Kind.BOX, 0)) {
+    try (ByteSource bytes = library.stableFiles().open(id, StableFiles.Kind.BOX, 0)) {
       Files.write(box, bytes.read(0, (int) bytes.size()));
     }
     Tool.run("tar", "-xf", box, "-C", Files.createDirectory(directory.resolve("out")));

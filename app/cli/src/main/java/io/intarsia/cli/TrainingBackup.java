@@ -5,7 +5,8 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
@@ -50,7 +51,7 @@ final class TrainingBackup implements Exports {
     Path socket = Path.of(Objects.requireNonNull(System.getenv("XDG_CONFIG_HOME")), "socket");
     try (ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
         NbdServer _ = NbdServer.start(listener, vm, null, _ -> {});
-        Library library = Libraries.create(store, 64 << 10)) {
+        LibraryServices library = LocalServices.of(Libraries.create(store, 64 << 10))) {
       NbdAddress address = new NbdAddress(null, 0, socket, "vda", false, null);
       String base = checkIn(library, address, null, null);
       checkIn(library, address, base, vm.change());
@@ -69,7 +70,7 @@ final class TrainingBackup implements Exports {
   }
 
   private static String checkIn(
-      Library library,
+      LibraryServices library,
       NbdAddress address,
       @Nullable String base,
       GivenMachine.@Nullable Changes changes)

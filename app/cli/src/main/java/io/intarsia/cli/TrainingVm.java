@@ -2,7 +2,7 @@ package io.intarsia.cli;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.Digester;
 import io.intarsia.live.LiveImages;
@@ -32,12 +32,12 @@ final class TrainingVm {
   static void run(Path store, String liveImage) throws IOException {
     Path socket = Path.of(Objects.requireNonNull(System.getenv("XDG_CONFIG_HOME")), "vm");
     NbdAddress address = new NbdAddress(null, 0, socket, "live/" + liveImage, false, null);
-    try (Library library = Libraries.open(store);
+    try (LocalServices library = LocalServices.of(Libraries.open(store));
         LiveImages live = new LiveImages(library);
         BootedExports exports =
             new BootedExports(
                 new LibraryExports(library, live, List.of(), false, false),
-                Libraries.boots(library),
+                library.boots(),
                 live,
                 false);
         ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();

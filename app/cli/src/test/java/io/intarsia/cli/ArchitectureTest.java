@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.library.LocalServices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -258,6 +259,16 @@ class ArchitectureTest {
         .as("a store need not be a directory")
         .isNotEmpty()
         .allMatch(named("DirectoryLocation|CacheFiles"));
+  }
+
+  @Test
+  void onlyOneMethodCastsALibrary() throws ClassNotFoundException {
+    assertThat(classes.stream().flatMap(each -> each.libraryCasts().stream()))
+        .as("take a LibraryServices or LocalServices instead")
+        .containsExactly("LocalServices.of");
+    assertThat(Class.forName(ROOT + "library.LocalLibrary").getInterfaces())
+        .as("only a cast could reach another interface")
+        .containsExactly(LocalServices.class);
   }
 
   @Test

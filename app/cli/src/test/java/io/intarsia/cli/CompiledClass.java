@@ -31,8 +31,14 @@ import java.util.stream.Stream;
  * @param uses the classes that its code, signatures and annotations refer to
  * @param constructs the classes whose constructors it calls
  * @param calls the names of the methods that it calls, both alone and after that of their class
+ * @param libraryCasts its methods that cast a library or test its type
  */
-record CompiledClass(String name, Set<String> uses, Set<String> constructs, Set<String> calls) {
+record CompiledClass(
+    String name,
+    Set<String> uses,
+    Set<String> constructs,
+    Set<String> calls,
+    List<String> libraryCasts) {
   private static final Pattern TYPE_IN_SIGNATURE = Pattern.compile("L(\\w+/[\\w/$]+)[;<]");
 
   /** All classes of all modules, without their tests. */
@@ -73,7 +79,8 @@ record CompiledClass(String name, Set<String> uses, Set<String> constructs, Set<
         }
       }
     }
-    return new CompiledClass(nameOf(model.thisClass()), uses, constructs, calls);
+    return new CompiledClass(
+        nameOf(model.thisClass()), uses, constructs, calls, LibraryCasts.in(model, uses));
   }
 
   private static String nameOf(ClassEntry type) {

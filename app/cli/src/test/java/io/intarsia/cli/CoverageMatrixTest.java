@@ -6,8 +6,7 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
-import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.DiskManifest.PartitionEntry;
@@ -103,13 +102,13 @@ class CoverageMatrixTest {
           new Cause("database", Scope.PACKAGES, "the file is truncated"));
 
   @TempDir static Path home = Path.of("");
-  private static Library library;
+  private static LocalServices library;
   private static PageVisitor visitor;
 
   @BeforeAll
   static void checkIn() throws Exception {
     DiskScript.run(home, DISKS);
-    library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve(".intarsia"), 1 << 16));
     visitor = new PageVisitor(library, Principal.ofProcess());
     checkIn("ordinary", "ordinary");
     for (Cause cause : CAUSES) {
@@ -221,7 +220,7 @@ class CoverageMatrixTest {
   }
 
   private static List<String> messages(ImageReference version) throws IOException {
-    return Coverage.of(library).ofVersion(version).stream().map(Unexamined::message).toList();
+    return library.coverage().ofVersion(version).stream().map(Unexamined::message).toList();
   }
 
   /** Rewrites the manifests as release 0.4.0 wrote them, without recorded gaps. */

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.publish.PublishService;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
 import java.io.IOException;
@@ -47,12 +46,12 @@ class ImagePagesTest {
   private final HttpClient anonymous = HttpClient.newHttpClient();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final Random random = new Random(1);
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
 
   @BeforeEach
   void serve() throws Exception {
-    library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve(".intarsia"), 1 << 16));
     var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var settings = new ServerSettings(null, any, null, null, List.of());
     server = LibraryServer.start(library, settings, _ -> null, log::add, log::add);
@@ -192,7 +191,7 @@ class ImagePagesTest {
     assertThat(files.list("jobs/"))
         .isNotEmpty()
         .allSatisfy(name -> assertThat(files.read(name)).doesNotContain(secret));
-    assertThat(PublishService.of(library).list().getFirst().expires()).isNotNull();
+    assertThat(library.publishing().list().getFirst().expires()).isNotNull();
 
     post(
         "/images/web/unpublish",
@@ -213,7 +212,7 @@ class ImagePagesTest {
     for (int i = 0; i < buttons.size(); i++) {
       assertThat(status(anonymous, "/files/web/1/")).isEqualTo(200);
       post("/images/web/unpublish", "public=" + buttons.get(i));
-      assertThat(PublishService.of(library).list()).hasSize(2 - i);
+      assertThat(library.publishing().list()).hasSize(2 - i);
     }
     assertThat(status(anonymous, "/files/web/1/")).isEqualTo(404);
   }
@@ -226,8 +225,8 @@ class ImagePagesTest {
     post("/images/web/1/publish", "days=7&key=" + key);
     post("/images/web/1/publish", "days=7&key=" + key);
 
-    assertThat(PublishService.of(library).list()).hasSize(1);
-    PublishService.of(library).setEnabled(false);
+    assertThat(library.publishing().list()).hasSize(1);
+    library.publishing().setEnabled(false);
     assertThat(page("/images/web/1/publish")).contains(">suspended<").doesNotContain(">Publish<");
     assertThat(page("/images")).contains(">suspended<");
   }

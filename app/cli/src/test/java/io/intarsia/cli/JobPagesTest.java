@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.command.CommandRuns;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.progress.Progress;
@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The results of jobs and of runs from the command line, as the pages show them. */
 class JobPagesTest {
   @TempDir Path home;
-  private Library library;
+  private LocalServices library;
   private PageVisitor root;
 
   @BeforeEach
   void start() throws IOException {
-    library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve(".intarsia"), 1 << 16));
     byte[] disk = new byte[1 << 18];
     new Random(1).nextBytes(disk);
     library.checkIn(

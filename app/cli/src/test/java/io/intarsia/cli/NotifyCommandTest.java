@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.server.notify.Notifications;
@@ -21,7 +21,7 @@ class NotifyCommandTest {
   @TempDir Path home;
 
   private String sender() throws IOException {
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LocalServices library = LocalServices.of(Libraries.open(home.resolve(".intarsia")))) {
       Notifications notifications = new Notifications(library, new OutboundConnections(Map.of()));
       return Objects.requireNonNull(notifications.settings().mail()).from();
     }
@@ -40,7 +40,8 @@ class NotifyCommandTest {
 
   @Test
   void formHidesSavedSecretsAndReusesThemOnlyForTheSameServer() throws Exception {
-    try (Library library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    try (LocalServices library =
+            LocalServices.of(Libraries.create(home.resolve(".intarsia"), 1 << 16));
         PageVisitor root = new PageVisitor(library, new Principal("root.test"))) {
       Notifications notifications = new Notifications(library, new OutboundConnections(Map.of()));
       String mail = "to=a@example.org%0D%0A+b@example.org%0D%0A&smtp=smtp://me@127.0.0.1:1";

@@ -17,6 +17,8 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupRecords;
@@ -145,7 +147,7 @@ class OperationRightsTest {
   }
 
   /** The services as one user sees them. */
-  private record User(Library library, LiveService live, AccountService accounts) {
+  private record User(LibraryServices library, LiveService live, AccountService accounts) {
     LiveImages images() {
       return (LiveImages) live;
     }
@@ -178,7 +180,7 @@ class OperationRightsTest {
 
   @TempDir static Path home;
 
-  private Library administrator;
+  private LocalServices administrator;
   private LibraryServer server;
   private volatile Principal caller = ADMINISTRATOR.principal();
   private int counter;
@@ -256,7 +258,7 @@ class OperationRightsTest {
               "system damaged 1; truncate -s 512 damaged/var/lib/dpkg/status; ext4 damaged";
           DiskScript.run(home, script);
           administrator.checkIn(request(home.resolve("damaged.fs"), "secret"), NO_PROGRESS);
-          return Coverage.of(user.library).ofPackages(null, true);
+          return user.library.coverage().ofPackages(null, true);
         });
     addListingRule(
         "Coverage.ofImages(String,boolean)",
@@ -265,16 +267,16 @@ class OperationRightsTest {
           System.arraycopy(HexFormat.of().parseHex("4c554b53babe"), 0, luks, 0, 6);
           administrator.checkIn(
               request(Files.write(home.resolve("luks"), luks), "secret"), NO_PROGRESS);
-          return Coverage.of(user.library).ofImages(null, true);
+          return user.library.coverage().ofImages(null, true);
         });
     addRule(
         READER,
         "Coverage.ofVersion(ImageReference)",
-        user -> Coverage.of(user.library).ofVersion(SECRET));
+        user -> user.library.coverage().ofVersion(SECRET));
     addRule(
         READER,
         "Coverage.ofPath(PathReference)",
-        user -> Coverage.of(user.library).ofPath(path("secret:/word")));
+        user -> user.library.coverage().ofPath(path("secret:/word")));
     addListingRule(
         "Library.similarity(List,boolean)", user -> user.library.similarity(List.of(), false));
     addListingRule("Library.ancestors(ImageReference)", user -> user.library.ancestors(OPEN));
@@ -304,7 +306,7 @@ class OperationRightsTest {
     addRule(
         READER,
         "RecoveryService.verify(ImageReference,Progress)",
-        user -> RecoveryService.of(user.library).verify(SECRET, NO_PROGRESS));
+        user -> user.library.recovery().verify(SECRET, NO_PROGRESS));
     addRule(READER, "Library.software(ImageReference)", user -> user.library.software(SECRET));
     addRule(READER, "Library.provenance(ImageReference)", user -> user.library.provenance(SECRET));
     addRule(
@@ -326,16 +328,17 @@ class OperationRightsTest {
     addRule(
         READER,
         "Inspection.quickSoftware(ImageReference)",
-        user -> Inspection.of(user.library).quickSoftware(SECRET));
+        user -> user.library.inspection().quickSoftware(SECRET));
     addRule(
         READER,
         "Inspection.differences(ImageReference,ImageReference,List,Visitor)",
-        user -> Inspection.of(user.library).differences(OPEN, SECRET, List.of(), _ -> {}));
+        user -> user.library.inspection().differences(OPEN, SECRET, List.of(), _ -> {}));
     addRule(
         READER,
         "Inspection.differencesBelow(PathReference,PathReference,List,Visitor)",
         user ->
-            Inspection.of(user.library)
+            user.library
+                .inspection()
                 .differencesBelow(path("open:/"), path("secret:/"), List.of(), _ -> {}));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
@@ -621,14 +624,14 @@ class OperationRightsTest {
         user -> {
           ImageReference removed = new ImageReference("secret", newVersion());
           administrator.remove(removed, false);
-          RecoveryService.of(user.library).undelete(removed, NO_PROGRESS);
+          user.library.recovery().undelete(removed, NO_PROGRESS);
         });
     addRule(
         OWNER,
         "RecoveryService.setProtected(ImageReference,boolean)",
         user -> {
-          RecoveryService.of(user.library).setProtected(SECRET, true);
-          RecoveryService.of(user.library).setProtected(SECRET, false);
+          user.library.recovery().setProtected(SECRET, true);
+          user.library.recovery().setProtected(SECRET, false);
         });
     addRule(OWNER, "PublishService.publish(Request,Progress)", user -> publish(user.library));
     addRule(
@@ -636,7 +639,7 @@ class OperationRightsTest {
         "PublishService.unpublish(ImageReference,String)",
         user -> {
           publish(administrator);
-          PublishService.of(user.library).unpublish(SECRET, null);
+          user.library.publishing().unpublish(SECRET, null);
         });
     addRule(
         READER,
@@ -644,16 +647,16 @@ class OperationRightsTest {
         "PublishService.list()",
         user -> {
           publish(administrator);
-          return PublishService.of(user.library).list();
+          return user.library.publishing().list();
         });
     addRule(
         ADMINISTRATOR,
         "PublishService.setEnabled(boolean)",
-        user -> PublishService.of(user.library).setEnabled(true));
+        user -> user.library.publishing().setEnabled(true));
     addRule(
         OWNER,
         "RecoveryService.purge(String,List)",
-        user -> RecoveryService.of(user.library).purge("secret", List.of()));
+        user -> user.library.recovery().purge("secret", List.of()));
     addRule(
         OWNER,
         "Library.remove(ImageReference,boolean)",
@@ -662,8 +665,7 @@ class OperationRightsTest {
         OWNER,
         "RecoveryService.removeWithGrace(ImageReference)",
         user ->
-            RecoveryService.of(user.library)
-                .removeWithGrace(new ImageReference("secret", newVersion())));
+            user.library.recovery().removeWithGrace(new ImageReference("secret", newVersion())));
     addRule(
         OWNER,
         "Library.removeAllButLast(String,int,boolean)",
@@ -724,12 +726,12 @@ class OperationRightsTest {
     addRule(
         ADMINISTRATOR,
         "SpaceService.measure(Progress)",
-        user -> SpaceService.of(user.library).measure(NO_PROGRESS));
+        user -> user.library.space().measure(NO_PROGRESS));
     addRule(
         ADMINISTRATOR,
         Denial.FILTERED,
         "SpaceService.estimate()",
-        user -> SpaceService.of(user.library).estimate());
+        user -> user.library.space().estimate());
     addRule(
         ADMINISTRATOR, "Library.gc(boolean,Progress)", user -> user.library.gc(true, NO_PROGRESS));
     addRule(
@@ -762,7 +764,7 @@ class OperationRightsTest {
     addRule(
         ADMINISTRATOR,
         "RecoveryService.acceptLostRecords()",
-        user -> RecoveryService.of(user.library).acceptLostRecords());
+        user -> user.library.recovery().acceptLostRecords());
     addKeyRule("Library.keys()", user -> user.library.keys());
     addKeyRule("Library.addKey(Secret)", user -> user.library.addKey(Secret.of(new byte[] {'k'})));
     addKeyRule("Library.removeKey(int)", user -> user.library.removeKey(1));
@@ -946,7 +948,7 @@ class OperationRightsTest {
   }
 
   /** The same library over the network, authenticated by a token. */
-  private Library byToken(Role role) throws IOException {
+  private LibraryServices byToken(Role role) throws IOException {
     String name = role.principal().name();
     try (AccountService accounts = Accounts.of(administrator)) {
       accounts.addAccount(new Account(name, Set.of(), role == ADMINISTRATOR), null);
@@ -1067,7 +1069,7 @@ class OperationRightsTest {
   /** A live image of the caller with something to commit. */
   private String modifiedLiveImage() throws IOException {
     String name = "live" + ++counter;
-    try (Library library = Libraries.forUser(administrator, caller);
+    try (LocalServices library = administrator.forUser(caller);
         LiveImages live = new LiveImages(library)) {
       live.createEmpty(name, BLOCK.length);
       try (WritableDisk disk = live.open(name)) {
@@ -1090,8 +1092,9 @@ class OperationRightsTest {
     return null;
   }
 
-  private static Object publish(Library library) throws IOException {
-    return PublishService.of(library)
+  private static Object publish(LibraryServices library) throws IOException {
+    return library
+        .publishing()
         .publish(new PublishService.Request(SECRET, false, 0, false), NO_PROGRESS);
   }
 
@@ -1100,7 +1103,7 @@ class OperationRightsTest {
   }
 
   private void createOwnersLiveImage() throws IOException {
-    try (Library library = Libraries.forUser(administrator, OWNER.principal());
+    try (LocalServices library = administrator.forUser(OWNER.principal());
         LiveImages live = new LiveImages(library)) {
       live.create("machine", SECRET, null, null);
     }
@@ -1108,7 +1111,7 @@ class OperationRightsTest {
 
   @BeforeAll
   void serve() throws Exception {
-    administrator = Libraries.create(home.resolve("store"), 65536);
+    administrator = LocalServices.of(Libraries.create(home.resolve("store"), 65536));
     try (Library owner = Libraries.forUser(administrator, OWNER.principal())) {
       owner.checkIn(request(image("secret"), "secret").withFileKept(), NO_PROGRESS);
       owner.setDefault("secret", 1);
@@ -1226,7 +1229,7 @@ class OperationRightsTest {
   void liveImageNamesArePerUser() throws IOException {
     // Other tests leave live images of the roles' users behind.
     Principal newcomer = new Principal("newcomer.test", Set.of(), false);
-    try (Library library = Libraries.forUser(administrator, newcomer);
+    try (LocalServices library = administrator.forUser(newcomer);
         LiveImages live = new LiveImages(library)) {
       live.createEmpty("machine", 8192);
       assertThat(live.list()).extracting("name").containsExactly("machine");
@@ -1292,7 +1295,8 @@ class OperationRightsTest {
                     .replace("AccountService.", "Accounts."))
             .collect(Collectors.toSet());
     List<User> remote = new ArrayList<>();
-    for (Library client : List.of(RemoteLibrary.open(home.resolve("socket")), byToken(role))) {
+    for (LibraryServices client :
+        List.of(RemoteLibrary.open(home.resolve("socket")), byToken(role))) {
       remote.add(new User(client, LiveService.of(client), Accounts.of(client)));
     }
     List<String> violations = new ArrayList<>();
@@ -1302,7 +1306,7 @@ class OperationRightsTest {
           checkAccess(rule, role, user, violations);
         }
       } else {
-        try (Library library = Libraries.forUser(administrator, caller);
+        try (LocalServices library = administrator.forUser(caller);
             LiveImages live = new LiveImages(library);
             AccountService accounts = Accounts.of(library)) {
           checkAccess(rule, role, new User(library, live, accounts), violations);
@@ -1343,7 +1347,7 @@ class OperationRightsTest {
   private List<String> allowedOperations(Role from, AtMost atMost) throws IOException {
     caller = new Principal("owner.test", Set.of(), true, atMost);
     List<String> allowed = new ArrayList<>();
-    try (Library library = Libraries.forUser(administrator, caller);
+    try (LocalServices library = administrator.forUser(caller);
         LiveImages live = new LiveImages(library);
         AccountService accounts = Accounts.of(library)) {
       for (Rule rule : RULES) {

@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
@@ -31,7 +32,7 @@ final class PageVisitor implements AutoCloseable {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     server =
         LibraryServer.start(
-            library,
+            LocalServices.of(library),
             new ServerSettings(null, any, null, null, List.of()),
             _ -> user,
             _ -> {},

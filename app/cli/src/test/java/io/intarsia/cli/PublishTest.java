@@ -13,7 +13,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
@@ -72,12 +72,12 @@ class PublishTest {
 
   private final Map<String, HttpResponse<byte[]>> responsesForMissing = new HashMap<>();
 
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
 
   @BeforeEach
   void serve() throws IOException {
-    library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve(".intarsia"), 1 << 16));
     var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var settings = new ServerSettings(null, any, null, null, List.of());
     server = LibraryServer.start(library, settings, _ -> null, log::add, log::add);
@@ -482,7 +482,7 @@ class PublishTest {
     Class<?>[] type = {Progress.class};
     var progress = (Progress) Proxy.newProxyInstance(getClass().getClassLoader(), type, rename);
     var request = new PublishService.Request(new ImageReference("web", null), false, 0, false);
-    assertThatThrownBy(() -> PublishService.of(library).publish(request, progress))
+    assertThatThrownBy(() -> library.publishing().publish(request, progress))
         .hasMessageContaining("the image was renamed");
     assertThat(Run.json(home, "publish")).isEmpty();
   }
@@ -529,8 +529,7 @@ class PublishTest {
     assertThat(readable(revoked)).isEmpty();
     assertThat(readable(kept)).containsExactly(1);
     var past = new PublishService.Request(new ImageReference("web", null), true, -1, false);
-    assertThat(readable(PublishService.of(library).publish(past, Progress.none()).name()))
-        .isEmpty();
+    assertThat(readable(library.publishing().publish(past, Progress.none()).name())).isEmpty();
     get("/no/such/page/" + kept);
     assertThat(String.join("\n", log))
         .contains("/files/link-.../1/SHA256SUMS 200")
@@ -575,8 +574,8 @@ class PublishTest {
     checkIn("web");
     library.changeAccess("web", List.of(new AccessGrant("anna.test", AccessRight.ADMIN)));
     var request = new PublishService.Request(new ImageReference("web", null), false, 0, false);
-    try (Library anna = Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
-      assertThatThrownBy(() -> PublishService.of(anna).publish(request, Progress.none()))
+    try (LocalServices anna = library.forUser(new Principal("anna.test", Set.of(), false))) {
+      assertThatThrownBy(() -> anna.publishing().publish(request, Progress.none()))
           .hasMessageContaining("owner");
     }
   }

@@ -7,7 +7,8 @@ import io.intarsia.command.ReindexCommand;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,7 @@ class ReindexCommandTest {
             false,
             false,
             Map.of());
-    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+    try (LibraryServices library = LocalServices.of(Libraries.open(home.resolve(".intarsia")))) {
       ReindexCommand command = new ReindexCommand(new Intarsia(streams));
       assertThat(command.reindexAll(library, versions)).hasSize(1);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -58,7 +58,7 @@ class SearchPageTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   @TempDir static Path home = Path.of("");
-  private static Library library;
+  private static LocalServices library;
   private static LibraryServer server;
 
   @BeforeAll
@@ -66,7 +66,7 @@ class SearchPageTest {
     ProcessBuilder script = new ProcessBuilder("bash", "-ec", DISKS).directory(home.toFile());
     script.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
     assertThat(script.inheritIO().start().waitFor()).isZero();
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     for (String name : List.of("a-ssl", "ssl", "ssl-new", "ssl-hidden")) {
       library.checkIn(
           CheckInRequest.of(home.resolve(name + ".raw"), name).withFileKept(), Progress.none());

@@ -7,7 +7,7 @@ import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
-import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
@@ -175,7 +175,7 @@ class UndeleteTest {
   @Test
   void survivesAGcThatCondemnsTheDataAfterItWasVerified() throws IOException {
     runSuccessfully("remove", "web@1");
-    try (Library library = Libraries.open(store);
+    try (LocalServices library = LocalServices.of(Libraries.open(store));
         Library other = Libraries.open(store)) {
       AtomicInteger collections = new AtomicInteger();
       Progress gcAfterwards =
@@ -199,7 +199,7 @@ class UndeleteTest {
             }
           };
       runSuccessfully("config", "gc.auto", "1%");
-      RecoveryService.of(library).undelete(new ImageReference("web", 1), gcAfterwards);
+      library.recovery().undelete(new ImageReference("web", 1), gcAfterwards);
       assertThat(collections).hasValue(1);
     }
     assertIntact("web", 1);

@@ -3,9 +3,8 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -59,12 +58,12 @@ class VerifyVersionTest {
     checkIn("web", 2);
     checkIn("web", 1);
     Run.good(home, "access", "web", "--grant", "anna:read");
-    try (Library library = Libraries.open(home.resolve(".intarsia"));
-        Library anna = Libraries.forUser(library, new Principal("anna", Set.of(), false))) {
+    try (LocalServices library = LocalServices.of(Libraries.open(home.resolve(".intarsia")));
+        LocalServices anna = library.forUser(new Principal("anna", Set.of(), false))) {
       String uuid = new UUID(0, 1).toString();
       library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 2, null));
       library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 3, null));
-      RecoveryService.of(anna).verify(new ImageReference("web", 3), Progress.none());
+      anna.recovery().verify(new ImageReference("web", 3), Progress.none());
       assertThat(Run.good(home, "backups").text()).contains("web@3", "passed");
 
       byte[] intact = Files.readAllBytes(pack);

@@ -5,7 +5,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class AccessCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<AccessGrant> changes = new ArrayList<>();
     revoked.get().forEach(who -> changes.add(new AccessGrant(who, null)));
     changes.addAll(grants.get());

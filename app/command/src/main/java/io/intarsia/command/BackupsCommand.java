@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
@@ -83,7 +83,7 @@ final class BackupsCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (!next.isAbsent()) {
       return printNext(library.backups().list());
     }
@@ -127,7 +127,7 @@ final class BackupsCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int list(Library library) throws IOException {
+  private int list(LibraryServices library) throws IOException {
     BackupRecords backups = library.backups();
     Duration limit = maxAge.orElse(BackupStatus.USUAL_MAX_AGE);
     List<BackupStatus> vms = new ArrayList<>(backups.list());
@@ -172,7 +172,7 @@ final class BackupsCommand extends LibraryCommand {
   }
 
   /** Examines only the first images, because each may cost a request. */
-  private static boolean hasBackups(Library library) throws IOException {
+  private static boolean hasBackups(LibraryServices library) throws IOException {
     for (ImageSummary image : library.list().stream().limit(100).toList()) {
       if (library.versions(image.name()).stream()
           .anyMatch(version -> String.valueOf(version.message()).startsWith(BackupRun.MESSAGE))) {
@@ -191,7 +191,7 @@ final class BackupsCommand extends LibraryCommand {
     }
   }
 
-  private int forget(Library library, String vm) throws IOException {
+  private int forget(LibraryServices library, String vm) throws IOException {
     library.backups().forget(vm);
     printResult(
         json -> json.object().put("vm", vm).endObject(),

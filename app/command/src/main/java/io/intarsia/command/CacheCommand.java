@@ -7,7 +7,7 @@ import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.cache.CacheRequest;
 import io.intarsia.library.cache.CacheResult;
 import io.intarsia.library.cache.NearShare;
@@ -53,13 +53,13 @@ final class CacheCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return switch (action.get()) {
       case fill -> fill(library);
     };
   }
 
-  private int fill(Library library) throws IOException {
+  private int fill(LibraryServices library) throws IOException {
 
     String directoryName = directory.orNull();
     CacheResult result =

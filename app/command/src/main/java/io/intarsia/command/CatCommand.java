@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.PathReference;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class CatCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     unexamined(library).of(path.get()).warn();
     OutputStream out = new BufferedOutputStream(program.streams().out(), BUFFER_BYTES);
     library.cat(path.get(), out);

@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Formats;
 import io.intarsia.command.terminal.HostFiles;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -158,7 +158,7 @@ public class CheckInCommand extends LibraryCommand {
   }
 
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     return backing.isAbsent() ? program.stores().openOrCreate(request()) : super.open();
   }
 
@@ -181,7 +181,8 @@ public class CheckInCommand extends LibraryCommand {
     return format.orNull();
   }
 
-  protected CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
+  protected CheckInResult checkIn(LibraryServices library, CheckInRequest request)
+      throws IOException {
     return program.checkIn(library, request);
   }
 
@@ -203,7 +204,7 @@ public class CheckInCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ReadLayers chain = new ReadLayers(library, request(), program.progress());
     CheckInResult stored = layers.get() ? chain.read() : checkIn(library, request());
     CheckInResult result = BoxVersions.noteRepeat(library, stored, message.orElse(""));

@@ -10,7 +10,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.checkout.Qcow2Options;
@@ -180,11 +180,11 @@ final class CheckOutCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return layers.get() ? writeLayers(library) : write(library);
   }
 
-  private int writeLayers(Library library) throws IOException {
+  private int writeLayers(LibraryServices library) throws IOException {
     long start = System.nanoTime();
     List<Layer> written =
         new WriteLayers(library, HostFiles.path(file.get()), compression(), program.progress())
@@ -202,7 +202,7 @@ final class CheckOutCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int write(Library library) throws IOException {
+  private int write(LibraryServices library) throws IOException {
     ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
     if (!backing.isAbsent()
         && !Objects.equals(
@@ -246,7 +246,8 @@ final class CheckOutCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private CheckOutResult writeOriginal(Library library, @Nullable Path target) throws IOException {
+  private CheckOutResult writeOriginal(LibraryServices library, @Nullable Path target)
+      throws IOException {
     try (ByteSource original = library.openFile(image.get())) {
       return new WriteFile(original, program.progress()).run(target, program.streams().out());
     }

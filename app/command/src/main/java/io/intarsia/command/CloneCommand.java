@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
@@ -70,7 +70,7 @@ public class CloneCommand extends LibraryCommand {
     ImageReference.checkName(name);
   }
 
-  protected LiveImage create(Library library) throws IOException {
+  protected LiveImage create(LibraryServices library) throws IOException {
     try (LiveService images = LiveService.of(library)) {
       if (empty.get()) {
         images.createEmpty(name(), size.get());
@@ -84,7 +84,7 @@ public class CloneCommand extends LibraryCommand {
   }
 
   @Override
-  protected final int run(Library library) throws IOException {
+  protected final int run(LibraryServices library) throws IOException {
     LiveImage created = create(library);
     printReport(
         json -> LiveCommand.json(json, created),

@@ -2,8 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.JobResult;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.maintenance.GcResult;
@@ -57,7 +56,7 @@ public record CommandRuns(List<Run> runs) {
   }
 
   /** Runs gc or verify on a local library, and records the outcome if the store can be written. */
-  public static <T> T record(Library library, String kind, String object, Work<T> work)
+  public static <T> T record(LocalServices library, String kind, String object, Work<T> work)
       throws IOException {
     Instant started = Instant.now();
     try {
@@ -73,12 +72,12 @@ public record CommandRuns(List<Run> runs) {
   }
 
   private static void save(
-      Library library, String kind, String object, Instant started, Object outcome) {
+      LocalServices library, String kind, String object, Instant started, Object outcome) {
     if (outcome instanceof Verified verified) {
       save(library, kind, verified.image() + "@" + verified.version(), started, verified.result());
       return;
     }
-    try (Library all = Libraries.forUser(library, Principal.ofProcess())) {
+    try (LocalServices all = library.forUser(Principal.ofProcess())) {
       JobResult result = outcome instanceof GcResult gcResult ? JobResult.of(gcResult) : null;
       Failure error = outcome instanceof Failure failure ? failure : null;
       if (outcome instanceof VerifyResult verifyResult) {
@@ -86,9 +85,9 @@ public record CommandRuns(List<Run> runs) {
         error =
             verifyResult.damaged().isEmpty() ? null : new Failure(Kind.DAMAGED, result.summary());
       }
-      String user = Libraries.principal(library).name();
+      String user = library.principal().name();
       Run run = new Run(kind, object, user, started, Instant.now(), result, error);
-      Libraries.serviceFiles(all).changeOrBeginAnew(FILE, old -> JsonText.of(parse(old).with(run)));
+      all.serviceFiles().changeOrBeginAnew(FILE, old -> JsonText.of(parse(old).with(run)));
     } catch (IOException | RuntimeException e) {
       DebugLog.ignored("cannot save the history of gc and verify", e);
       // gc and verify must also work on a full, read-only or damaged store

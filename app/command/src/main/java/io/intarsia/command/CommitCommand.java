@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
@@ -45,7 +45,7 @@ public class CommitCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     CheckInResult result;
     try (LiveService images = LiveService.of(library)) {
       CommitRequest request =

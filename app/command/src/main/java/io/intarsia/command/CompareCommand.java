@@ -6,7 +6,7 @@ import io.intarsia.command.report.PackageChangesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.compare.PackageComparison;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.patch.PatchVisitor;
@@ -80,7 +80,7 @@ final class CompareCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     UnexaminedParts unexamined = unexamined(library);
     for (Side side : List.of(a.get(), b.get())) {
       if (side.path == null) {
@@ -104,7 +104,7 @@ final class CompareCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private void patch(Library library, PatchVisitor visitor) throws IOException {
+  private void patch(LibraryServices library, PatchVisitor visitor) throws IOException {
     PathReference left = a.get().path;
     PathReference right = b.get().path;
     if (left == null || right == null) {
@@ -114,7 +114,7 @@ final class CompareCommand extends LibraryCommand {
     }
   }
 
-  private void countLines(Library library, UnexaminedParts unexamined) throws IOException {
+  private void countLines(LibraryServices library, UnexaminedParts unexamined) throws IOException {
     printResult(
         json -> {
           json.array();
@@ -130,23 +130,23 @@ final class CompareCommand extends LibraryCommand {
         });
   }
 
-  private void comparePackages(Library library) throws IOException {
+  private void comparePackages(LibraryServices library) throws IOException {
     PackageChangesReport report =
         new PackageChangesReport(
             PackageComparison.of(packages(library, a.get()), packages(library, b.get())));
     printResult(report::json, report::text);
   }
 
-  private List<InstalledPackage> packages(Library library, Side side) throws IOException {
+  private List<InstalledPackage> packages(LibraryServices library, Side side) throws IOException {
     InstalledSoftware software = library.software(side.image);
     software.notes().forEach(note -> program.note(side.image + ": " + note));
     return software.packages();
   }
 
-  private void compareFiles(Library library) throws IOException {
+  private void compareFiles(LibraryServices library) throws IOException {
     PathReference left = a.get().path;
     PathReference right = b.get().path;
-    Inspection inspection = Inspection.of(library);
+    Inspection inspection = library.inspection();
     ComparisonReport report =
         new ComparisonReport((groups, visitor) -> {
           if (left == null || right == null) {

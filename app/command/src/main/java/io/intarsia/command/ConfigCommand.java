@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.Setting;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class ConfigCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     Setting selected = setting;
     StoreSettings settings =
         selected == null || value.isAbsent() ? library.settings() : change(library, selected);
@@ -83,7 +83,7 @@ final class ConfigCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private StoreSettings change(Library library, Setting changed) throws IOException {
+  private StoreSettings change(LibraryServices library, Setting changed) throws IOException {
     try {
       return library.changeSettings(settings -> changed.with(settings, number));
     } catch (IllegalArgumentException e) {

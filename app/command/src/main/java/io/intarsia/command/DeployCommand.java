@@ -4,7 +4,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
 import io.intarsia.library.reference.ImageReference;
@@ -42,7 +42,7 @@ final class DeployCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     String cached = cache.orNull();
     ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
     DeployResult result =

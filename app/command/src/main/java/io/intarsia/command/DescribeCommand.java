@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class DescribeCommand extends LibraryCommand {
@@ -19,7 +19,7 @@ final class DescribeCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     String text = description.get().isBlank() ? null : description.get().strip();
     library.describe(name.get(), text);
     printIfJson(

@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Objects;
@@ -23,7 +23,7 @@ final class DigestCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
     String sha256 =
         library.digest(

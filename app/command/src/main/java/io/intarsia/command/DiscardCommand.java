@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveService;
 import io.intarsia.live.MirrorBases;
@@ -22,7 +22,7 @@ final class DiscardCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     Optional<ImageReference> base =
         program.stores().mirror() == null
             ? Optional.empty()

@@ -4,7 +4,7 @@ import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ArrivalRetention;
@@ -13,7 +13,6 @@ import io.intarsia.library.history.NeededBase;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.AttachedDisks;
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class ExpireCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ArrivalRetention policy = new ArrivalRetention(retention.get(), within.orElse(Duration.ZERO));
     if (dryRun.get()) {
       MirrorBaseGuard.warn(library, program);
@@ -97,7 +96,7 @@ final class ExpireCommand extends LibraryCommand {
     return status;
   }
 
-  private RemoveResult expire(Library library, String name, ArrivalRetention policy)
+  private RemoveResult expire(LibraryServices library, String name, ArrivalRetention policy)
       throws IOException {
     RemoveResult plan =
         policy.plan(
@@ -111,14 +110,14 @@ final class ExpireCommand extends LibraryCommand {
       ImageReference version = new ImageReference(name, number);
       needed.addAll(neededBases(library, version));
       if (!dryRun.get()) {
-        RecoveryService.of(library).removeWithGrace(version);
+        library.recovery().removeWithGrace(version);
       }
     }
     return new RemoveResult(name, plan.versions(), dryRun.get(), plan.warnings())
         .withNeededBases(needed);
   }
 
-  private static List<NeededBase> neededBases(Library library, ImageReference version)
+  private static List<NeededBase> neededBases(LibraryServices library, ImageReference version)
       throws IOException {
     try {
       return library.remove(version, true).neededBases();

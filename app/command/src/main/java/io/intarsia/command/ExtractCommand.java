@@ -7,7 +7,7 @@ import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;
@@ -98,7 +98,7 @@ final class ExtractCommand extends LibraryCommand {
     return paths;
   }
 
-  private ExtractResult extract(Library library) throws IOException {
+  private ExtractResult extract(LibraryServices library) throws IOException {
     UnexaminedParts unexamined = unexamined(library);
     for (PathReference each : paths()) {
       unexamined.of(each);
@@ -127,7 +127,7 @@ final class ExtractCommand extends LibraryCommand {
   }
 
   /** Extracts into a directory beside the file, so that a rename keeps the metadata. */
-  private ExtractResult extractFile(Library library, List<PathReference> paths, Path file)
+  private ExtractResult extractFile(LibraryServices library, List<PathReference> paths, Path file)
       throws IOException {
     if (paths.size() > 1 || describe(library, paths.getFirst()).type() == FileType.DIRECTORY) {
       throw new LibraryException("--to-file takes a single file, not several or a directory");
@@ -175,7 +175,7 @@ final class ExtractCommand extends LibraryCommand {
   }
 
   /** Sends a file as it is, or a directory as an archive that must lack nothing. */
-  private int download(Library library) throws IOException {
+  private int download(LibraryServices library) throws IOException {
     PathReference source = EncodedPaths.decode(path.get());
     unexamined(library).of(source).withoutMounts().warn();
     ListedFile file = describe(library, source);
@@ -202,7 +202,8 @@ final class ExtractCommand extends LibraryCommand {
     }
   }
 
-  private static ListedFile describe(Library library, PathReference path) throws IOException {
+  private static ListedFile describe(LibraryServices library, PathReference path)
+      throws IOException {
     List<ListedFile> files = new ArrayList<>();
     ResultLimit.run(
         1,
@@ -218,7 +219,7 @@ final class ExtractCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (download.get()) {
       return download(library);
     }

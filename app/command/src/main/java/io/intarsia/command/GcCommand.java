@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
 
@@ -23,7 +23,7 @@ final class GcCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     GcResult result =
         dryRun.get()
             ? library.gc(true, program.progress())

@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.repair.HealResult;
 import java.io.IOException;
 
@@ -21,7 +21,7 @@ final class HealCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     HealResult result = library.heal(program.progress());
     printReport(
         result.damaged().isEmpty() && result.healed().isEmpty(),

@@ -4,7 +4,8 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.StoreKeys;
@@ -60,7 +61,7 @@ final class InitCommand extends LibraryCommand {
   }
 
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     if (encrypt.get()) {
       StoreLocation location = program.stores().place();
       if (location.exists() && !StoreKeys.exist(location)) {
@@ -72,10 +73,10 @@ final class InitCommand extends LibraryCommand {
       Libraries.Encrypted created =
           Libraries.createEncrypted(location, options(), program.stores().keys().newSecret());
       recoveryKey = created.recoveryKey();
-      return created.library();
+      return LocalServices.of(created.library());
     }
     program.stores().requireNoKey();
-    return Libraries.create(program.stores().place(), options());
+    return LocalServices.of(Libraries.create(program.stores().place(), options()));
   }
 
   /**
@@ -102,7 +103,7 @@ final class InitCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     printReport(
         recoveryKey == null,
         json -> {

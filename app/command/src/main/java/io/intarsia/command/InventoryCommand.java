@@ -5,7 +5,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class InventoryCommand extends LibraryCommand {
@@ -42,7 +42,7 @@ final class InventoryCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     Inventory.Request request =
         new Inventory.Request(
             HostFiles.path(directory.get()), defaultOnly.get(), spreadsheet.get(), partsOnly.get());

@@ -7,7 +7,7 @@ import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.ReencryptResult;
 import java.io.IOException;
@@ -76,7 +76,7 @@ final class KeyCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return switch (action.get()) {
       case list -> list(library.keys());
       case add ->
@@ -124,7 +124,7 @@ final class KeyCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int rotate(Library library) throws IOException {
+  private int rotate(LibraryServices library) throws IOException {
     int rotated = resume.get() ? 0 : library.rotateKey();
     ReencryptResult result =
         reencrypt.get()

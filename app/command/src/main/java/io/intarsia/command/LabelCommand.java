@@ -4,7 +4,7 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class LabelCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.label(name.get(), labels);
     if (program.json()) {
       ImageSummary image = library.image(name.get());

@@ -8,7 +8,8 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.maintenance.GcResult;
@@ -28,7 +29,7 @@ public abstract class LibraryCommand extends Subcommand {
           + " otherwise download it with 'intarsia --store DIR mirror --restore', and repair that copy";
 
   private final Set<String> notedDamage = new HashSet<>();
-  private @Nullable Library opened;
+  private @Nullable LibraryServices opened;
   private boolean warnsOfOtherStores = true;
 
   protected LibraryCommand(Intarsia program, String... description) {
@@ -95,20 +96,20 @@ public abstract class LibraryCommand extends Subcommand {
   }
 
   /** Starts to collect what a result does not cover. Each command that reads guests' files must. */
-  protected final UnexaminedParts unexamined(Library library) {
+  protected final UnexaminedParts unexamined(LibraryServices library) {
     return new UnexaminedParts(program, library);
   }
 
   /** Records the work in the store's history. A server does that for its jobs and clients. */
-  final <T> T recorded(Library library, String object, CommandRuns.Work<T> work)
+  final <T> T recorded(LibraryServices library, String object, CommandRuns.Work<T> work)
       throws IOException {
     return program.stores().opensStoreItself()
-        ? CommandRuns.record(library, spec().name(), object, work)
+        ? CommandRuns.record(LocalServices.of(library), spec().name(), object, work)
         : work.run();
   }
 
   /** Runs automatic gc. A failure is only reported, because the removal has already succeeded. */
-  protected final @Nullable GcResult gcIfDue(Library library) {
+  protected final @Nullable GcResult gcIfDue(LibraryServices library) {
     try {
       return library.gcIfDue(program.progress());
     } catch (IOException e) {
@@ -134,7 +135,7 @@ public abstract class LibraryCommand extends Subcommand {
     if (warnsOfOtherStores) {
       program.stores().warnOfOtherStores();
     }
-    try (Library library = open()) {
+    try (LibraryServices library = open()) {
       opened = library;
       noteSharedStore(library);
       if (program.stores().opensStoreItself()) {
@@ -171,7 +172,7 @@ public abstract class LibraryCommand extends Subcommand {
     }
   }
 
-  private void noteSharedStore(Library library) throws IOException {
+  private void noteSharedStore(LibraryServices library) throws IOException {
     String shared =
         program.command().stores.writes() && program.stores().server() == null
             ? Libraries.sharedFileSystem(library.directory())
@@ -192,12 +193,12 @@ public abstract class LibraryCommand extends Subcommand {
    */
   protected void check() throws LibraryException {}
 
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     return program.stores().open();
   }
 
   /** Does the work and returns the exit status. */
-  protected abstract int run(Library library) throws IOException;
+  protected abstract int run(LibraryServices library) throws IOException;
 
   /** Reports a new version; null means that none was needed. */
   protected final void printVersion(@Nullable CheckInResult result) throws IOException {

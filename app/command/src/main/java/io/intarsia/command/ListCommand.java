@@ -11,12 +11,11 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.VersionNumbers;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.space.ImageSpace;
 import io.intarsia.library.space.SpaceReport;
-import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,14 +55,14 @@ final class ListCommand extends LibraryCommand {
     return labels.get().stream().allMatch(label -> ImageText.hasLabel(image, label));
   }
 
-  private int listRemoved(Library library) throws IOException {
+  private int listRemoved(LibraryServices library) throws IOException {
     List<VersionSummary> versions = library.removed(null);
     printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));
     return ExitStatus.DONE;
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (removed.get()) {
       return listRemoved(library);
     }
@@ -123,9 +122,9 @@ final class ListCommand extends LibraryCommand {
   }
 
   /** The list must also work if the index is damaged, or the server is of an older release. */
-  private static SpaceReport space(Library library) {
+  private static SpaceReport space(LibraryServices library) {
     try {
-      return SpaceService.of(library).estimate();
+      return library.space().estimate();
     } catch (IOException e) {
       DebugLog.ignored("cannot measure the space of the images", e);
       return SpaceReport.NONE;

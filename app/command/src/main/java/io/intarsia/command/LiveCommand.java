@@ -4,7 +4,7 @@ import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import io.intarsia.live.LiveVm;
@@ -25,7 +25,7 @@ final class LiveCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<LiveImage> images;
     try (LiveService live = LiveService.of(library)) {
       images = live.list();

@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class LockCommand extends LibraryCommand {
@@ -23,7 +23,7 @@ final class LockCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.lock(name.get(), reason.orNull(), mine.get());
     printIfJson(json -> json.object().put("image", name.get()).put("locked", true).endObject());
     return ExitStatus.DONE;

@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.LogEntry;
 import java.io.IOException;
 import java.time.Instant;
@@ -56,7 +56,7 @@ final class LogCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
 
     List<LogEntry> entries = library.log(name.orNull(), since.orNull());
     printList(entries, LogCommand::json, text -> text(text, entries));

@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.FileReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
@@ -40,7 +40,7 @@ final class LsCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<Unexamined> warned = unexamined(library).of(path()).warn().all();
     List<Unexamined> unreported = new ArrayList<>(warned);
     printResult(
@@ -60,7 +60,7 @@ final class LsCommand extends LibraryCommand {
   }
 
   /** Warns about each listed directory whose mounted files are not shown. */
-  private void list(Library library, List<Unexamined> warned, FileVisitor output)
+  private void list(LibraryServices library, List<Unexamined> warned, FileVisitor output)
       throws IOException {
     boolean[] isFirst = {true};
     ResultLimit.run(

@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.MirrorBases;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
@@ -11,7 +11,7 @@ final class MirrorBaseGuard {
   private MirrorBaseGuard() {}
 
   /** Keeps them from a retention policy. */
-  static void protect(Library library, Intarsia program) throws IOException {
+  static void protect(LibraryServices library, Intarsia program) throws IOException {
     if (!program.isRunByServer()) {
       new MirrorBases(library, program.streams().environment())
           .protect(List.of(), program.progress());
@@ -19,7 +19,7 @@ final class MirrorBaseGuard {
   }
 
   /** Warns of those that are in danger, and returns whether there may be any. */
-  static boolean warn(Library library, Intarsia program) {
+  static boolean warn(LibraryServices library, Intarsia program) {
     if (program.isRunByServer()) {
       return false; // the server's own live images are not its clients' concern
     }

@@ -6,7 +6,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.maintenance.OptimizeResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class OptimizeCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     OptimizeResult result = library.optimize(versions.get(), dryRun.get(), program.progress());
     String summary = dryRun.get() ? "dry run" : "optimized " + Sizes.text(result.neededBytes());
     program.output().reportToJob(JobResult.of(summary, null, text -> text(text, result)));

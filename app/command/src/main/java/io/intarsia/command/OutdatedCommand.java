@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.OutdatedImage;
 import java.io.IOException;
 import java.util.List;
@@ -19,7 +19,7 @@ final class OutdatedCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<OutdatedImage> outdated = library.outdated();
     printList(outdated, OutdatedCommand::json, text -> text(text, outdated));
     return ExitStatus.DONE;

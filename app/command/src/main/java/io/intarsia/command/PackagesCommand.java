@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -68,7 +68,7 @@ final class PackagesCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     PackagesReport report = new PackagesReport(all.get());
     UnexaminedParts unexamined = unexamined(library);
     if (all.get()) {
@@ -100,7 +100,10 @@ final class PackagesCommand extends LibraryCommand {
   }
 
   private void add(
-      PackagesReport report, UnexaminedParts unexamined, Library library, ImageReference version)
+      PackagesReport report,
+      UnexaminedParts unexamined,
+      LibraryServices library,
+      ImageReference version)
       throws IOException {
     InstalledSoftware software = library.software(version);
     software.packages().stream()

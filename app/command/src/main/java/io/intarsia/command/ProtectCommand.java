@@ -2,9 +2,8 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,12 +54,12 @@ final class ProtectCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<ImageReference> updated = new ArrayList<>();
     int status = ExitStatus.DONE;
     for (ImageReference version : versions.get()) {
       try {
-        updated.add(RecoveryService.of(library).setProtected(version, protects));
+        updated.add(library.recovery().setProtected(version, protects));
       } catch (LibraryException e) {
         if (versions.get().size() == 1) {
           throw e;

@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.ProvenanceReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -17,7 +17,7 @@ final class ProvenanceCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ProvenanceNode root = library.provenance(image.get());
     printResult(
         json -> ProvenanceReport.json(json, root), text -> ProvenanceReport.text(text, root));

@@ -5,7 +5,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.publish.PublishService.Publication;
 import io.intarsia.library.reference.ImageReference;
@@ -52,8 +52,8 @@ final class PublishCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
-    PublishService service = PublishService.of(library);
+  protected int run(LibraryServices library) throws IOException {
+    PublishService service = library.publishing();
     boolean togglesPublishing = enable.get() || disable.get();
     refuseIf(
         image.isAbsent() ? secret.get() : togglesPublishing,

@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class RebuildCommand extends LibraryCommand {
@@ -18,7 +18,7 @@ final class RebuildCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     switch (target.get()) {
       case index -> library.rebuildIndex(program.progress());
       case catalog -> library.rebuildCatalog();

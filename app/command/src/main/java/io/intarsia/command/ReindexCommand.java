@@ -5,7 +5,7 @@ import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.Understood;
 import io.intarsia.library.checkin.plan.TooLargeException;
@@ -50,11 +50,11 @@ public final class ReindexCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return text.get() ? indexText(library) : reindex(library);
   }
 
-  private int indexText(Library library) throws IOException {
+  private int indexText(LibraryServices library) throws IOException {
     long files = 0;
     long bytes = 0;
     TextIndexed batch;
@@ -77,7 +77,7 @@ public final class ReindexCommand extends LibraryCommand {
         out -> out.line(outcome));
   }
 
-  private int reindex(Library library) throws IOException {
+  private int reindex(LibraryServices library) throws IOException {
     List<CheckInResult> results =
         image.isAbsent()
             ? reindexAll(library, allVersions(library))
@@ -115,7 +115,7 @@ public final class ReindexCommand extends LibraryCommand {
   }
 
   /** Skips versions that are removed concurrently. */
-  public List<CheckInResult> reindexAll(Library library, List<ImageReference> versions)
+  public List<CheckInResult> reindexAll(LibraryServices library, List<ImageReference> versions)
       throws IOException {
     List<CheckInResult> results = new ArrayList<>();
     for (ImageReference each : versions) {
@@ -129,7 +129,7 @@ public final class ReindexCommand extends LibraryCommand {
     return results;
   }
 
-  private List<ImageReference> allVersions(Library library) throws IOException {
+  private List<ImageReference> allVersions(LibraryServices library) throws IOException {
     List<ImageReference> versions = new ArrayList<>();
     for (ImageSummary each : library.list()) {
       try {

@@ -6,7 +6,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.NeededBase;
@@ -14,7 +14,6 @@ import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.GcResult;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.AttachedDisks;
 import io.intarsia.live.LiveImage;
@@ -82,7 +81,7 @@ final class RemoveCommand extends LibraryCommand {
     return !retention.get().equals(Retention.NOTHING) || !within.isAbsent();
   }
 
-  private RemoveResult remove(Library library) throws IOException {
+  private RemoveResult remove(LibraryServices library) throws IOException {
     if (byArrival.get()) {
       ArrivalRetention policy = new ArrivalRetention(retention.get(), within.orElse(Duration.ZERO));
       return byArrival(library, image.get().name(), policy, dryRun.get());
@@ -94,7 +93,8 @@ final class RemoveCommand extends LibraryCommand {
   }
 
   private static RemoveResult byArrival(
-      Library library, String name, ArrivalRetention policy, boolean dryRun) throws IOException {
+      LibraryServices library, String name, ArrivalRetention policy, boolean dryRun)
+      throws IOException {
     RemoveResult plan =
         policy.plan(
             name,
@@ -109,7 +109,7 @@ final class RemoveCommand extends LibraryCommand {
     return new RemoveResult(name, plan.versions(), dryRun, plan.warnings()).withNeededBases(needed);
   }
 
-  private RemoveResult purge(Library library) throws IOException {
+  private RemoveResult purge(LibraryServices library) throws IOException {
     String name = image.get().name();
     Integer number = image.get().version();
     Set<Integer> numbers = new TreeSet<>();
@@ -127,14 +127,14 @@ final class RemoveCommand extends LibraryCommand {
       numbers.addAll(removed.versions());
     }
     if (!dryRun.get()) {
-      RecoveryService.of(library).purge(name, List.copyOf(numbers));
+      library.recovery().purge(name, List.copyOf(numbers));
     }
     return new RemoveResult(
         name, List.copyOf(numbers), dryRun.get(), removed.warnings(), removed.neededBases());
   }
 
   /** A live image keeps its data without its backing version, but cannot be booted. */
-  private void warnOfVms(Library library, RemoveResult result) throws IOException {
+  private void warnOfVms(LibraryServices library, RemoveResult result) throws IOException {
     Set<String> removed = new TreeSet<>();
     result.versions().forEach(number -> removed.add(result.image() + "@" + number));
     try (LiveService live = LiveService.of(library)) {
@@ -150,7 +150,7 @@ final class RemoveCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (hasKeepOption() && !dryRun.get()) {
       MirrorBaseGuard.protect(library, program);
     }
@@ -200,7 +200,7 @@ final class RemoveCommand extends LibraryCommand {
   }
 
   /** Estimates what gc would free. Returns null if that fails, for example on a read-only store. */
-  private @Nullable GcResult estimateGc(Library library, RemoveResult result) {
+  private @Nullable GcResult estimateGc(LibraryServices library, RemoveResult result) {
     try {
       return library.gcWithout(result.image(), result.versions(), program.progress());
     } catch (IOException e) {

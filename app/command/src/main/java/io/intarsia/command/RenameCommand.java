@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class RenameCommand extends LibraryCommand {
@@ -15,7 +15,7 @@ final class RenameCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.rename(oldName.get(), newName.get());
     printIfJson(json ->
         json.object().put("image", newName.get()).put("renamedFrom", oldName.get()).endObject());

@@ -7,11 +7,10 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.LocalPath;
-import io.intarsia.library.repair.MirrorAccess;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.workspace.Hold;
 import io.intarsia.store.StoreLocation;
@@ -76,8 +75,8 @@ final class RepairCommand extends LibraryCommand {
         "--accept-lost-records cannot be combined with --from");
   }
 
-  private int accept(Library library) throws IOException {
-    long lost = RecoveryService.of(library).acceptLostRecords();
+  private int accept(LibraryServices library) throws IOException {
+    long lost = library.recovery().acceptLostRecords();
     String note =
         lost == 0
             ? "the store is not on hold"
@@ -89,7 +88,7 @@ final class RepairCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (acceptLostRecords.get()) {
       return accept(library);
     }
@@ -113,9 +112,7 @@ final class RepairCommand extends LibraryCommand {
         KeyInput.ofOtherStore(
             fromKeyFile.orNull(), "--from-key-file", program.streams(), program.stores().keys());
     RepairResult result =
-        library instanceof MirrorAccess local
-            ? local.repair(paths, mirrors, fromKeys, program.progress())
-            : library.repair(paths, fromKeys, program.progress());
+        LocalServices.of(library).repair(paths, mirrors, fromKeys, program.progress());
     printReport(
         result.damaged().isEmpty() && result.damagedFiles() == 0,
         json -> json(json, result),

@@ -3,7 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class ResizeCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     LiveImage resized;
     try (LiveService images = LiveService.of(library)) {
       images.resize(live.get(), size.get());

@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
@@ -58,7 +58,7 @@ final class SbomCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     Bill bill = bill(library);
     ByteArrayOutputStream document = new ByteArrayOutputStream();
     switch (format.get()) {
@@ -79,7 +79,7 @@ final class SbomCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private Bill bill(Library library) throws IOException {
+  private Bill bill(LibraryServices library) throws IOException {
     VersionDetails details = library.show(image.get());
     String name = details.summary().image();
     int number = details.summary().version();

@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.FileRanges;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
@@ -109,7 +109,7 @@ public final class SearchCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ImageReference reference = image.orNull();
     Integer selectedVersion =
         reference != null && reference.hasVersion()
@@ -133,7 +133,7 @@ public final class SearchCommand extends LibraryCommand {
   }
 
   private void search(
-      Library library,
+      LibraryServices library,
       SearchQuery query,
       Predicate<@Nullable Integer> isSelected,
       SearchVisitor visitor)
@@ -152,7 +152,7 @@ public final class SearchCommand extends LibraryCommand {
   }
 
   private void searchPackages(
-      Library library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
+      LibraryServices library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     PackagesReport report = new PackagesReport(true);
     library.searchPackages(
@@ -174,7 +174,7 @@ public final class SearchCommand extends LibraryCommand {
   }
 
   private void searchFiles(
-      Library library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
+      LibraryServices library, Predicate<@Nullable Integer> isSelected, UnexaminedParts unexamined)
       throws IOException {
     SearchQuery query = query();
     if (program.json()) {

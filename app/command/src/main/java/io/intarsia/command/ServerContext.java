@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress receives progress reports; may be null
  */
 public record ServerContext(
-    Library library, @Nullable GivenImage image, @Nullable Progress progress) {
+    LibraryServices library, @Nullable GivenImage image, @Nullable Progress progress) {
 
   CheckInResult checkIn(CheckInRequest request, Progress listener) throws IOException {
     return image == null

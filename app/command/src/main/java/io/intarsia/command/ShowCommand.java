@@ -2,11 +2,10 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.ShowReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
@@ -26,12 +25,11 @@ final class ShowCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     VersionDetails details = library.show(image.get());
     VersionSummary version = details.summary();
     InstalledSoftware software =
-        Inspection.of(library)
-            .quickSoftware(new ImageReference(version.image(), version.version()));
+        library.inspection().quickSoftware(new ImageReference(version.image(), version.version()));
     ImageSummary imageSummary = library.image(version.image());
     warnOfUnlisted(library, details);
     printResult(
@@ -41,7 +39,7 @@ final class ShowCommand extends LibraryCommand {
   }
 
   /** Warns of the parts that were not examined, unless the report gives a problem for them. */
-  private void warnOfUnlisted(Library library, VersionDetails details) throws IOException {
+  private void warnOfUnlisted(LibraryServices library, VersionDetails details) throws IOException {
     VersionSummary version = details.summary();
     for (Unexamined part :
         unexamined(library).of(new ImageReference(version.image(), version.version())).all()) {

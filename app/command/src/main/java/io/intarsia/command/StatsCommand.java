@@ -5,13 +5,12 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.space.ImageSpace;
 import io.intarsia.library.space.SpaceReport;
-import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,14 +35,14 @@ final class StatsCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     String image = name.orNull();
     return image == null ? showStore(library) : showImage(library, image);
   }
 
-  private int showImage(Library library, String image) throws IOException {
+  private int showImage(LibraryServices library, String image) throws IOException {
     List<VersionSummary> versions = library.versions(image);
-    ImageSpace space = SpaceService.of(library).measure(program.progress()).of(image);
+    ImageSpace space = library.space().measure(program.progress()).of(image);
     if (space == null) {
       throw new LibraryException("image '" + image + "' has no versions");
     }
@@ -81,11 +80,11 @@ final class StatsCommand extends LibraryCommand {
     return Sizes.text(savedBytes) + " (" + percent + "% of the data)";
   }
 
-  private int showStore(Library library) throws IOException {
+  private int showStore(LibraryServices library) throws IOException {
     SpaceReport space = SpaceReport.NONE;
     IOException failure = null;
     try {
-      space = SpaceService.of(library).measure(program.progress());
+      space = library.space().measure(program.progress());
     } catch (IOException e) {
       failure = e; // the totals may still be available, as from a server of an older release
     }

@@ -4,7 +4,8 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
@@ -205,7 +206,7 @@ public final class StoreAccess {
     return context == null && server() == null;
   }
 
-  Library open() throws IOException {
+  LibraryServices open() throws IOException {
     if (context != null) {
       return context.library();
     }
@@ -223,14 +224,14 @@ public final class StoreAccess {
               + " is not encrypted; omit --key-file");
     }
     try {
-      return Libraries.open(place, keys(), Principal.ofProcess());
+      return LocalServices.of(Libraries.open(place, keys(), Principal.ofProcess()));
     } catch (NoSuchStoreException e) {
       throw new NoSuchStoreException(place.name(), store.isAbsent() ? null : storeDirectory());
     }
   }
 
   /** Opens the library of a server. */
-  public Library open(ServerAddress server) throws IOException {
+  public LibraryServices open(ServerAddress server) throws IOException {
     return RemoteLibrary.open(new SavedTokens(streams.environment()).access(server));
   }
 
@@ -281,7 +282,7 @@ public final class StoreAccess {
    * Opens the store, and creates it first only if it is {@code ~/.intarsia}. For unattended
    * commands: any other store that is missing may be on a file system that is not mounted.
    */
-  public Library openOrCreateDefault() throws IOException {
+  public LibraryServices openOrCreateDefault() throws IOException {
     return chosen().source() == null ? openOrCreate(null) : open();
   }
 
@@ -290,7 +291,7 @@ public final class StoreAccess {
    *
    * @param first an image that must be readable for the store to be created, or null
    */
-  Library openOrCreate(@Nullable CheckInRequest first) throws IOException {
+  LibraryServices openOrCreate(@Nullable CheckInRequest first) throws IOException {
     if (!opensStoreItself()) {
       return open();
     }
@@ -307,7 +308,7 @@ public final class StoreAccess {
         CheckIn.requireImage(first);
       }
       try {
-        Library created = Libraries.create(directory, DEFAULT_CHUNK_SIZE);
+        LibraryServices created = LocalServices.of(Libraries.create(directory, DEFAULT_CHUNK_SIZE));
         program.hint("created a store in " + directory);
         return created;
       } catch (StoreExistsException e) {

@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
@@ -21,7 +21,7 @@ final class TakeOverCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     LiveImage taken;
     try (LiveService images = LiveService.of(library)) {
       images.takeOver(live.get());

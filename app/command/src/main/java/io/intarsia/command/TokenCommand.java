@@ -7,7 +7,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.remote.account.AccessToken;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.account.NewToken;
@@ -91,7 +91,7 @@ final class TokenCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     try (AccountService accounts = Accounts.of(library)) {
       Action chosen = action.orNull();
       if (chosen == null) {

@@ -3,8 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
-import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Objects;
@@ -27,9 +26,8 @@ final class UndeleteCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
-    ImageReference recovered =
-        RecoveryService.of(library).undelete(image.get(), program.progress());
+  protected int run(LibraryServices library) throws IOException {
+    ImageReference recovered = library.recovery().undelete(image.get(), program.progress());
     int number = Objects.requireNonNull(recovered.version());
     program.output().reportToJob(new JobResult("undeleted", recovered.toString()));
     printReport(

@@ -2,9 +2,8 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.plan.TooLargeException;
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -32,10 +31,10 @@ public final class UnexaminedParts {
   private static final String KEY = "notExamined";
 
   private final Intarsia program;
-  private final Library library;
+  private final LibraryServices library;
   private final Set<Unexamined> parts = new LinkedHashSet<>();
 
-  public UnexaminedParts(Intarsia program, Library library) {
+  public UnexaminedParts(Intarsia program, LibraryServices library) {
     this.program = program;
     this.library = library;
   }
@@ -43,7 +42,7 @@ public final class UnexaminedParts {
   /** Adds those of a whole version. */
   public UnexaminedParts of(ImageReference version) throws IOException {
     try {
-      parts.addAll(Coverage.of(library).ofVersion(version));
+      parts.addAll(library.coverage().ofVersion(version));
     } catch (UnknownOperationException e) {
       addFromDetails(version, null);
     }
@@ -53,7 +52,7 @@ public final class UnexaminedParts {
   /** Adds those that may affect a path. */
   public UnexaminedParts of(PathReference path) throws IOException {
     try {
-      parts.addAll(Coverage.of(library).ofPath(path));
+      parts.addAll(library.coverage().ofPath(path));
     } catch (UnknownOperationException e) {
       addFromDetails(path.image(), path.partition());
     }
@@ -65,7 +64,7 @@ public final class UnexaminedParts {
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     try {
-      Coverage.of(library).ofImages(image, allVersions).stream()
+      library.coverage().ofImages(image, allVersions).stream()
           .filter(part -> isSelected.test(part.version().version()))
           .forEach(parts::add);
     } catch (UnknownOperationException e) {
@@ -80,7 +79,7 @@ public final class UnexaminedParts {
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     try {
-      Coverage.of(library).ofPackages(image, allVersions).stream()
+      library.coverage().ofPackages(image, allVersions).stream()
           .filter(part -> isSelected.test(part.version().version()))
           .forEach(parts::add);
     } catch (UnknownOperationException e) {

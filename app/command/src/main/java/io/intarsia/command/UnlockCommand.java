@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class UnlockCommand extends LibraryCommand {
@@ -13,7 +13,7 @@ final class UnlockCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.setLocked(name.get(), false);
     printIfJson(json -> json.object().put("image", name.get()).put("locked", false).endObject());
     return ExitStatus.DONE;

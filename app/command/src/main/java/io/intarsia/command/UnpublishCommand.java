@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.reference.ImageReference;
@@ -25,8 +25,8 @@ final class UnpublishCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
-    PublishService.of(library).unpublish(image.get(), link.orNull());
+  protected int run(LibraryServices library) throws IOException {
+    library.publishing().unpublish(image.get(), link.orNull());
     printReport(
         json -> json.object().put("unpublished", image.get().toString()).endObject(),
         text ->

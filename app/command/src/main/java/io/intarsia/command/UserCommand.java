@@ -6,7 +6,7 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.ImageSummary;
@@ -95,7 +95,7 @@ final class UserCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     try (AccountService accounts = Accounts.of(library)) {
       Action chosen = action.orNull();
       if (chosen == null) {
@@ -146,7 +146,7 @@ final class UserCommand extends LibraryCommand {
   }
 
   /** Warns if the name of a new account already has permissions, or had them in the past. */
-  private void warnAboutExistingPermissions(Library library) throws IOException {
+  private void warnAboutExistingPermissions(LibraryServices library) throws IOException {
     String user = name.get();
     int own = 0;
     int former = 0;

@@ -4,7 +4,7 @@ import io.intarsia.command.report.JobResult;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -59,7 +59,7 @@ final class VerifyCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     ImageReference version = image.orNull();
     Progress progress = program.progress();
     VerifyRequest request = new VerifyRequest(quick.get() ? 0 : sample.get(), resume.get());
@@ -67,9 +67,7 @@ final class VerifyCommand extends LibraryCommand {
         version == null
             ? null
             : recorded(
-                library,
-                version.toString(),
-                () -> RecoveryService.of(library).verify(version, progress));
+                library, version.toString(), () -> library.recovery().verify(version, progress));
     VerifyResult result =
         verified != null
             ? verified.result()

@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.VersionsReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +22,7 @@ final class VersionsCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (removed.get()) {
       List<VersionSummary> versions = library.removed(name.get());
       printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));

@@ -2,7 +2,7 @@ package io.intarsia.command;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -18,11 +18,11 @@ class CommandDocumentsTest {
   /** The command reports this in its exit status, which an HTTP client does not see. */
   @Test
   void failsIfAnArchiveOmitsDamagedFiles() {
-    Library damaged =
-        (Library)
+    LibraryServices damaged =
+        (LibraryServices)
             Proxy.newProxyInstance(
-                Library.class.getClassLoader(),
-                new Class<?>[] {Library.class, Coverage.Provider.class, Coverage.class},
+                LibraryServices.class.getClassLoader(),
+                new Class<?>[] {LibraryServices.class, Coverage.class},
                 (proxy, method, _) ->
                     switch (method.getName()) {
                       case "coverage" -> proxy;
@@ -42,11 +42,11 @@ class CommandDocumentsTest {
   @ParameterizedTest
   @ValueSource(strings = {"clone -- web /srv/vm.raw", "commit -- /srv/vm.raw web"})
   void rejectsPathsOnTheServer(String command) {
-    Library unused =
-        (Library)
+    LibraryServices unused =
+        (LibraryServices)
             Proxy.newProxyInstance(
-                Library.class.getClassLoader(),
-                new Class<?>[] {Library.class},
+                LibraryServices.class.getClassLoader(),
+                new Class<?>[] {LibraryServices.class},
                 (_, method, _) -> {
                   throw new AssertionError(method);
                 });

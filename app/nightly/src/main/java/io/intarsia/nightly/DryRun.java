@@ -9,7 +9,7 @@ import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.RetentionPlan;
@@ -114,7 +114,7 @@ public final class DryRun {
     (finding.isOverdue() ? errors : warnings).add(finding.vm() + ": " + finding.text());
   }
 
-  private Plan withHistory(Plan plan, Library library) throws IOException {
+  private Plan withHistory(Plan plan, LibraryServices library) throws IOException {
     Vm vm = plan.vm();
     String image = ImageName.of(library, vm);
     String other = OtherHost.of(library, image, vm, host.name());
@@ -146,7 +146,7 @@ public final class DryRun {
     }
   }
 
-  private void warnOfNeededBases(Library library, String image, List<Integer> numbers)
+  private void warnOfNeededBases(LibraryServices library, String image, List<Integer> numbers)
       throws IOException {
     try {
       for (int number : numbers) {

@@ -13,7 +13,8 @@ import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.nightly.process.Launcher;
 import io.intarsia.nightly.process.SupervisedProcess;
@@ -129,7 +130,7 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
   }
 
   @Override
-  public Library openStore() throws IOException {
+  public LibraryServices openStore() throws IOException {
     String store = settings.store().location();
     ServerAddress server = ServerAddress.parse(store);
     if (server != null) {
@@ -137,10 +138,11 @@ public record LocalHost(NightlySettings settings, Intarsia program, @Nullable Jo
     }
 
     MirrorAddress mirror = settings.store().standIn();
-    return Libraries.open(
-        mirror != null ? openMirror(mirror) : program.stores().place(Path.of(store)),
-        new KeyInput(settings.store().keyPath(), program.streams()),
-        Principal.ofProcess());
+    return LocalServices.of(
+        Libraries.open(
+            mirror != null ? openMirror(mirror) : program.stores().place(Path.of(store)),
+            new KeyInput(settings.store().keyPath(), program.streams()),
+            Principal.ofProcess()));
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.MirrorAddress;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.worker.BackupWorker;
 import io.intarsia.store.StoreLocation;
@@ -69,7 +69,7 @@ public interface NightlyHost {
     return null;
   }
 
-  Library openStore() throws IOException;
+  LibraryServices openStore() throws IOException;
 
   /** Opens a mirror for reading, until the command ends. */
   default StoreLocation openMirror(MirrorAddress mirror) throws IOException {

@@ -3,7 +3,7 @@ package io.intarsia.nightly;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class StoreConnection implements AutoCloseable {
   @FunctionalInterface
   public interface Call<T> {
-    T run(Library library) throws IOException;
+    T run(LibraryServices library) throws IOException;
   }
 
   private final NightlyHost host;
   private final String store;
   private final Duration timeout;
   private final ExecutorService thread = Threads.start("store", 1);
-  private volatile @Nullable Library library;
+  private volatile @Nullable LibraryServices library;
   private volatile @Nullable Future<?> overdue;
   private volatile @Nullable IOException unavailable;
 
@@ -48,12 +48,12 @@ public final class StoreConnection implements AutoCloseable {
     return bounded(() -> call.run(opened()));
   }
 
-  private Library opened() throws IOException {
+  private LibraryServices opened() throws IOException {
     IOException failure = unavailable;
     if (failure != null) {
       throw failure;
     }
-    Library open = library;
+    LibraryServices open = library;
     try {
       if (open == null) {
         open = host.openStore();
@@ -116,7 +116,7 @@ public final class StoreConnection implements AutoCloseable {
   }
 
   private boolean release() throws IOException {
-    Library open = library;
+    LibraryServices open = library;
     library = null;
     if (open != null) {
       open.close();

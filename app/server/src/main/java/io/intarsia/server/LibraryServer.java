@@ -1,9 +1,7 @@
 package io.intarsia.server;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.protocol.Failure;
@@ -108,7 +106,7 @@ public final class LibraryServer implements AutoCloseable {
    * @throws LibraryException if the address is in use or cannot be bound
    */
   public static LibraryServer start(
-      Library library,
+      LocalServices library,
       ServerSettings settings,
       Users users,
       Consumer<String> log,
@@ -141,7 +139,7 @@ public final class LibraryServer implements AutoCloseable {
     started.logins = logins;
     // a request's own credentials take precedence over the local user who runs the proxy
     RequestGate gate = new RequestGate(library, Users.firstOf(List.of(logins, users)), log);
-    Jobs jobs = new Jobs(gate, Libraries.serviceFiles(library), log);
+    Jobs jobs = new Jobs(gate, library.serviceFiles(), log);
     started.jobs = jobs;
     Scheduler scheduler =
         new Scheduler(
@@ -153,7 +151,7 @@ public final class LibraryServer implements AutoCloseable {
     started.scheduler = scheduler;
     CallHandler calls = new CallHandler(gate);
     started.calls = calls;
-    Uploads uploads = new Uploads(library.directory(), Libraries.serviceFiles(library));
+    Uploads uploads = new Uploads(library.directory(), library.serviceFiles());
     started.requests.setHandler(
         ServerUrl.withProxyPrefix(
             new Handler.Sequence(
@@ -176,7 +174,7 @@ public final class LibraryServer implements AutoCloseable {
       }
       server.start();
       settings.schedules().forEach(scheduler::follow);
-      scheduler.everyMinute(((UsageHistory.Recorder) library)::recordUsage);
+      scheduler.everyMinute(library::recordUsage);
       started.notifier =
           new Notifier(
               new Notifications(library, new OutboundConnections(System.getenv())), jobs, log);
@@ -196,7 +194,7 @@ public final class LibraryServer implements AutoCloseable {
   }
 
   /** Renders the main pages in memory, so that the first visitor finds them compiled. */
-  private static void warmUp(Library library, Jobs jobs, Uploads uploads) throws Exception {
+  private static void warmUp(LocalServices library, Jobs jobs, Uploads uploads) throws Exception {
     // no user has this name, so no user receives the background results of these requests
     RequestGate gate = new RequestGate(library, _ -> new Principal("", Set.of(), true), _ -> {});
     Server server = new Server();
@@ -218,7 +216,7 @@ public final class LibraryServer implements AutoCloseable {
    * @param socket must be in a private directory
    */
   public static LibraryServer startForUser(
-      Library library, Path socket, Principal user, Consumer<String> log) throws IOException {
+      LocalServices library, Path socket, Principal user, Consumer<String> log) throws IOException {
     LibraryServer started = new LibraryServer(socket);
     started.add(socket);
     started.calls = new CallHandler(new RequestGate(library, _ -> user, log));

@@ -7,6 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -14,6 +15,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.server.user.LocalUsers;
 import java.io.ByteArrayInputStream;
@@ -21,6 +23,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -32,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -57,13 +62,13 @@ class LibraryServerTest {
   @TempDir static Path directory = Path.of("");
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
   private static Path socket = Path.of("");
-  private static Library local;
+  private static LocalServices local;
   private static LibraryServer server;
 
   @BeforeAll
   static void start() throws IOException {
     socket = directory.resolve("socket");
-    local = Libraries.create(directory.resolve("store"), 1 << 16);
+    local = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     server =
         LibraryServer.start(
             local,
@@ -85,6 +90,27 @@ class LibraryServerTest {
     byte[] bytes = new byte[SIZE];
     new Random(seed).nextBytes(bytes);
     return Files.write(directory.resolve("disk" + seed), bytes);
+  }
+
+  @Test
+  void librariesRefusesARemoteLibrary() throws IOException {
+    List<Method> methods =
+        Stream.of(Libraries.class.getMethods())
+            .filter(method -> List.of(method.getParameterTypes()).contains(Library.class))
+            .toList();
+    assertThat(methods).hasSize(10);
+    try (Library remote = RemoteLibrary.open(socket)) {
+      Map<Class<?>, Object> values =
+          Map.of(Library.class, remote, Principal.class, local.principal(), String.class, "anna");
+      for (Method method : methods) {
+        Object[] arguments = Stream.of(method.getParameterTypes()).map(values::get).toArray();
+        boolean isChecked = method.getExceptionTypes().length > 0;
+        assertThatThrownBy(() -> method.invoke(null, arguments), method.getName())
+            .cause()
+            .isInstanceOf(isChecked ? LibraryException.class : UncheckedIOException.class)
+            .hasMessageStartingWith("this operation needs direct access to the store");
+      }
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
@@ -60,13 +61,13 @@ class MachineThroughServerTest {
   @TempDir Path directory = Path.of("");
   private final Random random = new Random(38);
   private final AtomicLong readBytes = new AtomicLong();
-  private Library local;
+  private LocalServices local;
   private LibraryServer server;
   private String token = "";
 
   @BeforeEach
   void start() throws IOException {
-    local = Libraries.create(directory.resolve("store"), 1 << 16);
+    local = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     try (AccountService accounts = Accounts.of(local)) {
       accounts.addAccount(new Account("anna.test", Set.of(), false), null);
       TokenRequest all = new TokenRequest("anna.test", "", TokenRights.ALL, Set.of(), null);

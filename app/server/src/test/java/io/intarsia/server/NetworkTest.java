@@ -7,6 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.CacheTag;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.error.LibraryException;
@@ -59,13 +60,13 @@ class NetworkTest {
   @TempDir static Path directory = Path.of("");
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
   private static TlsFiles tls;
-  private static Library local;
+  private static LocalServices local;
   private static LibraryServer server;
 
   @BeforeAll
   static void start() throws Exception {
     tls = TlsFiles.make(directory, "ip:127.0.0.1");
-    local = Libraries.create(directory.resolve("store"), 1 << 16);
+    local = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     try (AccountService accounts = Accounts.of(local)) {
       accounts.addAccount(new Account("anna", Set.of(), true), null);
       token =

@@ -6,7 +6,6 @@ import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.UserRename;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.reference.LocalPath;
@@ -24,6 +23,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.NoSuchStoreException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -132,7 +132,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Library forUser(Library library, Principal principal) {
-    return ((LocalLibrary) library).forUser(principal);
+    return local(library).forUser(principal);
   }
 
   /**
@@ -141,7 +141,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Principal principal(Library library) {
-    return ((LocalLibrary) library).principal();
+    return local(library).principal();
   }
 
   /**
@@ -150,7 +150,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static boolean isEncrypted(Library library) throws IOException {
-    return ((LocalLibrary) library).isEncrypted();
+    return LocalServices.of(library).isEncrypted();
   }
 
   /**
@@ -159,7 +159,7 @@ public final class Libraries {
    * @param library must have been opened by this class, for an administrator
    */
   public static ServiceFiles serviceFiles(Library library) throws IOException {
-    return ((LocalLibrary) library).serviceFiles();
+    return LocalServices.of(library).serviceFiles();
   }
 
   /**
@@ -169,7 +169,7 @@ public final class Libraries {
    * @throws LibraryException if the user has live images
    */
   public static void renameUser(Library library, String from, String to) throws IOException {
-    ((LocalLibrary) library).rename(new UserRename(from, to));
+    LocalServices.of(library).renameUser(from, to);
   }
 
   /**
@@ -178,7 +178,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Boots boots(Library library) {
-    return ((LocalLibrary) library).boots();
+    return local(library).boots();
   }
 
   /**
@@ -187,7 +187,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static StoreHosts hosts(Library library) {
-    return ((LocalLibrary) library).hosts();
+    return local(library).hosts();
   }
 
   /**
@@ -196,7 +196,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static StoredFindings findings(Library library) {
-    return ((LocalLibrary) library).findings();
+    return local(library).findings();
   }
 
   /**
@@ -205,7 +205,7 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Overview overview(Library library) throws IOException {
-    return ((LocalLibrary) library).overview();
+    return LocalServices.of(library).overview();
   }
 
   /**
@@ -214,7 +214,16 @@ public final class Libraries {
    * @param library must have been opened by this class
    */
   public static Map<String, Image> images(Library library) throws IOException {
-    return ((LocalLibrary) library).images();
+    return LocalServices.of(library).images();
+  }
+
+  /** For the methods that declare no checked exception. */
+  private static LocalServices local(Library library) {
+    try {
+      return LocalServices.of(library);
+    } catch (LibraryException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   /** Returns the exception that explains why no store can be opened at a location. */

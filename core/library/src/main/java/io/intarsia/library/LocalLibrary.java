@@ -6,7 +6,6 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
-import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.cache.CacheRequest;
@@ -47,7 +46,6 @@ import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.Lineage;
 import io.intarsia.library.history.LogEntry;
-import io.intarsia.library.history.NewestVersions;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.Provenance;
@@ -56,7 +54,6 @@ import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.UserRename;
 import io.intarsia.library.history.VersionLists;
-import io.intarsia.library.history.VersionNotes;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.inspection.StoredInspection;
@@ -91,7 +88,6 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.repair.AutomaticRepair;
 import io.intarsia.library.repair.Heal;
 import io.intarsia.library.repair.HealResult;
-import io.intarsia.library.repair.MirrorAccess;
 import io.intarsia.library.repair.Repair;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.rights.ImagePermissions;
@@ -163,19 +159,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
-final class LocalLibrary
-    implements Library,
-        MirrorAccess,
-        SpaceService.Provider,
-        Coverage.Provider,
-        Inspection.Provider,
-        StableFiles.Provider,
-        LocalPublications.LocalProvider,
-        RecoveryService.Provider,
-        Boots.Provider,
-        NewestVersions,
-        UsageHistory.Recorder,
-        VersionNotes {
+final class LocalLibrary implements LocalServices {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
   private final StableFiles stableFiles;
@@ -195,12 +179,14 @@ final class LocalLibrary
     return workspaces;
   }
 
-  ServiceFiles serviceFiles() throws NotAllowedException {
+  @Override
+  public ServiceFiles serviceFiles() throws NotAllowedException {
     return new ServiceFiles(asAdministrator());
   }
 
-  void rename(UserRename user) throws IOException {
-    asAdministrator().run(user::run);
+  @Override
+  public void renameUser(String from, String to) throws IOException {
+    asAdministrator().run(new UserRename(from, to)::run);
   }
 
   @Override
@@ -208,15 +194,18 @@ final class LocalLibrary
     return new Boots(workspaces, openDisks);
   }
 
-  StoreHosts hosts() {
+  @Override
+  public StoreHosts hosts() {
     return new StoreHosts(workspaces);
   }
 
-  StoredFindings findings() {
+  @Override
+  public StoredFindings findings() {
     return new StoredFindings(workspaces);
   }
 
-  Overview overview() throws IOException {
+  @Override
+  public Overview overview() throws IOException {
     return workspaces.call(Overview::of);
   }
 
@@ -230,7 +219,8 @@ final class LocalLibrary
     }
   }
 
-  Map<String, Image> images() throws IOException {
+  @Override
+  public Map<String, Image> images() throws IOException {
     return workspaces.call(workspace ->
         workspace.read(
             catalog -> VersionLists.readable(workspace.permissions(), catalog.images())));
@@ -242,15 +232,18 @@ final class LocalLibrary
         workspace -> VersionLists.read(workspace, lists -> lists.newest(name, limit)));
   }
 
-  Principal principal() {
+  @Override
+  public Principal principal() {
     return workspaces.permissions().principal();
   }
 
-  boolean isEncrypted() throws IOException {
+  @Override
+  public boolean isEncrypted() throws IOException {
     return Store.header(workspaces.location()).isEncrypted();
   }
 
-  LocalLibrary forUser(Principal principal) {
+  @Override
+  public LocalServices forUser(Principal principal) {
     return new LocalLibrary(workspaces.forUser(new ImagePermissions(principal)));
   }
 
@@ -381,7 +374,7 @@ final class LocalLibrary
   }
 
   @Override
-  public BackupRecords backups() {
+  public StoredBackups backups() {
     return new StoredBackups(workspaces);
   }
 

@@ -58,7 +58,7 @@ class ReleasedApiTest {
     added.removeIf(line -> !line.matches("call io\\.intarsia\\.library\\.Librar(y|ies)\\..*"));
     Files.readAllLines(FROZEN).forEach(added::remove);
     assertThat(added)
-        .as("Library and Libraries are frozen; use a small internal interface instead")
+        .as("Library and Libraries are frozen; extend LibraryServices or LocalServices instead")
         .isEmpty();
   }
 

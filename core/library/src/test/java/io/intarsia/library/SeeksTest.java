@@ -11,7 +11,6 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -71,7 +70,7 @@ class SeeksTest {
         library ->
             library.checkOut(new CheckOutRequest(IMAGE, out, "raw", null, true), discard, none));
     assertThat(Arrays.mismatch(Files.readAllBytes(out), disk)).isEqualTo(-1);
-    count("verify", library -> RecoveryService.of(library).verify(IMAGE, none));
+    count("verify", library -> LocalServices.of(library).recovery().verify(IMAGE, none));
     count("extract", library -> library.extract(root, directory.resolve("files"), none));
     count("tar", library -> library.extractTar(List.of(root), discard, none));
     count("cat", library -> library.cat(PathReference.parse("image:/table"), discard));

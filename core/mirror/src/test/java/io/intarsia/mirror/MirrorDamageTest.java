@@ -6,14 +6,12 @@ import io.intarsia.bytes.FileTrees;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.publish.LocalPublications;
-import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
@@ -192,8 +190,8 @@ class MirrorDamageTest {
       library.changeSettings(
           old -> new StoreSettings(old.options(), new GcPolicy(50, 3, 0, 14, 3)));
       checkIn(library, "b@1");
-      RecoveryService.of(library).setProtected(ImageReference.parse("b@1"), true);
-      PublishService.of(library).setEnabled(false);
+      LocalServices.of(library).recovery().setProtected(ImageReference.parse("b@1"), true);
+      LocalServices.of(library).publishing().setEnabled(false);
     }
   }
 
@@ -212,7 +210,7 @@ class MirrorDamageTest {
               library.log(null, null),
               library.image("b").details().protectedVersions(),
               library.settings(),
-              LocalPublications.of(library).isDisabled())
+              LocalServices.of(library).publishing().isDisabled())
           .toString();
     }
   }

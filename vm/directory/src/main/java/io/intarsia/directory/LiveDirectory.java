@@ -11,8 +11,7 @@ import io.intarsia.directory.storing.BackgroundStorer;
 import io.intarsia.directory.storing.StoredVersions;
 import io.intarsia.fuse.kernel.MountHolder;
 import io.intarsia.fuse.kernel.Requests;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.sqlite.InUseException;
@@ -28,14 +27,14 @@ public final class LiveDirectory implements Closeable {
   /** The source name of a live directory in mount tables. */
   public static final String MOUNT_SOURCE = "intarsia-live";
 
-  private final Library library;
+  private final LocalServices library;
   private final Names names;
   private final OpenFiles files;
   private final BackgroundStorer storing;
   private final DirectoryRequests requests;
 
   private LiveDirectory(
-      Library library,
+      LocalServices library,
       Names names,
       OpenFiles files,
       BackgroundStorer storing,
@@ -53,9 +52,13 @@ public final class LiveDirectory implements Closeable {
    * @throws LibraryException if another process has it mounted, or the store is encrypted
    */
   public static LiveDirectory open(
-      Library library, int user, int group, BackgroundStorer.Limits limits, Consumer<String> notes)
+      LocalServices library,
+      int user,
+      int group,
+      BackgroundStorer.Limits limits,
+      Consumer<String> notes)
       throws IOException {
-    if (Libraries.isEncrypted(library)) {
+    if (library.isEncrypted()) {
       throw new LibraryException(
           "an encrypted store cannot have a live directory: files written there are not encrypted");
     }
@@ -80,7 +83,7 @@ public final class LiveDirectory implements Closeable {
     }
     try {
       String owner = new String(names.image(), StandardCharsets.US_ASCII);
-      Library own = Libraries.forUser(library, new Principal(owner));
+      LocalServices own = library.forUser(new Principal(owner));
       Contents contents = new Contents(names);
       HostFiles host = new HostFiles(root.resolve("written"));
       StoredVersions versions = new StoredVersions(own, owner);

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -12,13 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** The operations on live images that need no open disk, and so also work remotely. */
 public interface LiveService extends AutoCloseable {
 
-  interface Provider {
-    LiveService liveService();
-  }
-
   /** The library must outlive the result. */
-  static LiveService of(Library library) {
-    return library instanceof Provider provider ? provider.liveService() : new LiveImages(library);
+  static LiveService of(LibraryServices library) {
+    LiveService remote = library.remote(LiveService.class);
+    return remote != null ? remote : new LiveImages(library);
   }
 
   List<LiveImage> list() throws IOException;

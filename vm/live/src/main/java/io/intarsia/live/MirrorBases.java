@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -29,13 +29,13 @@ import java.util.TreeSet;
 public final class MirrorBases {
   private static final String GUIDE = "; see docs/guides/mirror-in-place.md";
 
-  private final Library library;
+  private final LibraryServices library;
   private final List<MirrorClone> clones = new ArrayList<>();
   private final Set<String> foreignExports = new TreeSet<>();
   private boolean isMirror;
 
   /** Finds the live images, except temporary ones. If the library is a mirror, only its own. */
-  public MirrorBases(Library library, Map<String, String> environment) throws IOException {
+  public MirrorBases(LibraryServices library, Map<String, String> environment) throws IOException {
     this.library = library;
     Map<Path, Set<String>> directories =
         MirrorDirectories.find(environment, MirrorDirectories.UNITS);
@@ -96,7 +96,7 @@ public final class MirrorBases {
 
   /** Returns false if the version's data has been freed. */
   private boolean protect(MirrorClone clone, Progress progress) throws IOException {
-    RecoveryService recovery = RecoveryService.of(library);
+    RecoveryService recovery = library.recovery();
     boolean isRemoved = clone.state() == BaseState.REMOVED;
     try {
       if (isRemoved) {

@@ -23,7 +23,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
@@ -185,7 +185,7 @@ final class BackupCommand extends LibraryCommand {
 
   /** The first backup creates the default store, as the first check-in does. */
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     if (!worker.get()) {
       chooseVms();
     }
@@ -201,7 +201,7 @@ final class BackupCommand extends LibraryCommand {
   }
 
   /** A mistake must neither stop the backups nor remove those that the setting was to keep. */
-  private void checkSettings(Library library) throws IOException {
+  private void checkSettings(LibraryServices library) throws IOException {
     List<String> warnings =
         selection.settingWarnings(Vm.known(host().vms(), library.backups().list()));
     misconfigured = !warnings.isEmpty();
@@ -214,7 +214,7 @@ final class BackupCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     BackupRunner runner =
         new BackupRunner(
             library,

@@ -6,7 +6,7 @@ import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.reference.ImageReference;
@@ -24,12 +24,12 @@ final class BootGate {
           + " stays in the store for inspection, and the exit status is 1.";
 
   private final Intarsia program;
-  private final Library library;
+  private final LibraryServices library;
   private final boolean enabled;
   private final boolean keepDefault;
   private int status = ExitStatus.DONE;
 
-  BootGate(Intarsia program, Library library, boolean enabled, boolean keepDefault)
+  BootGate(Intarsia program, LibraryServices library, boolean enabled, boolean keepDefault)
       throws IOException {
     this.program = program;
     this.library = library;

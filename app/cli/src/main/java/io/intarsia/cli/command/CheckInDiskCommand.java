@@ -7,7 +7,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.formats.image.BackingFiles;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
@@ -118,13 +118,13 @@ final class CheckInDiskCommand extends CheckInCommand {
 
   /** Looks the upstream image up first, so that a mistyped name does not create a store. */
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     chosen = upstream.isAbsent() ? null : Upstreams.read(program).get(upstream.get());
     return super.open();
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     try {
       return super.run(library);
     } catch (StoreFullException | CatalogFullException e) {
@@ -218,7 +218,8 @@ final class CheckInDiskCommand extends CheckInCommand {
   }
 
   @Override
-  protected CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
+  protected CheckInResult checkIn(LibraryServices library, CheckInRequest request)
+      throws IOException {
     if (chosen != null) {
       CheckInResult result =
           new UrlCheckIn(program, library, chosen.name()).run(chosen.source(), request);

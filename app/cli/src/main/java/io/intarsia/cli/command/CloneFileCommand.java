@@ -3,7 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.command.CloneCommand;
 import io.intarsia.command.Intarsia;
 import io.intarsia.directory.DirectoryFile;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -34,7 +34,7 @@ final class CloneFileCommand extends CloneCommand {
   }
 
   @Override
-  protected LiveImage create(Library library) throws IOException {
+  protected LiveImage create(LibraryServices library) throws IOException {
     if (!isFile()) {
       return super.create(library);
     }

@@ -5,7 +5,7 @@ import io.intarsia.command.CommitCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.directory.DirectoryFile;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -42,7 +42,7 @@ final class CommitFileCommand extends CommitCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (!isFile()) {
       if (program.stores().opensStoreItself()) {
         RunningVm.syncIfRunning(library, live.get(), program::note);

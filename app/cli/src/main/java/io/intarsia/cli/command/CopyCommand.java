@@ -4,7 +4,7 @@ import io.intarsia.boot.login.RunningVm;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.NameBytes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class CopyCommand extends RunningVmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<String> operands = paths.get().stream().map(CopyCommand::operand).toList();
     boolean copied =
         find(library, vms().getFirst()).copy(operands, recursive.get(), program.isQuiet());

@@ -3,7 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 /** A command whose process will serve a disk that the kernel mounts. */
@@ -13,7 +13,7 @@ abstract class DiskServingCommand extends LibraryCommand {
   }
 
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     DiskServer.prepare();
     Signals.extendGracePeriod();
     return super.open();

@@ -9,7 +9,7 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
@@ -232,7 +232,7 @@ final class EditCommand extends DiskServingCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
     EditRequest request =
         new EditRequest(

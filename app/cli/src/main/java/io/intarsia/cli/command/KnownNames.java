@@ -8,7 +8,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
@@ -132,7 +132,7 @@ final class KnownNames {
   }
 
   private interface Query {
-    List<String> run(Library library) throws IOException;
+    List<String> run(LibraryServices library) throws IOException;
   }
 
   /** A command, so that the store is opened in the usual way. */
@@ -147,7 +147,7 @@ final class KnownNames {
     }
 
     @Override
-    protected int run(Library library) throws IOException {
+    protected int run(LibraryServices library) throws IOException {
       names.addAll(query.run(library));
       return ExitStatus.DONE;
     }

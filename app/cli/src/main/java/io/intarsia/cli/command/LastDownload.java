@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.library.Library;
-import io.intarsia.library.history.VersionNotes;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -24,8 +24,9 @@ record LastDownload(VersionDetails details, Origin origin, boolean isNewest) {
   private static final int MAX_COMPARED_VERSIONS = 20;
 
   /** Returns null if no version of the image came from a URL. */
-  static @Nullable LastDownload of(Library library, String image) throws IOException {
-    if (library instanceof VersionNotes local && Origin.of(local.notes(image)) == null) {
+  static @Nullable LastDownload of(LibraryServices library, String image) throws IOException {
+    LocalServices local = library.local();
+    if (local != null && Origin.of(local.notes(image)) == null) {
       return null;
     }
     List<VersionSummary> versions = library.versions(image);
@@ -51,7 +52,8 @@ record LastDownload(VersionDetails details, Origin origin, boolean isNewest) {
    * Whether a new download is a release that preceded this one. Without modification times, a
    * return to an earlier file counts as deliberate unless it came from a mirror.
    */
-  boolean isNewerThan(Origin other, boolean isFromMirror, Library library) throws IOException {
+  boolean isNewerThan(Origin other, boolean isFromMirror, LibraryServices library)
+      throws IOException {
     // Older releases recorded times in the future too.
     boolean isPlausible = origin.modified() <= Instant.now().plus(MIRROR_DELAY).getEpochSecond();
     boolean hasTimes = isPlausible && origin.modified() != 0 && other.modified() != 0;
@@ -60,7 +62,7 @@ record LastDownload(VersionDetails details, Origin origin, boolean isNewest) {
         || ((hasTimes ? ageSeconds > 0 : isFromMirror) && wasStoredEarlier(other, library));
   }
 
-  private boolean wasStoredEarlier(Origin other, Library library) throws IOException {
+  private boolean wasStoredEarlier(Origin other, LibraryServices library) throws IOException {
     List<VersionSummary> earlier =
         library.versions(version().image()).reversed().stream()
             .dropWhile(each -> each.version() != version().version())

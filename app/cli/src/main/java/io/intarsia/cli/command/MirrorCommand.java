@@ -10,7 +10,8 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.MirroredRuns;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
@@ -126,14 +127,14 @@ final class MirrorCommand extends LibraryCommand {
   }
 
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     HostPackage.RCLONE.require("rclone");
     if (!restore.get()) {
       return super.open();
     }
     Path store = program.stores().storeDirectory();
     restored = new MirrorRestore(remote(), store, program.progress()).run(this::checkKey);
-    return Libraries.open(store, this::secret);
+    return LocalServices.of(Libraries.open(store, this::secret));
   }
 
   private Secret secret() throws IOException {
@@ -163,7 +164,7 @@ final class MirrorCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return restored == null ? update() : verify(library, restored);
   }
 
@@ -199,7 +200,7 @@ final class MirrorCommand extends LibraryCommand {
     return print(result, summary, null);
   }
 
-  private int verify(Library library, MirrorResult result) throws IOException {
+  private int verify(LibraryServices library, MirrorResult result) throws IOException {
     VerifyResult verified = null;
     try {
       try (Workspace workspace = new Workspace(library.directory(), this::secret)) {

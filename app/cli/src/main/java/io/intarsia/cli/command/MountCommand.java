@@ -16,7 +16,8 @@ import io.intarsia.fuse.kernel.MountFlag;
 import io.intarsia.fuse.kernel.ServerProcess;
 import io.intarsia.fuse.library.LibraryFolder;
 import io.intarsia.fuse.node.Node;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -122,7 +123,7 @@ final class MountCommand extends LibraryCommand {
 
   /** Root can loop-mount the live disks, in which case this process serves disks to the kernel. */
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     boolean showsDisks = second.isAbsent() || writable.get();
     if (showsDisks && !mustFork()) {
       DiskServer.prepare();
@@ -172,7 +173,7 @@ final class MountCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (mustFork()) {
       return fork();
     }
@@ -193,7 +194,7 @@ final class MountCommand extends LibraryCommand {
       return ExitStatus.DONE;
     }
     if (live.get()) {
-      serveFiles(library, directory);
+      serveFiles(LocalServices.of(library), directory);
       return ExitStatus.DONE;
     }
     String what = second.isAbsent() ? null : first.get();
@@ -225,7 +226,7 @@ final class MountCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private void serveFiles(Library library, Path directory) throws IOException {
+  private void serveFiles(LocalServices library, Path directory) throws IOException {
     BackgroundStorer.Limits limits =
         new BackgroundStorer.Limits(
             storeAfter.orElse(Duration.ofMinutes(5)),
@@ -265,7 +266,8 @@ final class MountCommand extends LibraryCommand {
     return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:" + which);
   }
 
-  private Node files(Library library, LibraryFolder folder, String what) throws IOException {
+  private Node files(LibraryServices library, LibraryFolder folder, String what)
+      throws IOException {
     int colon = what.indexOf(':');
     String partition = colon < 0 ? null : what.substring(colon + 1);
     ImageReference image = ImageReference.parse(colon < 0 ? what : what.substring(0, colon));
@@ -274,7 +276,7 @@ final class MountCommand extends LibraryCommand {
   }
 
   /** Returns the mount point, which must not hide the store. */
-  private Path directory(Library library) throws IOException {
+  private Path directory(LibraryServices library) throws IOException {
     Path directory = Path.of(second.isAbsent() ? first.get() : second.get());
     Path real = directory.toRealPath();
     Mount.unmountDead(real);

@@ -7,8 +7,8 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.live.LiveImages;
 import io.intarsia.nbd.BootedExports;
@@ -121,7 +121,7 @@ final class NbdCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     TlsIdentity identity =
         certificate.isAbsent()
             ? null
@@ -135,7 +135,7 @@ final class NbdCommand extends LibraryCommand {
       }
       if (program.stores().server() == null) {
         try (BootedExports booted =
-            new BootedExports(offered, Libraries.boots(library), live, false)) {
+            new BootedExports(offered, LocalServices.of(library).boots(), live, false)) {
           status.set(listen(booted, identity));
         }
       } else {

@@ -12,7 +12,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
 import io.intarsia.nbd.BootedExports;
@@ -90,13 +90,14 @@ final class NodeCommand extends Subcommand {
     try (Node node = new Node(settings, program::note)) {
       node.join(listen.isAbsent() ? null : (InetSocketAddress) listen.get().address());
       NodeCacheSize.note(settings, cacheSize.orNull());
-      try (Library library =
-              Libraries.open(node.location(), program.stores().keys(), Principal.ofProcess());
+      try (LocalServices library =
+              LocalServices.of(
+                  Libraries.open(node.location(), program.stores().keys(), Principal.ofProcess()));
           LiveImages live = new LiveImages(library);
           BootedExports offered =
               new BootedExports(
                   new LibraryExports(library, live, List.of(), false, false),
-                  Libraries.boots(library),
+                  library.boots(),
                   live,
                   true)) {
         serve(node, offered);

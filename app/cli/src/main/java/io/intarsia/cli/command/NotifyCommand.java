@@ -12,7 +12,8 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.server.notify.Notifications;
@@ -69,13 +70,14 @@ final class NotifyCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (program.stores().server() != null) {
       throw new LibraryException(
           "'notify' needs direct access to the store; run it on the server's host with --store DIR");
     }
     Notifications notifications =
-        new Notifications(library, new OutboundConnections(program.streams().environment()));
+        new Notifications(
+            LocalServices.of(library), new OutboundConnections(program.streams().environment()));
     if (!webhook.isAbsent() || !link.isAbsent() || changesMail()) {
       notifications.change(before ->
           new NotifySettings(webhook(before.webhook()), mail(before.mail()), link(before.link())));

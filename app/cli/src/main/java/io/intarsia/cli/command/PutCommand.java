@@ -4,7 +4,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.edit.PutFile;
@@ -40,7 +40,7 @@ final class PutCommand extends DiskServingCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     try (LiveImages images = new LiveImages(library)) {
       new PutFile(library, images).run(target.get(), sha256.get());
     }

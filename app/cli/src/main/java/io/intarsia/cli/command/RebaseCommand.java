@@ -6,7 +6,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.reference.ImageReference;
@@ -93,7 +93,7 @@ final class RebaseCommand extends DiskServingCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
     RebaseRequest request =
         new RebaseRequest(
@@ -151,7 +151,8 @@ final class RebaseCommand extends DiskServingCommand {
     return !dryRun.get() && !result.hasOpenConflicts();
   }
 
-  private void warnOfUnexaminedParts(Library library, RebaseResult result) throws IOException {
+  private void warnOfUnexaminedParts(LibraryServices library, RebaseResult result)
+      throws IOException {
     unexamined(library)
         .of(ImageReference.parse(result.image()))
         .of(ImageReference.parse(result.onto()))
@@ -159,7 +160,7 @@ final class RebaseCommand extends DiskServingCommand {
   }
 
   private int runAll(
-      Library library,
+      LibraryServices library,
       DerivedImages derived,
       RebaseRequest request,
       DefaultVersion defaults,

@@ -8,7 +8,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.Succession;
@@ -62,7 +62,7 @@ final class RefreshCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
     printIfJson(json -> json.array(outcomes, RefreshCommand::json));
     if (outcomes.isEmpty() && !program.json()) {
@@ -73,7 +73,7 @@ final class RefreshCommand extends LibraryCommand {
         : ExitStatus.DONE;
   }
 
-  private Outcome refreshNamed(Library library) throws IOException {
+  private Outcome refreshNamed(LibraryServices library) throws IOException {
     LastDownload last = LastDownload.of(library, name.get());
     if (last == null) {
       throw new LibraryException(
@@ -95,7 +95,7 @@ final class RefreshCommand extends LibraryCommand {
     return refresh(library, last, source);
   }
 
-  private List<Outcome> refreshAll(Library library) throws IOException {
+  private List<Outcome> refreshAll(LibraryServices library) throws IOException {
     List<Outcome> outcomes = new ArrayList<>();
     for (ImageSummary image : library.list()) {
       try {
@@ -122,7 +122,8 @@ final class RefreshCommand extends LibraryCommand {
     return outcomes;
   }
 
-  private Outcome refresh(Library library, LastDownload last, Source trusted) throws IOException {
+  private Outcome refresh(LibraryServices library, LastDownload last, Source trusted)
+      throws IOException {
     String image = last.version().image();
     String upstream = last.origin().upstream();
     Source source = upstream == null ? trusted : Upstreams.read(program).follow(upstream, image);

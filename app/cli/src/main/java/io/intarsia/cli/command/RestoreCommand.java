@@ -14,8 +14,8 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nightly.process.Launcher;
 import io.intarsia.remote.protocol.Failure;
@@ -168,7 +168,7 @@ final class RestoreCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     Signals.extendGracePeriod();
     program.progress().limit(limit.orElse(RateLimit.NONE));
     Virsh virsh = connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
@@ -188,7 +188,7 @@ final class RestoreCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int preview(Library library, Virsh virsh) throws IOException {
+  private int preview(LibraryServices library, Virsh virsh) throws IOException {
     RestorePreview preview;
     try {
       if (replace.get()) {
@@ -208,11 +208,11 @@ final class RestoreCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private Restore restore(Library library, Virsh virsh) {
+  private Restore restore(LibraryServices library, Virsh virsh) {
     return new Restore(library, virsh, program.streams().environment(), program.progress());
   }
 
-  private RestoreRequest request(Library library) throws IOException {
+  private RestoreRequest request(LibraryServices library) throws IOException {
     return new RestoreRequest(
         backup.get(),
         name.orNull(),
@@ -224,7 +224,7 @@ final class RestoreCommand extends LibraryCommand {
         trust.get());
   }
 
-  private Replace rollback(Library library, Virsh virsh) {
+  private Replace rollback(LibraryServices library, Virsh virsh) {
     Replace.Options options =
         new Replace.Options(
             disk.get(), !noSafetyBackup.get(), allowDifferentDisk.get(), !noSpaceCheck.get());
@@ -237,7 +237,7 @@ final class RestoreCommand extends LibraryCommand {
         program.progress());
   }
 
-  private int replace(Library library, Virsh virsh) throws IOException {
+  private int replace(LibraryServices library, Virsh virsh) throws IOException {
     Replace.Result result =
         rollback(library, virsh).run(backup.get(), program.streams().environment());
     printResult(json -> RestoreReport.json(result, json), text -> RestoreReport.text(result, text));
@@ -277,14 +277,14 @@ final class RestoreCommand extends LibraryCommand {
             .isPresent();
   }
 
-  private Path serverStore(Library library) {
+  private Path serverStore(LibraryServices library) {
     return program.stores().mirror() == null
         ? program.stores().storeDirectory()
         : library.directory();
   }
 
   /** How a process without a terminal opens this store. */
-  private RestoreRequest.Program server(Library library) throws IOException {
+  private RestoreRequest.Program server(LibraryServices library) throws IOException {
     List<String> words = new ArrayList<>(Launcher.words());
     words.addAll(List.of("--store", serverStore(library).toString()));
     List<String> needed =
@@ -295,7 +295,7 @@ final class RestoreCommand extends LibraryCommand {
       words.addAll(List.of("--key-file", key.toRealPath().toString()));
     } else if (key == null && !variables.getOrDefault(KEY_COMMAND, "").isEmpty()) {
       needed.add(KEY_COMMAND);
-    } else if (Libraries.isEncrypted(library)) {
+    } else if (LocalServices.of(library).isEncrypted()) {
       throw new LibraryException(
           "the VM's NBD server cannot prompt for the store's key; use either --key-file with a regular file, or"
               + " $INTARSIA_KEY_COMMAND. To restore without an NBD server, use --copy DIR");

@@ -12,7 +12,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.maintain.edit.SshKeys;
 import java.io.IOException;
@@ -171,7 +171,7 @@ final class RunCommand extends VmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     return new VmLauncher(program, this::printLine).launch(library, request(library), dryRun.get());
   }
 
@@ -181,7 +181,7 @@ final class RunCommand extends VmCommand {
     }
   }
 
-  private RunRequest request(Library library) throws IOException {
+  private RunRequest request(LibraryServices library) throws IOException {
     String live = live();
     return new RunRequest(
         live == null ? ImageReference.parse(source.get()) : Clones.baseOf(library, live),

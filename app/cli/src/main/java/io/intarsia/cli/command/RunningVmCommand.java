@@ -7,7 +7,7 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.List;
@@ -44,7 +44,7 @@ abstract class RunningVmCommand extends LibraryCommand {
     return words;
   }
 
-  protected final UserFiles userFiles(Library library, String name) throws IOException {
+  protected final UserFiles userFiles(LibraryServices library, String name) throws IOException {
     return UserFiles.of(BootArtifacts.vmDirectory(program), library, name);
   }
 
@@ -54,12 +54,12 @@ abstract class RunningVmCommand extends LibraryCommand {
     }
   }
 
-  protected final RunningVm find(Library library, String name) throws IOException {
+  protected final RunningVm find(LibraryServices library, String name) throws IOException {
     return RunningVm.find(library, name, program::note);
   }
 
   @Override
-  protected final Library open() throws IOException {
+  protected final LibraryServices open() throws IOException {
     if (program.stores().server() != null) {
       throw new LibraryException(
           "this command needs direct access to the store; run it on the host of the VM");

@@ -10,7 +10,7 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
@@ -97,7 +97,7 @@ final class ScanCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     List<ImageReference> versions = versions(library);
     UnexaminedParts unexamined = unexamined(library);
     for (ImageReference version : versions) {
@@ -114,7 +114,7 @@ final class ScanCommand extends LibraryCommand {
     return found == ExitStatus.DONE && !isComplete ? ExitStatus.SCAN_INCOMPLETE : found;
   }
 
-  private List<ImageReference> versions(Library library) throws IOException {
+  private List<ImageReference> versions(LibraryServices library) throws IOException {
     List<ImageReference> versions = new ArrayList<>();
     for (ImageReference each : images.get()) {
       VersionSummary found = library.show(each).summary();
@@ -134,7 +134,7 @@ final class ScanCommand extends LibraryCommand {
 
   /** Compares packages with advisories; returns the exit status. */
   private int comparePackages(
-      Library library, List<ImageReference> versions, UnexaminedParts unexamined)
+      LibraryServices library, List<ImageReference> versions, UnexaminedParts unexamined)
       throws IOException {
     Map<ImageReference, InstalledSoftware> software = new LinkedHashMap<>();
     Findings findings = new Findings();
@@ -173,7 +173,8 @@ final class ScanCommand extends LibraryCommand {
   }
 
   /** Runs the external scanner on the files; returns the exit status. */
-  private int scanFiles(Library library, List<ImageReference> versions, UnexaminedParts unexamined)
+  private int scanFiles(
+      LibraryServices library, List<ImageReference> versions, UnexaminedParts unexamined)
       throws IOException {
     ContentScanner command = new ScannerProgram(scanner.get(), rules.get());
     Path temporary = Path.of(program.streams().environment().getOrDefault("TMPDIR", "/tmp"));

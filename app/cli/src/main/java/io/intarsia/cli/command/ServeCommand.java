@@ -9,7 +9,8 @@ import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.PasswordInput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.nbd.ListenAddress;
 import io.intarsia.nbd.TlsIdentity;
 import io.intarsia.remote.client.OutboundConnections;
@@ -143,7 +144,7 @@ final class ServeCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.list(); // asks for the key, if one is needed
     ListenAddress address = network();
     OutboundConnections outward = new OutboundConnections(program.streams().environment());
@@ -167,7 +168,8 @@ final class ServeCommand extends LibraryCommand {
     // Indexing is costliest at its start, so it begins while the server warms up.
     try (BackgroundIndexer _ = new BackgroundIndexer(library, program::note);
         LibraryServer server =
-            LibraryServer.start(library, settings, users, program::note, program::note);
+            LibraryServer.start(
+                LocalServices.of(library), settings, users, program::note, program::note);
         ServerHeartbeat _ = heartbeat(address, server.port())) {
       String url = address == null ? null : url(address, server.port());
       printAddresses(path, url, url == null ? null : server.firstLogin());
@@ -197,7 +199,7 @@ final class ServeCommand extends LibraryCommand {
         + port;
   }
 
-  private Set<String> allowed(Library library) throws IOException {
+  private Set<String> allowed(LibraryServices library) throws IOException {
     Set<String> names = new TreeSet<>(administrators.get());
     names.add("root");
     names.add(Files.getOwner(library.directory()).getName());

@@ -7,7 +7,8 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Streams;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
@@ -48,7 +49,7 @@ final class ServeSshCommand extends LibraryCommand {
 
   /** With a forced command, the client's own command is only compared, never used. */
   @Override
-  protected Library open() throws IOException {
+  protected LibraryServices open() throws IOException {
     Path store = program.stores().storeDirectory();
     String command = program.streams().environment().get("SSH_ORIGINAL_COMMAND");
     if (command != null) {
@@ -61,14 +62,15 @@ final class ServeSshCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     library.list(); // fails before the greeting if the store's key is missing
     AtMost limit = appendOnly.get() ? new AtMost(AccessRight.WRITE, Set.of()) : AtMost.ALL;
     Principal user = new Principal(Principal.ofProcess().name(), Set.of(), true, limit);
     Streams streams = program.streams();
     Path directory = Files.createTempDirectory("intarsia-ssh-"); // only its owner can enter it
     Path socket = directory.resolve("socket");
-    try (LibraryServer _ = LibraryServer.startForUser(library, socket, user, program::note)) {
+    try (LibraryServer _ =
+        LibraryServer.startForUser(LocalServices.of(library), socket, user, program::note)) {
       Signals.await(() -> SshRelay.run(streams.in(), streams.out(), socket));
     } finally {
       Files.deleteIfExists(directory);

@@ -10,7 +10,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.live.VmMarker;
@@ -137,7 +137,7 @@ final class ShellCommand extends RunningVmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     if (isSet(sshConfig)) {
       printSshConfig(library, vm.get());
     } else if (isSet(consoleLog)) {
@@ -167,7 +167,7 @@ final class ShellCommand extends RunningVmCommand {
     return assignments;
   }
 
-  private void printSshConfig(Library library, String name) throws IOException {
+  private void printSshConfig(LibraryServices library, String name) throws IOException {
     UserFiles files = userFiles(library, name);
     if (VmMarker.isRunning(library, name)) {
       find(library, name).publishSshConfig(files);
@@ -181,7 +181,7 @@ final class ShellCommand extends RunningVmCommand {
     }
   }
 
-  private void printConsoleLog(Library library, String name) throws IOException {
+  private void printConsoleLog(LibraryServices library, String name) throws IOException {
     String log = ConsoleFile.read(userFiles(library, name));
     if (log == null) {
       throw new LibraryException(

@@ -10,7 +10,7 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveStates;
@@ -63,7 +63,7 @@ final class StartCommand extends RunningVmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     String name = vm.get();
     if (!dryRun.get() && keepsRunning(library, name)) {
       if (!disk.isAbsent()) {
@@ -107,7 +107,7 @@ final class StartCommand extends RunningVmCommand {
   }
 
   /** Waits for a VM that is shutting down. */
-  private boolean keepsRunning(Library library, String name) throws IOException {
+  private boolean keepsRunning(LibraryServices library, String name) throws IOException {
     LiveImage image = new LiveStates(library).find(name).image();
     LiveVm state = image.vm();
     if (state == null || !state.state().equals(VmMarker.State.STOPPING.text())) {

@@ -3,7 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 final class StopCommand extends RunningVmCommand {
@@ -22,7 +22,7 @@ final class StopCommand extends RunningVmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     find(library, vm.get()).stop(force.get());
     program.hint("stopped " + vm.get());
     return ExitStatus.DONE;

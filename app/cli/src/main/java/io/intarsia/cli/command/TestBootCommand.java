@@ -6,7 +6,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BootOutput;
@@ -37,7 +37,7 @@ final class TestBootCommand extends VmCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     BootResult result;
     try {
       result = new BootTest(library, vmOptions(), timeout(), program::note).run(image.get());
@@ -58,7 +58,11 @@ final class TestBootCommand extends VmCommand {
   }
 
   private void record(
-      Library library, ImageReference of, Outcome outcome, String why, @Nullable BootOutput out) {
+      LibraryServices library,
+      ImageReference of,
+      Outcome outcome,
+      String why,
+      @Nullable BootOutput out) {
     Integer version = of.version();
     if (version != null && !Thread.currentThread().isInterrupted()) {
       new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, why, out)

@@ -17,14 +17,14 @@ import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.Succession;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.Retention;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.LocalPath;
@@ -34,7 +34,6 @@ import io.intarsia.library.transfer.PushResult;
 import io.intarsia.library.transfer.PushVersion;
 import io.intarsia.library.transfer.Received;
 import io.intarsia.library.transfer.Transfer;
-import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.client.Retries;
 import io.intarsia.remote.client.ServerAddress;
 import io.intarsia.remote.client.StoreProbe;
@@ -187,14 +186,14 @@ final class TransferCommand extends LibraryCommand {
   }
 
   @Override
-  protected int run(Library library) throws IOException {
+  protected int run(LibraryServices library) throws IOException {
     long start = System.nanoTime();
     OffsiteCopy.Report done = new OffsiteCopy.Report();
     List<PushResult> results = done.pushed();
     String store = words.get().getLast();
     RateLimit rate = limit.orElse(RateLimit.NONE);
     int status = ExitStatus.DONE;
-    try (Library other = other(store)) {
+    try (LibraryServices other = other(store)) {
       Transfer from = (isPush ? library : other).transfer();
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
@@ -243,8 +242,10 @@ final class TransferCommand extends LibraryCommand {
               "kept the owner, permissions and description that were set at the destination for: "
                   + String.join(", ", kept));
         }
-        if (ServerAddress.parse(store) == null && !(library instanceof AccountService.Provider)) {
-          mirrorService(isPush ? library : other, isPush ? other : library);
+        LocalServices here = library.local();
+        LocalServices there = other.local();
+        if (here != null && there != null) {
+          mirrorService(isPush ? here : there, isPush ? there : here);
         }
       } else {
         ImageReference version = Converters.image(words.get().getFirst());
@@ -267,7 +268,7 @@ final class TransferCommand extends LibraryCommand {
    *
    * @param refused told if the destination does not permit that; null to fail instead
    */
-  private void copyProtection(Library from, Library to, @Nullable Runnable refused)
+  private void copyProtection(LibraryServices from, LibraryServices to, @Nullable Runnable refused)
       throws IOException {
     for (ImageSummary image : from.list()) {
       if (image.details().protectedVersions().isEmpty()) {
@@ -275,7 +276,7 @@ final class TransferCommand extends LibraryCommand {
       }
       for (int number : OffsiteImage.read(from, to, RETRY, image.name()).copiesOfProtected()) {
         try {
-          RecoveryService.of(to).setProtected(new ImageReference(image.name(), number), true);
+          to.recovery().setProtected(new ImageReference(image.name(), number), true);
         } catch (NotAllowedException e) {
           if (refused == null) {
             throw e;
@@ -289,7 +290,7 @@ final class TransferCommand extends LibraryCommand {
     }
   }
 
-  private void noteDefaults(List<PushResult> results, Library receiver) {
+  private void noteDefaults(List<PushResult> results, LibraryServices receiver) {
     List<ImageReference> added =
         results.stream()
             .map(PushResult::received)
@@ -307,14 +308,14 @@ final class TransferCommand extends LibraryCommand {
   }
 
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */
-  private void mirrorService(Library from, Library to) throws IOException {
-    if (!MirroredAccounts.copy(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
+  private void mirrorService(LocalServices from, LocalServices to) throws IOException {
+    if (!MirroredAccounts.copy(from.serviceFiles(), to.serviceFiles())) {
       program.note("accounts and tokens were not copied, because the destination has its own");
     }
     MirroredImages.copy(from, to);
   }
 
-  private Library other(String name) throws IOException {
+  private LibraryServices other(String name) throws IOException {
     ServerAddress server = ServerAddress.parse(name);
     MirrorAddress mirror = MirrorAddress.parse(name);
     if (mirror != null && isPush) {
@@ -322,16 +323,17 @@ final class TransferCommand extends LibraryCommand {
     }
     return server != null
         ? program.stores().open(server)
-        : Libraries.open(
-            mirror == null
-                ? program.stores().place(directory(name))
-                : program.stores().place(mirror),
-            KeyInput.ofOtherStore(
-                otherKeyFile.orNull(),
-                isPush ? "--to-key-file" : "--from-key-file",
-                program.streams(),
-                program.stores().keys()),
-            Principal.ofProcess());
+        : LocalServices.of(
+            Libraries.open(
+                mirror == null
+                    ? program.stores().place(directory(name))
+                    : program.stores().place(mirror),
+                KeyInput.ofOtherStore(
+                    otherKeyFile.orNull(),
+                    isPush ? "--to-key-file" : "--from-key-file",
+                    program.streams(),
+                    program.stores().keys()),
+                Principal.ofProcess()));
   }
 
   private static Path directory(String store) throws IOException {

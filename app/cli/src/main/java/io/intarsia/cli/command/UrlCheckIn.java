@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.command.Intarsia;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param upstream the name of the upstream image that {@code refresh} is to follow, or null
  */
-record UrlCheckIn(Intarsia program, Library library, @Nullable String upstream) {
+record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable String upstream) {
   private static final String FORMAT = "format=";
 
   /** How often to ask a redirector for a mirror that is not behind. */

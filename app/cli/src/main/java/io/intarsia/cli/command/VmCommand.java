@@ -10,7 +10,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.time.Duration;
@@ -79,7 +79,7 @@ abstract class VmCommand extends LibraryCommand {
   }
 
   @Override
-  protected final Library open() throws IOException {
+  protected final LibraryServices open() throws IOException {
     if (program.stores().server() != null) {
       throw new LibraryException(
           "cannot boot a version that is on a server; copy it to a local store with 'intarsia pull'");

@@ -6,7 +6,7 @@ import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 /**
@@ -21,7 +21,7 @@ record VmLauncher(Intarsia program, Output output) {
   }
 
   /** Returns when the VM has ended. A dry run only prints the QEMU command. */
-  int launch(Library library, RunRequest request, boolean dryRun) throws IOException {
+  int launch(LibraryServices library, RunRequest request, boolean dryRun) throws IOException {
     Run run =
         new Run(library, request, BootArtifacts.vmDirectory(program), program::hint, program::note);
     if (dryRun) {

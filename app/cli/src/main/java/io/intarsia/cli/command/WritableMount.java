@@ -1,6 +1,6 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
@@ -47,7 +47,7 @@ record WritableMount(String live, @Nullable String part) {
   }
 
   /** Mounts the live image. On failure, a newly created one is discarded. */
-  MountedImage mount(Path directory, Library library, LiveImages images, boolean isNew)
+  MountedImage mount(Path directory, LibraryServices library, LiveImages images, boolean isNew)
       throws IOException {
     try {
       return MountedImage.openAt(directory, library, images, live, part);
@@ -75,7 +75,7 @@ record WritableMount(String live, @Nullable String part) {
     void until(MountedImage mounted) throws IOException;
   }
 
-  static void run(Library library, String what, Path directory, Serving serving)
+  static void run(LibraryServices library, String what, Path directory, Serving serving)
       throws IOException {
     try (LiveImages images = new LiveImages(library)) {
       WritableMount mount = of(images, what);

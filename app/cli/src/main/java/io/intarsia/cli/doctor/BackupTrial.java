@@ -12,7 +12,8 @@ import io.intarsia.backup.take.VmBackup;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -33,7 +34,8 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
     try {
       vm.start();
       step = "create a temporary store";
-      try (Library library = Libraries.create(vm.file("store"), CHUNK_BYTES)) {
+      try (LibraryServices library =
+          LocalServices.of(Libraries.create(vm.file("store"), CHUNK_BYTES))) {
         step = "back up the VM";
         backUp(library);
         step = "back up the VM's changes";
@@ -62,7 +64,7 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
     }
   }
 
-  private BackupResult.Disk backUp(Library library) throws IOException {
+  private BackupResult.Disk backUp(LibraryServices library) throws IOException {
     BackupRequest request =
         new BackupRequest(
             vm.identity(),
@@ -82,7 +84,7 @@ record BackupTrial(ThrowawayVm vm, Virsh virsh, Directories directories) {
     return result.disks().getFirst();
   }
 
-  private Path restore(Library library) throws IOException {
+  private Path restore(LibraryServices library) throws IOException {
     RestoreRequest.Copies copies = new RestoreRequest.Copies(vm.file("restored"));
     RestoreRequest request =
         new RestoreRequest(IMAGE, vm.identity().name(), null, Map.of(), copies, null, false, false);

@@ -7,6 +7,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.cli.TestBox;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BootOutput;
@@ -103,7 +104,7 @@ class AddressRightsTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private final Map<String, String> tokens = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
 
   private static Map.Entry<String, Set<String>> caller(String name, String permissions) {
@@ -112,7 +113,7 @@ class AddressRightsTest {
 
   @BeforeAll
   void start() throws Exception {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     Path disk = Files.write(home.resolve("disk"), TestBox.around(new byte[1 << 16]));
     try (Library owner = Libraries.forUser(library, new Principal("owner.test", Set.of(), false));
         LiveImages live = new LiveImages(owner)) {
@@ -292,7 +293,7 @@ class AddressRightsTest {
     addAll(addresses, "/", routesOf("io.intarsia.server.Pages"));
     Method glance =
         Class.forName("io.intarsia.server.glance.GlanceRoute")
-            .getDeclaredMethod("all", Library.class);
+            .getDeclaredMethod("all", LocalServices.class);
     glance.setAccessible(true);
     addAll(addresses, "/image/v2/", (List<?>) glance.invoke(null, library));
     return addresses;

@@ -6,7 +6,7 @@ import io.intarsia.bytes.LowSpace;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.backup.NightlyRun;
@@ -142,10 +142,10 @@ class NightsSimulationTest {
     return FIRST_NIGHT.plus(Duration.ofDays(night).plusHours(hour));
   }
 
-  private Library open(String store) throws IOException {
+  private LocalServices open(String store) throws IOException {
     observer.start(time(8), Long.MAX_VALUE);
-    return Libraries.open(
-        observer.apply(home.resolve(store)), KeySource.NONE, Principal.ofProcess());
+    return LocalServices.of(
+        Libraries.open(observer.apply(home.resolve(store)), KeySource.NONE, Principal.ofProcess()));
   }
 
   private void runNight() throws IOException {
@@ -163,7 +163,7 @@ class NightsSimulationTest {
     int first = random.nextInt(2);
     runJob(first, 0, isDamaged);
     runJob(1 - first, 1, false);
-    try (Library library = open("store")) {
+    try (LocalServices library = open("store")) {
       check(library);
       undeleteOne(library, lastNight);
       changeProtection(library);
@@ -218,7 +218,7 @@ class NightsSimulationTest {
         }
       }
       Files.createSymbolicLink(copy.resolve("records"), home.resolve("store/records"));
-      try (Library library = open("copy" + night)) {
+      try (LocalServices library = open("copy" + night)) {
         vms.forEach(vm -> vm.newestIntact = vm.newestRestorable(library));
       }
     }
@@ -266,7 +266,7 @@ class NightsSimulationTest {
       assertThat(status).as("the status after damage").isEqualTo(ExitStatus.DAMAGE_FOUND);
     }
     count(host.stores.hasDied() ? "killed" : "job with status " + status);
-    try (Library library = open("store")) {
+    try (LocalServices library = open("store")) {
       for (SimulatedVm vm : vms) {
         for (int number : vm.observe(library, index, night)) {
           checkRemovalWasDue(vm, number);
@@ -334,7 +334,7 @@ class NightsSimulationTest {
   }
 
   /** After a job that succeeded, each VM of its host has a recent backup, even a skipped one. */
-  private void checkRecent(Library library, int host, Instant now) throws IOException {
+  private void checkRecent(LocalServices library, int host, Instant now) throws IOException {
     for (BackupStatus status : library.backups().list()) {
       GoodBackup good = status.lastGood();
       if (vm(status).generations[host] > 0) {
@@ -346,8 +346,8 @@ class NightsSimulationTest {
   }
 
   /** After a job that succeeded, the off-site store has received every backup that is kept. */
-  private void checkOffsite(Library library) throws IOException {
-    try (Library far = open("far")) {
+  private void checkOffsite(LocalServices library) throws IOException {
+    try (LocalServices far = open("far")) {
       for (BackupStatus status : library.backups().list()) {
         GoodBackup good = status.lastGood();
         if (good != null) {
@@ -369,7 +369,7 @@ class NightsSimulationTest {
     return vms.stream().filter(each -> each.name.equals(status.vm())).findFirst().orElseThrow();
   }
 
-  private void check(Library library) throws IOException {
+  private void check(LocalServices library) throws IOException {
     for (BackupStatus status : library.backups().list()) {
       BackupStatus.State state = status.state(BackupStatus.USUAL_MAX_AGE);
       count(state == BackupStatus.State.GOOD ? "good" : "not good");
@@ -390,7 +390,7 @@ class NightsSimulationTest {
   }
 
   /** Tonight's gc has spared what last night's jobs removed. */
-  private void undeleteOne(Library library, List<Removal> lastNight) throws IOException {
+  private void undeleteOne(LocalServices library, List<Removal> lastNight) throws IOException {
     if (night % 3 != 2
         || LowSpace.isLow(home.toFile().getUsableSpace(), home.toFile().getTotalSpace())) {
       return;
@@ -399,8 +399,7 @@ class NightsSimulationTest {
       SimulatedVm vm = removal.vm();
       if (vm.backup(removal.number()).night() > lastDamage
           && vm.present.getLast() <= removal.newest() + 1) {
-        RecoveryService.of(library)
-            .undelete(new ImageReference(vm.name, removal.number()), Progress.none());
+        library.recovery().undelete(new ImageReference(vm.name, removal.number()), Progress.none());
         vm.observe(library, vm.host, night);
         assertThat(vm.restores(library, removal.number())).isTrue();
         count("undeleted");
@@ -413,9 +412,9 @@ class NightsSimulationTest {
    * Follows docs/guides/damage.md. Otherwise every later job would report the same damage, and the
    * checks of successful jobs would never run again.
    */
-  private void repair(Library library) throws IOException {
+  private void repair(LocalServices library) throws IOException {
     library.repair(List.of(), KeySource.NONE, Progress.none());
-    RecoveryService recovery = RecoveryService.of(library);
+    RecoveryService recovery = library.recovery();
     for (SimulatedVm vm : vms) {
       for (int number : vm.present) {
         ImageReference version = new ImageReference(vm.name, number);
@@ -432,13 +431,13 @@ class NightsSimulationTest {
     }
   }
 
-  private void changeProtection(Library library) throws IOException {
+  private void changeProtection(LocalServices library) throws IOException {
     SimulatedVm vm = vms.get(random.nextInt(vms.size()));
     double position = random.nextDouble();
     if (happens("protected", 0.1) && !vm.present.isEmpty()) {
       int number = vm.present.get((int) (position * vm.present.size()));
       boolean protects = vm.protectedVersions.add(number) || !vm.protectedVersions.remove(number);
-      RecoveryService.of(library).setProtected(new ImageReference(vm.name, number), protects);
+      library.recovery().setProtected(new ImageReference(vm.name, number), protects);
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -30,7 +31,8 @@ class ScanSummaryTest {
       tally.add(new ImageReference("image" + i, 1), findings, true);
     }
     Path socket = home.resolve("socket");
-    try (Library library = Libraries.create(home.resolve("store"), 1 << 16)) {
+    try (LocalServices library =
+        LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16))) {
       Path disk = Files.write(home.resolve("disk"), new byte[4096]);
       library.checkIn(CheckInRequest.of(disk, "image0"), Progress.none());
       library.checkIn(CheckInRequest.of(disk, "image99"), Progress.none());

@@ -19,7 +19,8 @@ import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.ProgressTicks;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -145,13 +146,14 @@ public final class SimulatedHost implements VmHost {
       }
 
       @Override
-      public Library openStore() throws IOException {
-        return Libraries.open(
-            stores.apply(Path.of(settings.get(Key.STORE))),
-            new KeyInput(
-                settings.store().keyPath(),
-                Streams.silent(OutputStream.nullOutputStream(), Map.of())),
-            Principal.ofProcess());
+      public LibraryServices openStore() throws IOException {
+        return LocalServices.of(
+            Libraries.open(
+                stores.apply(Path.of(settings.get(Key.STORE))),
+                new KeyInput(
+                    settings.store().keyPath(),
+                    Streams.silent(OutputStream.nullOutputStream(), Map.of())),
+                Principal.ofProcess()));
       }
 
       @Override
@@ -300,8 +302,8 @@ public final class SimulatedHost implements VmHost {
   }
 
   @Override
-  public @Nullable BackupResult backUp(Library library, BackupRequest request, Progress progress)
-      throws IOException {
+  public @Nullable BackupResult backUp(
+      LibraryServices library, BackupRequest request, Progress progress) throws IOException {
     Vm vm = request.vm();
     Guest guest = guests.get(vm);
     if (guest == null) {

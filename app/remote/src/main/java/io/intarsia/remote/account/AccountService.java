@@ -12,11 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface AccountService extends AutoCloseable {
 
-  /** A library that supplies its own account service, such as a remote library. */
-  interface Provider {
-    AccountService accountService();
-  }
-
   /** All accounts, sorted by name, for administrators; otherwise the caller's own. */
   List<Account> accounts() throws IOException;
 

@@ -3,6 +3,8 @@ package io.intarsia.remote.client;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
@@ -58,16 +60,16 @@ public final class RemoteLibrary implements InvocationHandler {
   }
 
   /** The library of the server that listens on a socket. */
-  public static Library open(Path socket) {
+  public static LibraryServices open(Path socket) {
     return open(ServerAccess.ofSocket(socket));
   }
 
   /** The library of a server. Connects on the first call. */
-  public static Library open(ServerAccess access) {
+  public static LibraryServices open(ServerAccess access) {
     return open(access, Timeouts.DEFAULT);
   }
 
-  static Library open(ServerAccess access, Timeouts timeouts) {
+  static LibraryServices open(ServerAccess access, Timeouts timeouts) {
     return new RemoteLibrary(access, timeouts).proxy();
   }
 
@@ -75,8 +77,8 @@ public final class RemoteLibrary implements InvocationHandler {
     return connections.access();
   }
 
-  Library proxy() {
-    return Operations.proxy(Library.class, this);
+  LibraryServices proxy() {
+    return Operations.proxy(LibraryServices.class, this);
   }
 
   @Override
@@ -88,6 +90,9 @@ public final class RemoteLibrary implements InvocationHandler {
     }
     if (SERVICES.contains(method.getReturnType())) {
       return Operations.proxy(method.getReturnType(), this);
+    }
+    if (method.getName().equals("remote") && arguments[0] instanceof Class<?> service) {
+      return Operations.proxy(service, this);
     }
     if (method.getName().equals("close")) {
       connections.close();
@@ -217,9 +222,7 @@ public final class RemoteLibrary implements InvocationHandler {
     } catch (UnsupportedOperationException e) {
       // reported below
     }
-    LibraryException refusal =
-        new LibraryException(
-            "this operation needs direct access to the store: run it on the server, with --store DIR");
+    LibraryException refusal = new LibraryException(LocalServices.REFUSAL);
     if (Arrays.asList(method.getExceptionTypes()).contains(IOException.class)) {
       throw refusal;
     }

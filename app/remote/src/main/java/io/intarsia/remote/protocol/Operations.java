@@ -1,13 +1,7 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.library.Library;
-import io.intarsia.library.coverage.Coverage;
-import io.intarsia.library.inspection.Inspection;
-import io.intarsia.library.maintenance.RecoveryService;
-import io.intarsia.library.publish.PublishService;
-import io.intarsia.library.space.SpaceService;
-import io.intarsia.live.LiveService;
-import io.intarsia.remote.account.AccountService;
+import io.intarsia.library.LibraryServices;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -47,19 +41,7 @@ public final class Operations {
    * is a large part of a remote command's start-up time.
    */
   public static <S> S proxy(Class<S> service, InvocationHandler handler) {
-    Class<?>[] interfaces =
-        service == Library.class
-            ? new Class<?>[] {
-              Library.class,
-              LiveService.Provider.class,
-              AccountService.Provider.class,
-              RecoveryService.Provider.class,
-              PublishService.Provider.class,
-              SpaceService.Provider.class,
-              Inspection.Provider.class,
-              Coverage.Provider.class
-            }
-            : new Class<?>[] {service};
+    Class<?>[] interfaces = {service == Library.class ? LibraryServices.class : service};
     return service.cast(
         Proxy.newProxyInstance(Operations.class.getClassLoader(), interfaces, handler));
   }

@@ -1,7 +1,7 @@
 package io.intarsia.remote.user;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.rights.ImagePermissions;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A store's accounts, with the permissions of one user enforced. */
@@ -35,14 +36,14 @@ public final class Accounts implements AccountService {
 
   private static final FailedLogins WRONG_PASSWORDS = new FailedLogins(System::nanoTime);
 
-  private final Library library;
+  private final LocalServices library;
   private final AccountDatabase database;
   private final Principal user;
   private final ImagePermissions permissions;
 
-  private Accounts(Library library, Principal user) throws IOException {
+  private Accounts(LocalServices library, Principal user) throws IOException {
     this.library = library;
-    this.database = new AccountDatabase(Libraries.serviceFiles(library));
+    this.database = new AccountDatabase(library.serviceFiles());
     this.user = user;
     this.permissions = new ImagePermissions(user);
   }
@@ -52,12 +53,12 @@ public final class Accounts implements AccountService {
    *
    * @param library must outlive the result
    */
-  public static AccountService of(Library library) throws IOException {
-    return library instanceof AccountService.Provider provider
-        ? provider.accountService()
-        : new Accounts(
-            // users cannot read these files directly; this class checks their permissions
-            Libraries.forUser(library, Principal.ofProcess()), Libraries.principal(library));
+  public static AccountService of(LibraryServices library) throws IOException {
+    LocalServices local = library.local();
+    return local == null
+        ? Objects.requireNonNull(library.remote(AccountService.class))
+        // users cannot read these files directly; this class checks their permissions
+        : new Accounts(local.forUser(Principal.ofProcess()), local.principal());
   }
 
   @Override
@@ -101,13 +102,13 @@ public final class Accounts implements AccountService {
     if (database.accounts.get().removed().contains(name)
         && !account.takesOver()
         && !SystemUsers.has(library, name)) {
-      Libraries.renameUser(library, name, Account.former(name));
+      library.renameUser(name, Account.former(name));
     }
   }
 
   private void takeOver(Account account) throws IOException {
     if (account.takesOver()) {
-      Libraries.renameUser(library, Account.former(account.name()), account.name());
+      library.renameUser(Account.former(account.name()), account.name());
     }
   }
 

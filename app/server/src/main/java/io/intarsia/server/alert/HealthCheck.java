@@ -4,7 +4,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.history.OutdatedImage;
@@ -55,15 +55,14 @@ public record HealthCheck(
    * @param library the user's, opened by {@link Libraries}
    * @param jobs the server's jobs; null outside a server
    */
-  public static HealthCheck of(Library library, @Nullable Jobs jobs, Instant now)
+  public static HealthCheck of(LocalServices library, @Nullable Jobs jobs, Instant now)
       throws IOException {
     // in parallel: with thousands of images, each of the three queries takes about as long
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<List<BackupStatus>> vms = threads.submit(() -> library.backups().list());
-      Future<List<ScanFindings>> findings =
-          threads.submit(() -> Libraries.findings(library).list());
-      Principal user = Libraries.principal(library);
-      Overview overview = Libraries.overview(library);
+      Future<List<ScanFindings>> findings = threads.submit(() -> library.findings().list());
+      Principal user = library.principal();
+      Overview overview = library.overview();
       StoreUse use = overview.use();
       DiskSpace space =
           use == null ? null : DiskSpace.of(use, LocalDate.ofInstant(now, ZoneOffset.UTC));
@@ -87,9 +86,7 @@ public record HealthCheck(
       if (use != null) {
         results.add(Kind.DISK, space == null ? List.of() : AlertRules.disk(space));
         results.check(
-            Kind.NODE,
-            "The list of nodes",
-            () -> AlertRules.nodes(Libraries.hosts(library).nodes()));
+            Kind.NODE, "The list of nodes", () -> AlertRules.nodes(library.hosts().nodes()));
         if (jobs != null) {
           results.check(Kind.JOB, "The list of jobs", () -> AlertRules.jobs(jobs.list(user)));
         }
@@ -98,7 +95,7 @@ public record HealthCheck(
     }
   }
 
-  private static List<NightlyRun> runsIfReadable(Library library) {
+  private static List<NightlyRun> runsIfReadable(LocalServices library) {
     try {
       return library.backups().latestRuns();
     } catch (IOException e) {

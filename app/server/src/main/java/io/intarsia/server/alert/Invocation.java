@@ -3,8 +3,7 @@ package io.intarsia.server.alert;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.CommandType;
 import io.intarsia.command.notify.Alert;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +19,9 @@ public record Invocation(@Nullable String directory, @Nullable String server) {
   private static final String PROGRAM = "intarsia ";
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
-  /** {@code library} is the user's, opened by {@link Libraries}. */
-  public static Invocation of(Library library, @Nullable String server) throws IOException {
-    boolean isDirect =
-        Libraries.principal(library).administrator() && Libraries.hosts(library).here() == null;
+  /** {@code library} is the user's. */
+  public static Invocation of(LocalServices library, @Nullable String server) throws IOException {
+    boolean isDirect = library.principal().administrator() && library.hosts().here() == null;
     return new Invocation(
         isDirect ? library.directory().toAbsolutePath().toString() : null, server);
   }

@@ -2,7 +2,7 @@ package io.intarsia.server.api;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DiskCopy;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -41,7 +41,7 @@ final class ByteEndpoints {
 
   private ByteEndpoints() {}
 
-  private static void disk(ApiRequest request, Library library) throws IOException {
+  private static void disk(ApiRequest request, LocalServices library) throws IOException {
     String name = request.part("disk");
     if (!DiskNames.isValid(name)) {
       throw new MalformedMessageException(
@@ -54,7 +54,7 @@ final class ByteEndpoints {
     }
   }
 
-  private static void content(ApiRequest request, Library library) throws IOException {
+  private static void content(ApiRequest request, LocalServices library) throws IOException {
     VersionSummary version = details(request, library).summary();
     PathReference path = path(request, version);
     try (OpenTrees trees = library.openTrees();
@@ -66,7 +66,7 @@ final class ByteEndpoints {
   }
 
   /** Prepares the response for an archive of the requested path. */
-  static void beginArchive(ApiRequest request, Library library) throws IOException {
+  static void beginArchive(ApiRequest request, LocalServices library) throws IOException {
     PathReference path = path(request, details(request, library).summary());
     DownloadCoverage.requireMounted(library, path);
     DownloadCoverage.addHeaders(library, path, request.response());
@@ -91,7 +91,8 @@ final class ByteEndpoints {
   }
 
   /** Resolves the version. Its ID, not its name, identifies the content. */
-  private static VersionDetails details(ApiRequest request, Library library) throws IOException {
+  private static VersionDetails details(ApiRequest request, LocalServices library)
+      throws IOException {
     String version = request.part("version");
     try {
       String name = request.part("image");

@@ -5,7 +5,7 @@ import io.intarsia.command.CommandHelp;
 import io.intarsia.command.CommandType;
 import io.intarsia.command.CommandType.Cost;
 import io.intarsia.command.ServerContext;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -67,7 +67,7 @@ record CommandEndpoint(CommandTemplate command) implements Endpoint {
 
   private void start(
       ApiRequest request,
-      Library library,
+      LocalServices library,
       Principal user,
       List<String> words,
       @Nullable String upload)

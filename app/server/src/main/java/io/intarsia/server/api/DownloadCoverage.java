@@ -1,8 +1,7 @@
 package io.intarsia.server.api;
 
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.Library;
-import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.reference.PathReference;
@@ -27,9 +26,9 @@ public final class DownloadCoverage {
   private DownloadCoverage() {}
 
   /** Adds a header for each part that was not examined and may affect the path. */
-  public static void addHeaders(Library library, PathReference path, Response response)
+  public static void addHeaders(LocalServices library, PathReference path, Response response)
       throws IOException {
-    List<Unexamined> parts = Coverage.of(library).ofPath(path);
+    List<Unexamined> parts = library.coverage().ofPath(path);
     parts.stream()
         .limit(MAX_HEADERS)
         .forEach(part -> response.getHeaders().add(HEADER, encode(part.text())));
@@ -39,7 +38,7 @@ public final class DownloadCoverage {
   }
 
   /** Refuses a directory that is empty only because its mount was not followed. */
-  public static void requireMounted(Library library, PathReference path) throws IOException {
+  public static void requireMounted(LocalServices library, PathReference path) throws IOException {
     MountedPath found;
     try (OpenTrees trees = library.openTrees()) {
       found = trees.version(path.image()).require(path);

@@ -1,7 +1,7 @@
 package io.intarsia.server.glance;
 
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -27,7 +27,7 @@ record GlanceCall(
     Request request,
     Response response,
     Map<String, String> path,
-    Library library,
+    LocalServices library,
     Principal user,
     ImageCatalogue images) {
   private static final int MAX_BODY = 1 << 20;

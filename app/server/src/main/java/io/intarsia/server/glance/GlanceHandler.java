@@ -1,6 +1,6 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.PathPattern;
 import io.intarsia.server.http.RequestGate;
@@ -33,7 +33,7 @@ public final class GlanceHandler extends Handler.Abstract {
   /**
    * @param library with administrator permissions
    */
-  public GlanceHandler(Library library, RequestGate gate) {
+  public GlanceHandler(LocalServices library, RequestGate gate) {
     this.gate = gate;
     this.images = new ImageCatalogue(library);
     this.routes = GlanceRoute.all(library);

@@ -1,6 +1,6 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.server.http.PathPattern;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ record GlanceRoute(String method, PathPattern path, boolean isLong, GlanceCall.A
    *
    * @param library with administrator permissions
    */
-  static List<GlanceRoute> all(Library library) {
+  static List<GlanceRoute> all(LocalServices library) {
     ImageUpload uploads = new ImageUpload();
     MetadataDefinitions definitions = new MetadataDefinitions(library);
     return List.of(

@@ -1,7 +1,7 @@
 package io.intarsia.server.glance;
 
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * their default version, under an ID derived from immutable attributes.
  */
 final class ImageCatalogue {
-  private final Library library;
+  private final LocalServices library;
   private final SavedImages saved;
 
   /**
    * @param library with administrator permissions
    */
-  ImageCatalogue(Library library) {
+  ImageCatalogue(LocalServices library) {
     this.library = library;
     this.saved = new SavedImages(library);
   }

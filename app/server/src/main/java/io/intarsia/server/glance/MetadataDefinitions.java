@@ -1,7 +1,6 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.service.ServiceFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param library with administrator permissions
  */
-record MetadataDefinitions(Library library) {
+record MetadataDefinitions(LocalServices library) {
   static final String FILE = "glance-definitions";
   private static final int MAX_BYTES = 8 << 20;
   private static final String TYPES = "resource_types";
@@ -41,7 +40,7 @@ record MetadataDefinitions(Library library) {
   }
 
   private Map<String, @Nullable Object> read() throws IOException {
-    return parse(Libraries.serviceFiles(library).read(FILE));
+    return parse(library.serviceFiles().read(FILE));
   }
 
   private static Map<String, @Nullable Object> parse(@Nullable String json) throws IOException {
@@ -50,7 +49,7 @@ record MetadataDefinitions(Library library) {
 
   private void change(GlanceCall call, Change change) throws IOException {
     call.permissions().requireAdministrator();
-    ServiceFiles files = Libraries.serviceFiles(library);
+    ServiceFiles files = library.serviceFiles();
     files.change(
         FILE,
         json -> {

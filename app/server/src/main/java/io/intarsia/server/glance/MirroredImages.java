@@ -1,7 +1,6 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.service.ServiceFiles;
 import java.io.IOException;
@@ -15,15 +14,15 @@ public final class MirroredImages {
   private MirroredImages() {}
 
   /** Both libraries must be local and have administrator permissions. */
-  public static void copy(Library from, Library to) throws IOException {
+  public static void copy(LocalServices from, LocalServices to) throws IOException {
     Map<Long, String> names = new HashMap<>();
     from.list().forEach(image -> names.put(image.id(), image.name()));
     Map<String, Long> ids = new HashMap<>();
     for (ImageSummary image : to.list()) {
       ids.put(image.name(), image.id());
     }
-    ServiceFiles source = Libraries.serviceFiles(from);
-    ServiceFiles target = Libraries.serviceFiles(to);
+    ServiceFiles source = from.serviceFiles();
+    ServiceFiles target = to.serviceFiles();
     List<String> files = new ArrayList<>(source.list(SavedImages.FOLDER));
     files.add(MetadataDefinitions.FILE);
     for (String file : files) {

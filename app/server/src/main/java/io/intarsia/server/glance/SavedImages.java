@@ -1,7 +1,6 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.service.ServiceFiles;
 import java.io.IOException;
 import java.util.Collection;
@@ -22,7 +21,7 @@ final class SavedImages {
   static final String FOLDER = "glance/";
   private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Library library;
+  private final LocalServices library;
   private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
   private @Nullable ServiceFiles files;
   private long lastScanNanos;
@@ -43,13 +42,13 @@ final class SavedImages {
   /**
    * @param library with administrator permissions
    */
-  SavedImages(Library library) {
+  SavedImages(LocalServices library) {
     this.library = library;
   }
 
   private synchronized ServiceFiles files() throws IOException {
     if (files == null) {
-      files = Libraries.serviceFiles(library);
+      files = library.serviceFiles();
     }
     return files;
   }

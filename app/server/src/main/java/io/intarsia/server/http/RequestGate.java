@@ -2,8 +2,7 @@ package io.intarsia.server.http;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.Passwords;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.user.Users;
@@ -22,7 +21,7 @@ public final class RequestGate {
   private static final int MAX_CAUSES = 5;
   private static final long SMALL_BODY = 64 << 10;
 
-  private final Library library;
+  private final LocalServices library;
   private final Users users;
   private final Consumer<String> log;
   private final Admission admission = new Admission(100);
@@ -30,7 +29,7 @@ public final class RequestGate {
   /**
    * @param log receives messages for the administrator
    */
-  public RequestGate(Library library, Users users, Consumer<String> log) {
+  public RequestGate(LocalServices library, Users users, Consumer<String> log) {
     this.library = library;
     this.users = users;
     this.log = log;
@@ -41,7 +40,7 @@ public final class RequestGate {
     /**
      * @param library with the user's permissions
      */
-    void run(Library library, Principal user) throws IOException;
+    void run(LocalServices library, Principal user) throws IOException;
   }
 
   /**
@@ -80,7 +79,7 @@ public final class RequestGate {
   public void enter(Principal user, boolean isLong, Work work) throws IOException {
     try (Admission.Slot _ = admission.enter(user);
         Admission.Slot _ = isLong ? admission.beginWork(user) : () -> {};
-        Library userLibrary = Libraries.forUser(library, user)) {
+        LocalServices userLibrary = library.forUser(user)) {
       work.run(userLibrary, user);
     }
   }
@@ -92,7 +91,7 @@ public final class RequestGate {
    */
   public void work(Principal user, Work work) throws IOException {
     try (Admission.Slot _ = admission.awaitWork(user);
-        Library userLibrary = Libraries.forUser(library, user)) {
+        LocalServices userLibrary = library.forUser(user)) {
       work.run(userLibrary, user);
     }
   }

@@ -1,6 +1,6 @@
 package io.intarsia.server.job;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -14,5 +14,5 @@ public interface JobWork {
    * @param progress must be called regularly; it throws if the job was cancelled
    * @return a JSON document, or null
    */
-  @Nullable String run(Library library, Progress progress) throws IOException;
+  @Nullable String run(LocalServices library, Progress progress) throws IOException;
 }

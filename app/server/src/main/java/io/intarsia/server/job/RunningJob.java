@@ -2,7 +2,7 @@ package io.intarsia.server.job;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.JobResult;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
@@ -91,7 +91,7 @@ final class RunningJob implements Progress, JobResult.Listener {
     }
   }
 
-  private void run(Library library) throws IOException {
+  private void run(LocalServices library) throws IOException {
     synchronized (this) {
       job = job.begun();
       log("started");

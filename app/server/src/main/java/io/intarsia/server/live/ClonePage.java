@@ -1,6 +1,5 @@
 package io.intarsia.server.live;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
@@ -28,7 +27,7 @@ final class ClonePage {
         from.isEmpty() ? null : visit.library().show(ImageReference.parse(from));
     Map<String, Object> values = new HashMap<>();
     values.put("version", version);
-    values.put("here", Libraries.hosts(visit.library()).here());
+    values.put("here", visit.library().hosts().here());
     values.put("key", FormKey.random());
     visit.show("Create a live image", "live/clone.jte", values);
   }

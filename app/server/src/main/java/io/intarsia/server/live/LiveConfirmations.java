@@ -1,6 +1,5 @@
 package io.intarsia.server.live;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.live.LiveImages;
 import io.intarsia.server.page.FormKey;
 import io.intarsia.server.page.FormSubmissions;
@@ -42,7 +41,7 @@ final class LiveConfirmations {
 
   static void askTakeOver(Visit visit) throws IOException {
     LiveImageView live = LiveImageView.of(visit);
-    String here = Objects.requireNonNullElse(Libraries.hosts(visit.library()).here(), "");
+    String here = Objects.requireNonNullElse(visit.library().hosts().here(), "");
     visit.show(
         "Take over " + live.name() + "?",
         "live/takeover.jte",

@@ -1,6 +1,5 @@
 package io.intarsia.server.live;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.live.LiveStates;
@@ -39,7 +38,7 @@ final class LiveListPage {
             "filter",
             filter,
             "hasHosts",
-            Libraries.hosts(visit.library()).here() != null,
+            visit.library().hosts().here() != null,
             "mayClone",
             new ImagePermissions(visit.user()).mayUse(visit.user().name())));
   }

@@ -1,6 +1,5 @@
 package io.intarsia.server.live;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.server.page.Paginated;
 import io.intarsia.server.page.Visit;
@@ -19,7 +18,7 @@ final class NodesPage {
   private NodesPage() {}
 
   static void show(Visit visit) throws IOException {
-    StoreHosts hosts = Libraries.hosts(visit.library());
+    StoreHosts hosts = visit.library().hosts();
     List<StoreNode> nodes =
         hosts.nodes().stream().sorted(Comparator.comparing(StoreNode::isActive)).toList();
     if (hosts.here() == null) {

@@ -6,7 +6,7 @@ import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.Message;
 import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.remote.protocol.Failure;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Notifications {
   private static final String FILE = "notify";
 
-  private final Library library;
+  private final LocalServices library;
   private final ServiceFiles files;
   private final OutboundConnections outward;
   private final Deliveries deliveries;
@@ -40,9 +40,9 @@ public final class Notifications {
   /**
    * @param library with administrator permissions, opened by {@link Libraries}
    */
-  public Notifications(Library library, OutboundConnections outward) throws IOException {
+  public Notifications(LocalServices library, OutboundConnections outward) throws IOException {
     this.library = library;
-    this.files = Libraries.serviceFiles(library);
+    this.files = library.serviceFiles();
     this.outward = outward;
     this.deliveries = new Deliveries(files);
   }

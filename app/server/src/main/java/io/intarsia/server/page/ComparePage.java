@@ -60,7 +60,7 @@ final class ComparePage {
   }
 
   private static List<Unexamined> unexamined(Visit visit, VersionPair sides) throws IOException {
-    Coverage coverage = Coverage.of(visit.library());
+    Coverage coverage = visit.library().coverage();
     return Stream.concat(
             coverage.ofVersion(sides.a()).stream(), coverage.ofVersion(sides.b()).stream())
         .distinct()

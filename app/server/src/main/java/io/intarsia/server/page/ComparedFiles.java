@@ -1,8 +1,7 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.compare.FileDifference;
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.server.page.ComparedFile.Kind;
 import java.io.IOException;
@@ -43,9 +42,10 @@ public record ComparedFiles(
    * @param in a directory, or "" for all
    */
   static ComparedFiles of(Visit visit, VersionPair sides, String in) throws IOException {
-    Library library = visit.library();
+    LocalServices library = visit.library();
     Tally tally = new Tally(in, visit.number("from"));
-    Inspection.of(library)
+    library
+        .inspection()
         .differences(
             sides.a(), sides.b(), List.of(EnumSet.allOf(FileDifference.Kind.class)), tally);
     // a directory's files come before its subdirectories

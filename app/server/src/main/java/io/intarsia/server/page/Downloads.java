@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.publish.OriginalFile;
 import io.intarsia.library.publish.PublishService.Publication;
 import io.intarsia.library.publish.PublishService.Published;
@@ -19,7 +19,7 @@ public record Downloads(VersionDetails details, @Nullable String original, boole
   public static final String UNKNOWN_CHECKSUM = "CHECKSUM";
 
   /** Null if the version is damaged, which must not break the pages around it. */
-  static @Nullable Downloads of(Library library, ImageHeader head) throws IOException {
+  static @Nullable Downloads of(LocalServices library, ImageHeader head) throws IOException {
     try {
       return of(library, library.show(new ImageReference(head.image().name(), head.version())));
     } catch (StoreException e) {
@@ -27,8 +27,8 @@ public record Downloads(VersionDetails details, @Nullable String original, boole
     }
   }
 
-  public static Downloads of(Library library, VersionDetails details) throws IOException {
-    StableFiles files = StableFiles.of(library);
+  public static Downloads of(LocalServices library, VersionDetails details) throws IOException {
+    StableFiles files = library.stableFiles();
     String id = details.summary().id();
     var kept = details.file();
     String original = kept == null ? null : OriginalFile.suffix(files, id, kept.format());
@@ -41,12 +41,12 @@ public record Downloads(VersionDetails details, @Nullable String original, boole
    *
    * @param name the image name, or the secret
    */
-  public Published published(Library library, Publication publication, String name)
+  public Published published(LocalServices library, Publication publication, String name)
       throws IOException {
     List<String> sums = new ArrayList<>();
     for (int disk = 0; disk < details.disks().size(); disk++) {
       var digest =
-          StableFiles.of(library).known(details.summary().id(), StableFiles.Kind.QCOW2, disk);
+          library.stableFiles().known(details.summary().id(), StableFiles.Kind.QCOW2, disk);
       sums.add(digest == null ? UNKNOWN_CHECKSUM : digest.sha256());
     }
     return new Published(

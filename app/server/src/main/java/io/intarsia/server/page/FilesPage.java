@@ -1,7 +1,6 @@
 package io.intarsia.server.page;
 
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
@@ -71,7 +70,7 @@ final class FilesPage {
       }
       List<String> parts = new ArrayList<>(version.partitions());
       parts.addAll(version.inFiles());
-      List<Unexamined> unexamined = Coverage.of(visit.library()).ofPath(requested(visit));
+      List<Unexamined> unexamined = visit.library().coverage().ofPath(requested(visit));
       var head = new FilesHeader(image, asked.part(), parts, path.names(), unexamined, versions);
       if (path.entry().type() == FileType.DIRECTORY) {
         showDirectory(visit, head, path);

@@ -4,7 +4,6 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.history.NeededBase;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
@@ -112,8 +111,7 @@ final class ImageActions {
     String vm = visit.form("uuid");
     Integer given = visit.version().version();
     int number = given == null ? number(visit) : given; // a damaged version cannot be shown
-    RecoveryService.of(visit.library())
-        .setProtected(new ImageReference(image, number), isProtected);
+    visit.library().recovery().setProtected(new ImageReference(image, number), isProtected);
     visit.redirect(
         vm.isEmpty()
             ? PageUrl.of("images", image, number)

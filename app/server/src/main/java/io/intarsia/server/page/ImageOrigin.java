@@ -1,9 +1,8 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.VersionNotes;
 import io.intarsia.remote.download.Origin;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +22,7 @@ public record ImageOrigin(@Nullable String upstream) {
       new RecentlyUsed<>(10_000);
 
   /** Null if no version was downloaded, or if damage prevents finding out. */
-  static @Nullable ImageOrigin of(Library library, ImageSummary image) {
+  static @Nullable ImageOrigin of(LocalServices library, ImageSummary image) {
     Object key = List.of(library.directory(), image.id(), image.versions(), image.created());
     try {
       return KNOWN.get(key, () -> read(library, image.name())).orElse(null);
@@ -32,8 +31,9 @@ public record ImageOrigin(@Nullable String upstream) {
     }
   }
 
-  private static Optional<ImageOrigin> read(Library library, String image) throws IOException {
-    List<String> notes = library instanceof VersionNotes local ? local.notes(image) : List.of();
+  private static Optional<ImageOrigin> read(LocalServices library, String image)
+      throws IOException {
+    List<String> notes = library.notes(image);
     return Optional.ofNullable(Origin.latest(notes)).map(last -> new ImageOrigin(last.upstream()));
   }
 

@@ -3,11 +3,8 @@ package io.intarsia.server.page;
 import static java.util.Comparator.comparing;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.inspection.Inspection;
-import io.intarsia.library.publish.LocalPublications;
-import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceReport;
 import java.io.IOException;
@@ -32,7 +29,7 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
 
   static List<ImageRow> of(Visit visit, List<ImageSummary> images, SpaceReport space)
       throws IOException {
-    Library library = visit.library();
+    LocalServices library = visit.library();
     var unknown = images.stream().filter(i -> SYSTEMS.known(key(library, i)) == null).toList();
     if (!unknown.isEmpty()) {
       List<Callable<Boolean>> work = List.of(() -> detectSystems(library, unknown));
@@ -44,11 +41,11 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
     space.images().forEach(each -> sizes.put(each.image(), each.space().exclusiveBytes()));
     Map<String, String> published = new HashMap<>();
     try {
-      for (var each : PublishService.of(library).list()) {
+      for (var each : library.publishing().list()) {
         String kind = each.link() == null ? "public" : "secret link";
         published.merge(each.image(), kind, (a, b) -> a.equals(b) ? a : "public");
       }
-      if (LocalPublications.of(library).isDisabled()) {
+      if (library.publishing().isDisabled()) {
         published.replaceAll((_, _) -> "suspended");
       }
     } catch (IOException e) {
@@ -67,11 +64,12 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
     return rows;
   }
 
-  private static boolean detectSystems(Library library, List<ImageSummary> images) {
+  private static boolean detectSystems(LocalServices library, List<ImageSummary> images) {
     for (ImageSummary image : images) {
       try {
         var found =
-            Inspection.of(library)
+            library
+                .inspection()
                 .quickSoftware(new ImageReference(image.name(), image.defaultVersion()));
         SYSTEMS.put(key(library, image), found.system() == null ? "" : found.system().name());
       } catch (IOException e) {
@@ -81,7 +79,7 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
     return true;
   }
 
-  private static String key(Library library, ImageSummary image) {
+  private static String key(LocalServices library, ImageSummary image) {
     return library.directory() + "/" + image.id() + "@" + image.defaultVersion();
   }
 

@@ -2,7 +2,6 @@ package io.intarsia.server.page;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.command.report.ImageText;
-import io.intarsia.library.Libraries;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.scan.ScanFindings;
@@ -61,7 +60,7 @@ public final class ImagesPage {
   /** The number of unaccepted scan findings in each default version. */
   private static Map<String, Integer> findings(Visit visit) {
     try {
-      return Libraries.findings(visit.library()).list().stream()
+      return visit.library().findings().list().stream()
           .filter(each -> each.isDefault() && !each.isAccepted() && each.count() > 0)
           .collect(Collectors.toMap(ScanFindings::image, ScanFindings::count, Integer::sum));
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -20,15 +19,14 @@ public final class OutdatedPage {
   private OutdatedPage() {}
 
   static void show(Visit visit) throws IOException {
-    List<OutdatedImage> all =
-        HealthCheck.outdated(visit.user(), Libraries.overview(visit.library()));
+    List<OutdatedImage> all = HealthCheck.outdated(visit.user(), visit.library().overview());
     visit.show(
         "Outdated images", "outdated.jte", Map.of("outdated", Paginated.of(visit, all, PAGE_SIZE)));
   }
 
   private static List<OutdatedImage> own(Visit visit) throws IOException {
     Principal owner = new Principal(visit.user().name(), Set.of(), false);
-    return HealthCheck.outdated(owner, Libraries.overview(visit.library()));
+    return HealthCheck.outdated(owner, visit.library().overview());
   }
 
   /** The comparison of an image's parent version with the newer one. */

@@ -1,7 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.PathPattern;
 import io.intarsia.server.http.RequestGate;
@@ -24,7 +23,7 @@ public final class PageHandler extends Handler.Abstract {
   private static final Pattern VERSION_PAGE = Pattern.compile(".*/images/([\\w.-]+)/(\\d+)");
 
   private final List<Page> pages;
-  private final Library library;
+  private final LocalServices library;
   private final DatabaseProbe database;
   private final RequestGate gate;
   private final Jobs jobs;
@@ -34,10 +33,10 @@ public final class PageHandler extends Handler.Abstract {
    * @param library with administrator permissions
    */
   public PageHandler(
-      List<Page> pages, Library library, RequestGate gate, Jobs jobs, Uploads uploads) {
+      List<Page> pages, LocalServices library, RequestGate gate, Jobs jobs, Uploads uploads) {
     this.pages = pages;
     this.library = library;
-    this.database = new DatabaseProbe(Libraries.hosts(library));
+    this.database = new DatabaseProbe(library.hosts());
     this.gate = gate;
     this.jobs = jobs;
     this.uploads = uploads;

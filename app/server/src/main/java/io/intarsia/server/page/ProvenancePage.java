@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.Libraries;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -13,7 +12,7 @@ final class ProvenancePage {
   static void show(Visit visit) throws IOException {
     ImageReference requested = visit.version();
     ProvenanceNode tree = visit.library().provenance(requested);
-    VersionBadges marks = new VersionBadges(Libraries.images(visit.library()));
+    VersionBadges marks = new VersionBadges(visit.library().images());
     visit.show(
         "Provenance of " + requested,
         "provenance.jte",

@@ -2,9 +2,8 @@ package io.intarsia.server.page;
 
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.command.report.JobResult;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotAllowedException;
-import io.intarsia.library.publish.LocalPublications;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.publish.PublishService.Publication;
 import io.intarsia.library.publish.PublishService.Published;
@@ -36,7 +35,7 @@ final class PublishPage {
     var details = visit.library().show(visit.version());
     ImageHeader head = ImageHeader.of(visit, ImageHeader.PUBLISH, details.summary().version());
     List<Publication> publications =
-        PublishService.of(visit.library()).list().stream()
+        visit.library().publishing().list().stream()
             .filter(each -> each.image().equals(head.image().name()))
             .toList();
     Map<String, Object> values = new HashMap<>(Map.of("head", head, "details", details));
@@ -49,7 +48,7 @@ final class PublishPage {
       UNSEEN.forget(key(visit, head));
     }
     values.put("job", job == null ? null : JobView.of(job));
-    boolean disabled = LocalPublications.of(visit.library()).isDisabled();
+    boolean disabled = visit.library().publishing().isDisabled();
     values.put("disabled", disabled);
     values.put("key", FormKey.random());
     values.put("open", disabled ? null : open(visit, head, publications));
@@ -63,14 +62,14 @@ final class PublishPage {
    * @param library with administrator permissions
    * @return its download page if it is public, otherwise null
    */
-  static @Nullable PageUrl publicPage(Library library, Request request) throws IOException {
+  static @Nullable PageUrl publicPage(LocalServices library, Request request) throws IOException {
     Matcher page = IMAGE_PAGE.matcher(request.getHttpURI().getPath());
     if (!page.matches() || !RequestMethod.of(request).equals("GET")) {
       return null;
     }
     String name = page.group("image");
     String version = page.group("version");
-    var image = LocalPublications.of(library).find(name, null).orElse(null);
+    var image = library.publishing().find(name, null).orElse(null);
     if (image == null) {
       return null;
     } else if (version == null) {
@@ -110,7 +109,7 @@ final class PublishPage {
         new PublishService.Request(image, secret, seconds, !visit.form("backups").isEmpty());
     JobWork work =
         (library, progress) -> {
-          Published published = PublishService.of(library).publish(request, progress);
+          Published published = library.publishing().publish(request, progress);
           if (secret) {
             UNSEEN.put(key(visit, head), published);
           }
@@ -130,7 +129,7 @@ final class PublishPage {
     String link = visit.form("link");
     String version = visit.form("public"); // a number, or "default"
     String name = visit.part("image");
-    var publications = LocalPublications.of(visit.library());
+    var publications = visit.library().publishing();
     if (version.isEmpty()) {
       publications.unpublish(ImageReference.parse(name), link.isEmpty() ? null : link);
     } else {

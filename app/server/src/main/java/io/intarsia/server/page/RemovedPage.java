@@ -1,7 +1,6 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.server.api.CommandWork;
 import java.io.IOException;
@@ -30,7 +29,7 @@ final class RemovedPage {
 
   private static boolean mayUndelete(Visit visit, String image) {
     try {
-      RecoveryService.of(visit.library()).purge(image, List.of()); // only checks the permission
+      visit.library().recovery().purge(image, List.of()); // only checks the permission
       return true;
     } catch (IOException e) {
       return false;
@@ -40,7 +39,7 @@ final class RemovedPage {
   static void undelete(Visit visit) throws IOException {
     ImageReference version = visit.version();
     // purging nothing makes the same permission check, before a job is created
-    RecoveryService.of(visit.library()).purge(version.name(), List.of());
+    visit.library().recovery().purge(version.name(), List.of());
     var work = CommandWork.of(List.of("undelete", "--", version.toString()));
     var job = visit.jobs().start(visit.user(), "undelete", version.name(), visit.form("key"), work);
     visit.redirect(PageUrl.of("jobs", job.id()));

@@ -48,7 +48,7 @@ final class SearchPage {
   /** Package databases and other versions count once their search, which may be slow, has ended. */
   private static List<Unexamined> unexamined(Visit visit, List<SearchResultView> found)
       throws IOException {
-    Coverage coverage = Coverage.of(visit.library());
+    Coverage coverage = visit.library().coverage();
     boolean allVersions =
         found.stream().anyMatch(each -> each.hasAllVersions() && each.answer() != null);
     List<Unexamined> parts = new ArrayList<>(coverage.ofImages(null, allVersions));
@@ -103,7 +103,7 @@ final class SearchPage {
 
   private static SearchResult inBackground(Search search, Kind kind) throws IOException {
     if (kind == Kind.FILES && search.text().allVersions()) {
-      Coverage.of(search.library()).ofImages(null, true); // fills the cache that the page reads
+      search.library().coverage().ofImages(null, true); // fills the cache that the page reads
     }
     return search.find(kind);
   }

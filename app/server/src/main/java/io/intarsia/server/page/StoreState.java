@@ -1,7 +1,6 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.library.Libraries;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
@@ -27,7 +26,7 @@ public record StoreState(
 
   static StoreState of(Visit visit) throws IOException {
     LibraryStats stats = visit.library().stats();
-    Overview overview = Libraries.overview(visit.library());
+    Overview overview = visit.library().overview();
     StoreUse use = Objects.requireNonNull(overview.use());
     return new StoreState(
         Usage.of(stats, use), space(visit), overview.damaged(), use.damagedPacks());
@@ -35,7 +34,7 @@ public record StoreState(
 
   /** An outdated measurement is shown while a new one runs, and if that fails. */
   static SpaceReport space(Visit visit) throws IOException {
-    SpaceService service = SpaceService.of(visit.library());
+    SpaceService service = visit.library().space();
     SpaceReport known = service.estimate();
     try {
       Callable<SpaceReport> measure = () -> service.measure(Progress.none());

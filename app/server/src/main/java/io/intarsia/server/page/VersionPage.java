@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -27,7 +26,7 @@ final class VersionPage {
     values.put("downloads", Downloads.of(visit.library(), head));
     values.put("restore", RestoreSection.of(visit, details));
     values.put("software", software(visit, version));
-    values.put("unexamined", Coverage.of(visit.library()).ofVersion(visit.version()));
+    values.put("unexamined", visit.library().coverage().ofVersion(visit.version()));
     values.put("before", before(visit, version));
     visit.show(version.image() + " " + version.version(), "version.jte", values);
   }
@@ -67,7 +66,7 @@ final class VersionPage {
     ImageHeader head = ImageHeader.of(visit, ImageHeader.PACKAGES, version.version());
     Map<String, Object> values = new HashMap<>(Map.of("head", head, "filter", filter));
     values.put("software", software);
-    values.put("unexamined", Coverage.of(visit.library()).ofVersion(visit.version()));
+    values.put("unexamined", visit.library().coverage().ofVersion(visit.version()));
     values.put("packages", Paginated.of(visit, chosen, PAGE_SIZE));
     visit.show("Packages of " + version.image(), "packages.jte", values);
   }

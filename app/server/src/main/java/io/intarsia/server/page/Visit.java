@@ -1,8 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.command.BuildInfo;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -29,7 +28,7 @@ public record Visit(
     Request request,
     Response response,
     Map<String, String> parts,
-    Library library,
+    LocalServices library,
     Principal user,
     Jobs jobs,
     Uploads uploads) {
@@ -107,7 +106,7 @@ public record Visit(
     Map<String, Object> all = new HashMap<>(values);
     String path = request.getHttpURI().getPath();
     String server = ServerUrl.of(request, "");
-    boolean isCluster = Libraries.hosts(library).here() != null;
+    boolean isCluster = library.hosts().here() != null;
     all.put(
         "frame",
         new Frame(

@@ -2,10 +2,9 @@ package io.intarsia.server.publish;
 
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.image.ova.VagrantBox;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.stable.StableFiles;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
@@ -24,18 +23,18 @@ final class Architectures {
 
   private final RecentlyUsed<String, String> byVersionId = new RecentlyUsed<>(4096);
 
-  String of(Library library, VersionSummary version) throws IOException {
+  String of(LocalServices library, VersionSummary version) throws IOException {
     return byVersionId.get(version.id(), () -> detect(library, version));
   }
 
-  private static String detect(Library library, VersionSummary version) throws IOException {
+  private static String detect(LocalServices library, VersionSummary version) throws IOException {
     InstalledSoftware software =
         library.software(new ImageReference(version.image(), version.version()));
     String found = software.system() == null ? null : ociName(software.system().architecture());
     if (found == null) {
       found = ofMostPackages(software.packages());
     }
-    VagrantBox box = found == null ? StableFiles.of(library).box(version.id()) : null;
+    VagrantBox box = found == null ? library.stableFiles().box(version.id()) : null;
     if (box != null) {
       found = ociName(box.architecture());
     }

@@ -2,7 +2,7 @@ package io.intarsia.server.publish;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.publish.LocalPublications;
 import io.intarsia.library.publish.ModificationTimes;
@@ -28,7 +28,7 @@ record Download(
     Response response,
     List<String> path,
     @Nullable Principal user,
-    Library library,
+    LocalServices library,
     ModificationTimes times) {
   static NotFoundException missing() {
     return new NotFoundException("the image or file does not exist or is not published");
@@ -40,7 +40,7 @@ record Download(
   }
 
   LocalPublications publications() {
-    return LocalPublications.of(library);
+    return library.publishing();
   }
 
   boolean isAnonymous() {

@@ -65,7 +65,7 @@ final class FileSite implements Site {
     String stem = image.name() + "-" + download.path().get(1);
     String name = download.path().get(2);
     Map<String, File> files = files(stem, version);
-    StableFiles stable = StableFiles.of(download.library());
+    StableFiles stable = download.library().stableFiles();
     var kept = version.file();
     if (kept != null && !files.containsKey(name)) {
       String suffix = suffixes.get(id, () -> OriginalFile.suffix(stable, id, kept.format()));

@@ -1,7 +1,6 @@
 package io.intarsia.server.publish;
 
-import io.intarsia.library.Library;
-import io.intarsia.library.publish.LocalPublications;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.publish.ModificationTimes;
 import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.rights.Principal;
@@ -28,14 +27,14 @@ public final class PublishHandler extends Handler.Abstract {
       Map.of("files", new FileSite(), "vagrant", new VagrantSite(), "v2", new RegistrySite());
   private final Admission admission = new Admission(5000); // qemu-img reads in small ranges
   private final Semaphore anonymous = new Semaphore(128); // leaves most connections to users
-  private final Library library;
+  private final LocalServices library;
   private final RequestGate gate;
   private final ModificationTimes times;
 
-  public PublishHandler(Library library, RequestGate gate) {
+  public PublishHandler(LocalServices library, RequestGate gate) {
     this.library = library;
     this.gate = gate;
-    this.times = LocalPublications.of(library).modificationTimes();
+    this.times = library.publishing().modificationTimes();
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.intarsia.server.publish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.intarsia.library.stable.StableFiles;
 import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.RepositoryName;
@@ -61,7 +60,7 @@ final class RegistrySite implements Site {
       throw Download.missing();
     }
     Repository repository =
-        new Repository(download, image, StableFiles.of(download.library()), architectures);
+        new Repository(download, image, download.library().stableFiles(), architectures);
     switch (route.group("kind")) {
       case "manifests" -> repository.sendManifest(route.group("reference"));
       case "blobs" -> repository.sendBlob(route.group("reference"));

@@ -60,7 +60,7 @@ final class VagrantSite implements Site {
   /** The versions that are boxes and that this client may read. */
   private static List<Entry> entries(Download download, ReadableImage image, String name)
       throws IOException {
-    StableFiles files = StableFiles.of(download.library());
+    StableFiles files = download.library().stableFiles();
     var labels = BoxVersions.of(download.library(), image.name());
     List<Entry> entries = new ArrayList<>();
     for (VersionSummary version : download.library().versions(image.name())) {
@@ -81,7 +81,7 @@ final class VagrantSite implements Site {
     var matching = all.stream().filter(entry -> entry.url.endsWith("/" + file));
     Entry box = matching.findAny().orElseThrow(Download::missing);
     var validators = new Validators(box.id + "-box", download.modified(image, box.number));
-    try (ByteSource bytes = StableFiles.of(download.library()).open(box.id, Kind.BOX, 0)) {
+    try (ByteSource bytes = download.library().stableFiles().open(box.id, Kind.BOX, 0)) {
       download.send(bytes, validators, "application/x-tar", file);
     }
   }

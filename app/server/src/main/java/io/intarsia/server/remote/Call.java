@@ -2,7 +2,7 @@ package io.intarsia.server.remote;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.CommandRuns;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.remote.protocol.CallWarnings;
@@ -54,7 +54,7 @@ final class Call {
    * @param service implements the method
    * @param library the library that the service works on
    */
-  void run(Object service, Library library) throws IOException {
+  void run(Object service, LocalServices library) throws IOException {
     Object result = invoke(service, arguments(), library);
     heartbeat.close();
     List<String> damages = library.damages();
@@ -112,8 +112,8 @@ final class Call {
   }
 
   /** Calls the service. Runs of gc and verify are recorded in the store's history. */
-  private @Nullable Object invoke(Object service, @Nullable Object[] arguments, Library library)
-      throws IOException {
+  private @Nullable Object invoke(
+      Object service, @Nullable Object[] arguments, LocalServices library) throws IOException {
     CommandRuns.Work<Object> work =
         () -> Objects.requireNonNull(Dispatch.call(operation, service, arguments));
     return switch (operation) {

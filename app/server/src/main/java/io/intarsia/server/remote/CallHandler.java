@@ -1,6 +1,6 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.coverage.Coverage;
@@ -139,7 +139,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
   }
 
   /** Runs a call on the service that has its method. */
-  static void run(Call call, Library library) throws IOException {
+  static void run(Call call, LocalServices library) throws IOException {
     Class<?> service = call.operation().service();
     if (service == LiveService.class) {
       try (LiveImages live = new LiveImages(library)) {
@@ -152,15 +152,15 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     } else if (service == BackupRecords.class) {
       call.run(library.backups(), library);
     } else if (service == Coverage.class) {
-      call.run(Coverage.of(library), library);
+      call.run(library.coverage(), library);
     } else if (service == Inspection.class) {
-      call.run(Inspection.of(library), library);
+      call.run(library.inspection(), library);
     } else if (service == SpaceService.class) {
-      call.run(SpaceService.of(library), library);
+      call.run(library.space(), library);
     } else if (service == PublishService.class) {
-      call.run(PublishService.of(library), library);
+      call.run(library.publishing(), library);
     } else if (service == RecoveryService.class) {
-      call.run(RecoveryService.of(library), library);
+      call.run(library.recovery(), library);
     } else if (service == AccountService.class) {
       try (AccountService accounts = Accounts.of(library)) {
         call.run(accounts, library);

@@ -1,6 +1,6 @@
 package io.intarsia.server.search;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.store.error.StoreException;
@@ -16,7 +16,7 @@ import java.util.List;
  * @param limit the number of hits to keep for each kind
  */
 public record Search(
-    Library library, List<ImageSummary> images, SearchText text, String row, int limit) {
+    LocalServices library, List<ImageSummary> images, SearchText text, String row, int limit) {
 
   /** The hits of one kind. An error becomes a note, so that other kinds still return results. */
   public SearchResult find(Kind kind) throws IOException {

@@ -1,7 +1,6 @@
 package io.intarsia.server.start;
 
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.library.Libraries;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.scan.ScanFindings;
@@ -27,7 +26,7 @@ final class FindingsPage {
       visit.library().image(name); // fails if the image does not exist
     }
     List<ScanFindings> all =
-        Libraries.findings(visit.library()).list().stream()
+        visit.library().findings().list().stream()
             .filter(each -> name.isEmpty() || each.image().equals(name))
             .sorted(Comparator.comparing(ScanFindings::isAccepted))
             .toList();
@@ -48,7 +47,9 @@ final class FindingsPage {
 
   static void accept(Visit visit) throws IOException {
     String image = visit.part("image");
-    Libraries.findings(visit.library())
+    visit
+        .library()
+        .findings()
         .accept(image, visit.form("findings"), !visit.form("accepted").equals("no"));
     visit.redirect(
         visit.form("back").equals("all") ? PageUrl.of("findings") : PageUrl.of("findings", image));

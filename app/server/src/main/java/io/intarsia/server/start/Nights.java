@@ -1,10 +1,9 @@
 package io.intarsia.server.start;
 
 import io.intarsia.command.lifecycle.DueTimes;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
-import io.intarsia.library.backup.StoredBackups;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -41,11 +40,12 @@ public record Nights(List<LocalDate> dates, Map<BackupStatus, List<BackupRun>> r
     }
   }
 
-  public static Nights of(Library library, List<BackupStatus> vms, Instant now) throws IOException {
+  public static Nights of(LocalServices library, List<BackupStatus> vms, Instant now)
+      throws IOException {
     LocalDate end = evening(now).plusDays(1);
     List<LocalDate> dates = end.minusDays(COUNT).datesUntil(end).toList();
     DueTimes due = new DueTimes(library.backups().latestRuns(), library.backups()::runsOn);
-    return new Nights(dates, ((StoredBackups) library.backups()).runs(vms), due);
+    return new Nights(dates, library.backups().runs(vms), due);
   }
 
   public List<BackupRun> runs(BackupStatus vm) {

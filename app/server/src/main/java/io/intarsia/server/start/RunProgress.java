@@ -3,7 +3,6 @@ package io.intarsia.server.start;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
-import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.util.List;
@@ -32,7 +31,7 @@ public record RunProgress(NightlyRun run, boolean isPartial) {
   }
 
   static List<NightlyRun> partialRuns(Visit visit) throws IOException {
-    return ((StoredBackups) visit.library().backups()).partialRuns();
+    return visit.library().backups().partialRuns();
   }
 
   public List<NightlyStep> runningSteps() {

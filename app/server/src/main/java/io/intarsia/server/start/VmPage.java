@@ -4,7 +4,6 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.command.lifecycle.OffsiteCopies;
 import io.intarsia.command.lifecycle.RestorePoints;
 import io.intarsia.library.backup.BackupStatus;
-import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -59,7 +58,7 @@ final class VmPage {
             .toList();
     values.put("running", RunProgress.watch(visit, onItsHost, partial));
     values.put("mayProtect", !versions.isEmpty() && mayProtect(visit, vm.image()));
-    values.put("boot", ((StoredBackups) visit.library().backups()).bootOutput(vm));
+    values.put("boot", visit.library().backups().bootOutput(vm));
     visit.show(Shown.name(vm.vm()), "backup-vm.jte", values);
   }
 
@@ -71,7 +70,7 @@ final class VmPage {
 
   static void screenshot(Visit visit) throws IOException {
     BackupStatus vm = find(visit, visit.library().backups().list());
-    var boot = vm == null ? null : ((StoredBackups) visit.library().backups()).bootOutput(vm);
+    var boot = vm == null ? null : visit.library().backups().bootOutput(vm);
     if (boot == null) {
       throw RequestGate.nothingAt(visit.request());
     }

@@ -1,7 +1,6 @@
 package io.intarsia.server.user;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.UnknownUserException;
@@ -35,8 +34,8 @@ public final class Logins implements Users {
    * @param library with administrator permissions
    * @param issuer the identity provider, or null
    */
-  public Logins(Library library, @Nullable OidcSettings issuer) throws IOException {
-    this.database = new AccountDatabase(Libraries.serviceFiles(library));
+  public Logins(LocalServices library, @Nullable OidcSettings issuer) throws IOException {
+    this.database = new AccountDatabase(library.serviceFiles());
     this.passwords = new PasswordLogin(database);
     this.sessions = new Sessions(database);
     this.issuer =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -45,11 +45,11 @@ class HealthCheckTest {
 
   @TempDir Path home = Path.of("");
   private final Instant now = Instant.now();
-  private Library library;
+  private LocalServices library;
 
   @BeforeEach
   void create() throws IOException {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     checkIn("base", null);
   }
 
@@ -69,7 +69,7 @@ class HealthCheckTest {
   }
 
   /** Ignores disk alerts, since the test machine's disk may be full. */
-  private static List<String> commands(Library view, Instant time) throws IOException {
+  private static List<String> commands(LocalServices view, Instant time) throws IOException {
     return HealthCheck.of(view, null, time).alerts().stream()
         .filter(each -> each.kind() != Kind.DISK)
         .map(each -> each.subject() + ": " + each.command())
@@ -90,8 +90,7 @@ class HealthCheckTest {
             "my vm: intarsia backup 'my vm'",
             "web@1: intarsia scan web --advisories DIR",
             "web: intarsia rebase web --onto base@2");
-    try (Library stranger =
-        Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
+    try (LocalServices stranger = library.forUser(new Principal("anna.test", Set.of(), false))) {
       assertThat(HealthCheck.of(stranger, null, later))
           .matches(seen ->
               seen.alerts().isEmpty()

@@ -7,7 +7,7 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
@@ -122,13 +122,13 @@ class ApiTest {
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
 
   @TempDir static Path home;
-  private static Library library;
+  private static LocalServices library;
   private static LibraryServer server;
   private final HttpClient client = HttpClient.newHttpClient();
 
   @BeforeAll
   static void start() throws Exception {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     library.checkIn(CheckInRequest.of(image(), "disk"), Progress.none());
     library
         .backups()

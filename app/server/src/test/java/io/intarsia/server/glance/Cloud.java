@@ -3,7 +3,7 @@ package io.intarsia.server.glance;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.remote.client.OutboundConnections;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
@@ -29,7 +29,7 @@ final class Cloud implements AutoCloseable {
   private static final String PATCH = "application/openstack-images-v2.1-json-patch";
   private static final String DATA = "application/octet-stream";
 
-  final Library library;
+  final LocalServices library;
   private final HttpServer identity;
   private final LibraryServer server;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -39,7 +39,7 @@ final class Cloud implements AutoCloseable {
     identity = HttpServer.create(anyPort, 0);
     identity.createContext("/v3/auth/tokens", Cloud::identify);
     identity.start();
-    library = Libraries.create(store, 1 << 16);
+    library = LocalServices.of(Libraries.create(store, 1 << 16));
     server =
         LibraryServer.start(
             library,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ServiceFiles;
@@ -28,13 +28,13 @@ class MirroredServiceTest {
   private static final String ID = "6e6ee3b4-7d3c-4f5f-8a4c-0a4a8d6b4a11";
 
   @TempDir Path directory = Path.of("");
-  private Library from;
-  private Library to;
+  private LocalServices from;
+  private LocalServices to;
 
   @BeforeEach
   void create() throws IOException {
-    from = Libraries.create(directory.resolve("from"), 1 << 16);
-    to = Libraries.create(directory.resolve("to"), 1 << 16);
+    from = LocalServices.of(Libraries.create(directory.resolve("from"), 1 << 16));
+    to = LocalServices.of(Libraries.create(directory.resolve("to"), 1 << 16));
   }
 
   @AfterEach
@@ -43,7 +43,7 @@ class MirroredServiceTest {
     to.close();
   }
 
-  private void checkIn(Library library, String name) throws IOException {
+  private void checkIn(LocalServices library, String name) throws IOException {
     Path disk = Files.writeString(directory.resolve("disk"), name.repeat(4096));
     library.checkIn(CheckInRequest.of(disk, name), Progress.none());
   }
@@ -76,7 +76,7 @@ class MirroredServiceTest {
     assertThat(mirrored.read("accounts")).contains("carla.test").doesNotContain("dora.test");
   }
 
-  private static void add(Library library, String name) throws IOException {
+  private static void add(LocalServices library, String name) throws IOException {
     try (AccountService accounts = Accounts.of(library)) {
       accounts.addAccount(new Account(name, Set.of(), false), null);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.rights.AtMost;
@@ -35,12 +35,12 @@ class JobsTest {
   @TempDir Path home;
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final CountDownLatch release = new CountDownLatch(1);
-  private Library library;
+  private LocalServices library;
   private Jobs jobs;
 
   @BeforeEach
   void create() throws IOException {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     jobs = server();
   }
 

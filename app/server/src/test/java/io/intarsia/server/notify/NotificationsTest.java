@@ -7,7 +7,7 @@ import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.NotifySettings;
 import io.intarsia.command.notify.Webhook;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
@@ -57,7 +57,7 @@ class NotificationsTest {
   private volatile int status = 204;
   private volatile String authorization = "";
   private HttpServer receiver;
-  private Library library;
+  private LocalServices library;
   private Notifications notifications;
 
   @BeforeEach
@@ -81,7 +81,7 @@ class NotificationsTest {
           exchange.close();
         });
     receiver.start();
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     library.checkIn(
         CheckInRequest.of(Files.write(home.resolve("disk"), new byte[4096]), "web"),
         Progress.none());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BootOutput;
@@ -81,7 +81,7 @@ class HostileImageTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   @TempDir static Path directory = Path.of("");
-  private static Library library;
+  private static LocalServices library;
   private static LibraryServer server;
 
   @BeforeAll
@@ -106,7 +106,7 @@ class HostileImageTest {
             .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     library.checkIn(
         new CheckInRequest(
             directory.resolve("disk"),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
@@ -52,12 +52,12 @@ class RegistryTest {
 
   @TempDir Path home = Path.of("");
   private final HttpClient client = HttpClient.newHttpClient();
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
 
   @BeforeEach
   void create() throws Exception {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     for (int seed = 1; seed <= 3; seed++) {
       checkIn("web", seed);
     }
@@ -86,7 +86,7 @@ class RegistryTest {
 
   private void publish(String image) throws Exception {
     var request = new PublishService.Request(ImageReference.parse(image), false, 0, false);
-    PublishService.of(library).publish(request, Progress.none());
+    library.publishing().publish(request, Progress.none());
   }
 
   private String administratorsToken() throws Exception {
@@ -149,7 +149,7 @@ class RegistryTest {
     library.reindex(ImageReference.parse("web@1"), Progress.none());
     server.close();
     library.close();
-    library = Libraries.open(home.resolve("store"));
+    library = LocalServices.of(Libraries.open(home.resolve("store")));
     serve();
     for (String path : paths) {
       assertThat(path).endsWith(digest(get("web" + path, ANONYMOUS)));
@@ -231,7 +231,7 @@ class RegistryTest {
     assertThat(error(get("web/manifests/latest", ANONYMOUS))).isEqualTo("404 MANIFEST_UNKNOWN");
     String unrequested = library.versions("web").getLast().id();
     get("web/manifests/sha256:" + "0".repeat(64), authorization);
-    assertThat(StableFiles.of(library).known(unrequested, StableFiles.Kind.CONTAINER_DISK, 0))
+    assertThat(library.stableFiles().known(unrequested, StableFiles.Kind.CONTAINER_DISK, 0))
         .as("an unknown digest starts no hashing")
         .isNull();
   }

@@ -7,7 +7,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
@@ -39,12 +39,12 @@ import tools.jackson.databind.json.JsonMapper;
 class VagrantCatalogTest {
   @TempDir Path home = Path.of("");
   private final HttpClient client = HttpClient.newHttpClient();
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
 
   @BeforeEach
   void start() throws Exception {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var settings = new ServerSettings(null, address, null, null, List.of());
     server = LibraryServer.start(library, settings, _ -> null, _ -> {}, null);
@@ -142,7 +142,7 @@ class VagrantCatalogTest {
 
   private void publish(String image) throws Exception {
     var request = new PublishService.Request(ImageReference.parse(image), false, 0, false);
-    PublishService.of(library).publish(request, Progress.none());
+    library.publishing().publish(request, Progress.none());
   }
 
   private String url(String path) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.account.Account;
@@ -44,14 +44,14 @@ class LoginsTest {
   private static final String PASSWORD = "correct horse";
 
   @TempDir static Path directory = Path.of("");
-  private static Library library;
+  private static LocalServices library;
   private static LibraryServer server;
   private static AccountService accounts;
   private static String baseUrl = "";
 
   @BeforeAll
   static void start() throws IOException {
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     library.checkIn(
         CheckInRequest.of(Files.write(directory.resolve("disk"), new byte[4096]), "disk"),
         Progress.none());

@@ -7,6 +7,7 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.progress.Progress;
@@ -30,12 +31,12 @@ class NamesakeTest {
   private static final String NAME = "former.user.of.this.test";
   private static final Account NEW = new Account(NAME, Set.of(), false);
 
-  private Library library;
+  private LocalServices library;
   private AccountService accounts;
 
   @BeforeEach
   void create(@TempDir Path home) throws IOException {
-    library = Libraries.create(home.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(home.resolve("store"), 1 << 16));
     accounts = Accounts.of(library);
     accounts.addAccount(NEW, null);
     Path disk = Files.write(home.resolve("disk"), new byte[4096]);

@@ -3,7 +3,7 @@ package io.intarsia.server.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.user.Accounts;
@@ -24,14 +24,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Browser logins through a mock OpenID Connect provider. */
 class OidcLoginTest {
   private MockIdentityProvider issuer;
-  private Library library;
+  private LocalServices library;
   private LibraryServer server;
   private Browser browser;
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     issuer = new MockIdentityProvider();
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     server =
         LibraryServer.start(
             library,

@@ -12,16 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Coverage {
 
-  /** Implemented by local and remote libraries. */
-  interface Provider {
-    Coverage coverage();
-  }
-
-  /** The service of a {@code Library}, a type that this package must not depend on. */
-  static Coverage of(AutoCloseable library) {
-    return ((Provider) library).coverage();
-  }
-
   /** What was not examined in a version. */
   List<Unexamined> ofVersion(ImageReference version) throws IOException;
 

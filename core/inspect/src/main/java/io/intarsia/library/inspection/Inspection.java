@@ -10,16 +10,6 @@ import java.util.Set;
 
 /** Variants of {@code Library}'s queries that suit versions with millions of files. */
 public interface Inspection {
-  /** Implemented by local and remote libraries. */
-  interface Provider {
-    Inspection inspection();
-  }
-
-  /** The service of a {@code Library}, a type that this package must not depend on. */
-  static Inspection of(AutoCloseable library) {
-    return ((Provider) library).inspection();
-  }
-
   /**
    * A version's software. Language packages are left out, with a note, if they are not cached and
    * there are many files to search.

@@ -7,12 +7,12 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -315,7 +315,7 @@ class StoredBackupsTest {
     try (Library library = create()) {
       backUp(library, "web");
       reportFailure(library, new UUID(0, 2).toString(), "www", "no space");
-      RecoveryService.of(library).verify(new ImageReference("web", 1), Progress.none());
+      LocalServices.of(library).recovery().verify(new ImageReference("web", 1), Progress.none());
       assertThat(library.backups().list().getFirst().checks())
           .map(BackupCheck::kind)
           .containsExactly(Kind.VERIFIED);

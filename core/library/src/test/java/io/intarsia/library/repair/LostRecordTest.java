@@ -9,6 +9,7 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.fixture.Seeded;
@@ -52,11 +53,11 @@ class LostRecordTest {
   }
 
   private interface Step {
-    void run(Library library) throws IOException;
+    void run(LocalServices library) throws IOException;
   }
 
   private void run(Step step) throws IOException {
-    try (Library library = Libraries.open(store)) {
+    try (LocalServices library = LocalServices.of(Libraries.open(store))) {
       step.run(library);
     }
   }
@@ -87,14 +88,14 @@ class LostRecordTest {
   }
 
   private RepairResult repair(Path... from) throws IOException {
-    try (Library library = Libraries.open(store)) {
+    try (LocalServices library = LocalServices.of(Libraries.open(store))) {
       return library.repair(List.of(from), KeySource.NONE, Progress.none());
     }
   }
 
   /** Almost every record of this history depends on an earlier one. */
-  private void writeHistory(Library library) throws IOException {
-    RecoveryService recovery = RecoveryService.of(library);
+  private void writeHistory(LocalServices library) throws IOException {
+    RecoveryService recovery = library.recovery();
     LiveRecords live = library.liveRecords();
     checkIn(library, "a", 1);
     library.describe("a", "first");
@@ -132,7 +133,7 @@ class LostRecordTest {
           .anyMatch(note -> note.startsWith(file + " has no intact"));
       assertThat(result.damaged()).extracting(Damage::file).containsExactly(file);
       run(library -> {
-        assertThat(RecoveryService.of(library).acceptLostRecords()).isOne();
+        assertThat(library.recovery().acceptLostRecords()).isOne();
         library.gc(false, Progress.none());
         assertThat(library.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
         assertThat(library.image("c").details().labels()).as(file).containsKey("last");
@@ -156,7 +157,8 @@ class LostRecordTest {
     run(library -> {
       checkIn(library, "a", 1);
       library.changeAccess("a", List.of(new AccessGrant("anna.test", AccessRight.READ)));
-      PublishService.of(library)
+      library
+          .publishing()
           .publish(
               new PublishService.Request(parseReference("a"), false, 0, false), Progress.none());
       library.changeAccess("a", List.of(new AccessGrant("anna.test", null)));
@@ -168,20 +170,20 @@ class LostRecordTest {
 
     run(library -> {
       assertThat(visibleToAnna(library)).containsExactly("later");
-      assertThat(PublishService.of(library).list()).isEmpty();
+      assertThat(library.publishing().list()).isEmpty();
       assertThatThrownBy(() -> library.remove(parseReference("a@1"), false))
           .hasMessageContaining("--accept-lost-records");
       assertThatThrownBy(() -> library.gc(false, Progress.none()))
           .hasMessageContaining("--accept-lost-records");
 
-      RecoveryService.of(library).acceptLostRecords();
+      library.recovery().acceptLostRecords();
 
       assertThat(visibleToAnna(library)).containsExactly("a", "later");
       library.remove(parseReference("a@1"), false);
     });
   }
 
-  private static List<String> visibleToAnna(Library library) throws IOException {
+  private static List<String> visibleToAnna(LocalServices library) throws IOException {
     try (Library anna = Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
       return anna.list().stream().map(ImageSummary::name).toList();
     }

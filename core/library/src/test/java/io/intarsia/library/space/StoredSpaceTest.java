@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
@@ -30,11 +30,11 @@ class StoredSpaceTest {
   private static final long MIB = 1 << 20;
 
   @TempDir Path directory;
-  private Library library;
+  private LocalServices library;
 
   @BeforeEach
   void create() throws IOException {
-    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     checkIn("a", 1, 2, 3);
     checkIn("b", 1, 2, 4, 5);
   }
@@ -58,7 +58,7 @@ class StoredSpaceTest {
   }
 
   private SpaceReport measure() throws IOException {
-    return SpaceService.of(library).measure(Progress.none());
+    return library.space().measure(Progress.none());
   }
 
   private SpaceReport estimateAsIfLarge() throws IOException {
@@ -101,7 +101,7 @@ class StoredSpaceTest {
     measure();
     library.remove(new ImageReference("a", 1), false);
 
-    assertSpace(SpaceService.of(library).estimate(), "b", 4 * MIB, 0);
+    assertSpace(library.space().estimate(), "b", 4 * MIB, 0);
   }
 
   @Test
@@ -134,9 +134,9 @@ class StoredSpaceTest {
   @Test
   void hidesSpaceUsageFromNonAdministrators() throws IOException {
     measure();
-    try (Library other = Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
-      assertThat(SpaceService.of(other).estimate()).isEqualTo(SpaceReport.NONE);
-      assertThatThrownBy(() -> SpaceService.of(other).measure(Progress.none()))
+    try (LocalServices other = library.forUser(new Principal("anna.test", Set.of(), false))) {
+      assertThat(other.space().estimate()).isEqualTo(SpaceReport.NONE);
+      assertThatThrownBy(() -> other.space().measure(Progress.none()))
           .isInstanceOf(NotAllowedException.class);
     }
   }

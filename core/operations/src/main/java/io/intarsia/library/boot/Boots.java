@@ -41,11 +41,6 @@ public final class Boots {
     this.disks = disks;
   }
 
-  /** A library whose store this process accesses directly. */
-  public interface Provider {
-    Boots boots();
-  }
-
   /** Whether reading ahead means downloading. */
   public boolean isCluster() throws IOException {
     return workspaces.call(

@@ -7,16 +7,6 @@ import java.util.List;
 
 /** Keeps single versions recoverable. */
 public interface RecoveryService {
-  /** Implemented by local and remote libraries. */
-  interface Provider {
-    RecoveryService recovery();
-  }
-
-  /** The service of a {@code Library}, a type that this package must not depend on. */
-  static RecoveryService of(AutoCloseable library) {
-    return ((Provider) library).recovery();
-  }
-
   /** A version, and the damage that affects it; none if the version is intact. */
   record Verified(String image, int version, VerifyResult result) {}
 

@@ -29,11 +29,6 @@ public final class UsageHistory {
 
   private UsageHistory() {}
 
-  /** Lets a server take samples on days when nothing is written. */
-  public interface Recorder {
-    void recordUsage();
-  }
-
   /** Only the disk and the samples, which cost the same in a store of any size. */
   public static StoreUse withDisk(Workspace workspace) throws IOException {
     return new StoreUse(List.of(), StoreUse.Disk.of(workspace.location()), 0, read(workspace));

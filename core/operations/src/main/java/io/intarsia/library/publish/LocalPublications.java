@@ -9,19 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a server needs to serve and show publications. Remote libraries do not offer this. */
 public interface LocalPublications extends PublishService {
-  /** Implemented by local libraries. */
-  interface LocalProvider extends Provider {
-    @Override
-    LocalPublications publishing();
-  }
-
-  static LocalPublications of(AutoCloseable library) {
-    if (library instanceof LocalProvider local) {
-      return local.publishing();
-    }
-    throw new IllegalArgumentException("publications can be served only from a local store");
-  }
-
   /** What a user, or anyone if null, may download by an image's name or a secret. */
   Optional<ReadableImage> find(String name, @Nullable Principal user) throws IOException;
 

@@ -12,15 +12,6 @@ public interface PublishService {
   /** In place of a link's ID, selects the publications that have no secret. */
   String PUBLIC = "public";
 
-  /** Implemented by local and remote libraries. */
-  interface Provider {
-    PublishService publishing();
-  }
-
-  static PublishService of(AutoCloseable library) {
-    return ((Provider) library).publishing();
-  }
-
   /** {@code versions} are readable now; {@code link} is a secret link's ID, null if public. */
   record Publication(
       String image,

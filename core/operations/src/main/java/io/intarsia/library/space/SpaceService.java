@@ -8,16 +8,6 @@ import java.io.IOException;
  * the figures of one image reveal whether another holds the same data.
  */
 public interface SpaceService {
-  /** Implemented by local and remote libraries. */
-  interface Provider {
-    SpaceService space();
-  }
-
-  /** The service of a {@code Library}, a type that this package must not depend on. */
-  static SpaceService of(AutoCloseable library) {
-    return ((Provider) library).space();
-  }
-
   /** Returns quickly: only a small store is measured, and a large one is estimated. */
   SpaceReport estimate() throws IOException;
 

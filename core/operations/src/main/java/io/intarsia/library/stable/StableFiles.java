@@ -46,11 +46,6 @@ public final class StableFiles {
 
   public record Digest(long bytes, String sha256) {}
 
-  /** Implemented by local libraries. */
-  public interface Provider {
-    StableFiles stableFiles();
-  }
-
   private final Workspaces workspaces;
   private final DiskSession session;
   private final CachedValues values;
@@ -61,10 +56,6 @@ public final class StableFiles {
     this.workspaces = workspaces;
     this.session = session;
     this.values = new CachedValues(new ServiceFiles(workspaces));
-  }
-
-  public static StableFiles of(AutoCloseable library) {
-    return ((Provider) library).stableFiles();
   }
 
   /** Opens a file. The first use of a disk as qcow2 reads all its data. */

@@ -2,7 +2,7 @@ package io.intarsia.backup.offsite;
 
 import io.intarsia.backup.policy.JobRetention;
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
@@ -13,7 +13,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.transfer.PushResult;
@@ -50,8 +49,8 @@ public final class OffsiteCopy {
     DAMAGE_FOUND
   }
 
-  private final Library from;
-  private final Library to;
+  private final LibraryServices from;
+  private final LibraryServices to;
   private final Retry retry;
   private final Predicate<IOException> isDamage;
   private final String address;
@@ -62,8 +61,8 @@ public final class OffsiteCopy {
   private boolean hasFoundDamage;
 
   public OffsiteCopy(
-      Library from,
-      Library to,
+      LibraryServices from,
+      LibraryServices to,
       Retry retry,
       Predicate<IOException> isDamage,
       String address,
@@ -234,7 +233,7 @@ public final class OffsiteCopy {
     List<VersionSummary> failed = new ArrayList<>();
     for (VersionSummary copy : copies) {
       ImageReference name = new ImageReference(copy.image(), copy.version());
-      var verified = retry.whileBroken(() -> RecoveryService.of(to).verify(name, progress));
+      var verified = retry.whileBroken(() -> to.recovery().verify(name, progress));
       if (!verified.result().damaged().isEmpty()) {
         failed.add(copy);
       } else if (!report.verified().contains(name)) {

@@ -3,7 +3,7 @@ package io.intarsia.backup.policy;
 import io.intarsia.backup.policy.BackupOutcome.Kind;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupAttempt;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ public final class BackupRecorder {
   private BackupRecorder() {}
 
   /** A VM that is gone, or that has no disk, gets no entry. */
-  public static void record(Library library, BackupOutcome outcome, long millis)
+  public static void record(LibraryServices library, BackupOutcome outcome, long millis)
       throws IOException {
     if (outcome.kind() == Kind.GONE
         || (outcome.kind() == Kind.SKIPPED && outcome.warnings().isEmpty())) {

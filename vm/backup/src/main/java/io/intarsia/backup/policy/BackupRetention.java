@@ -1,6 +1,6 @@
 package io.intarsia.backup.policy;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
@@ -13,7 +13,8 @@ public final class BackupRetention {
 
   /** Returns the versions that were removed. */
   public static List<Integer> apply(
-      Library library, String image, BackupTask task, Progress warnings) throws IOException {
+      LibraryServices library, String image, BackupTask task, Progress warnings)
+      throws IOException {
     Retention kept = task.retention().withGrace();
     if (kept.equals(Retention.NOTHING)) {
       return List.of();

@@ -8,7 +8,7 @@ import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.live.MirrorBases;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param message is added to the message of each version; may be empty
  */
 public record BackupRunner(
-    Library library,
+    LibraryServices library,
     VmHost host,
     String hostname,
     Map<String, String> environment,

@@ -1,13 +1,12 @@
 package io.intarsia.backup.policy;
 
 import io.intarsia.backup.take.ManualMark;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.RetentionPlan;
 import io.intarsia.library.history.VersionSummary;
-import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +31,7 @@ public final class JobRetention {
     List<Integer> expired(Retention policy) throws IOException;
   }
 
-  private final Library library;
+  private final LibraryServices library;
   private final String image;
   private final Retention policy;
   private final int manualDays;
@@ -44,7 +43,7 @@ public final class JobRetention {
    * @param now the time of the new backup
    */
   private JobRetention(
-      Library library,
+      LibraryServices library,
       String image,
       Retention policy,
       int manualDays,
@@ -60,7 +59,7 @@ public final class JobRetention {
 
   /** The versions that a scheduled backup would remove now. */
   public static List<Integer> predict(
-      Library library, String image, Retention policy, int manualDays, Planner afterBackup)
+      LibraryServices library, String image, Retention policy, int manualDays, Planner afterBackup)
       throws IOException {
     var job =
         new JobRetention(
@@ -76,8 +75,8 @@ public final class JobRetention {
    *
    * @param policy must not be {@link Retention#NOTHING}
    */
-  public static RemoveResult apply(Library library, String image, Retention policy, int manualDays)
-      throws IOException {
+  public static RemoveResult apply(
+      LibraryServices library, String image, Retention policy, int manualDays) throws IOException {
     List<VersionSummary> earlier = new ArrayList<>(library.versions(image));
     if (earlier.isEmpty()) {
       return new RemoveResult(image, List.of(), false, List.of());
@@ -105,7 +104,7 @@ public final class JobRetention {
     for (int number : manual) {
       ImageReference version = new ImageReference(image, number);
       warnings.addAll(library.remove(version, true).warnings());
-      RecoveryService.of(library).removeWithGrace(version);
+      library.recovery().removeWithGrace(version);
     }
     return new RemoveResult(image, joined(result.versions(), manual), false, warnings);
   }

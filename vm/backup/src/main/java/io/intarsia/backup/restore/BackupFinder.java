@@ -1,6 +1,6 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.VersionSummary;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Resolves the name or UUID of a VM, or the name of an image, to a backup. Several VMs can have the
  * same name: one was rebuilt, or they are on different hosts.
  */
-record BackupFinder(Library library, Consumer<String> warnings) {
+record BackupFinder(LibraryServices library, Consumer<String> warnings) {
 
   /**
    * Finds the version.

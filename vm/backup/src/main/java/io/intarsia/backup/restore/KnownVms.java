@@ -4,14 +4,13 @@ import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.ImageName;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.repair.MirrorAccess;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastDay versions after this day in UTC are ignored; null for no limit
  */
 record KnownVms(
-    Library library, String word, @Nullable LocalDate lastDay, Consumer<String> warnings) {
+    LibraryServices library, String word, @Nullable LocalDate lastDay, Consumer<String> warnings) {
 
   /** How far back to look in an image that probably holds the VM. */
   private static final int MAX_VERSIONS = 30;
@@ -70,7 +69,7 @@ record KnownVms(
         library.versions(image.name()).stream().filter(this::isInRange).toList();
     List<KnownVm> found = new ArrayList<>();
     VersionSummary unreadable = null;
-    boolean isMirror = library instanceof MirrorAccess local && local.isMirror();
+    boolean isMirror = library.isMirror();
     for (VersionSummary version :
         versions.reversed().stream().limit(isLikely ? MAX_VERSIONS : 1).toList()) {
       if (isMirror && listed.size() <= 1 && found.stream().anyMatch(vm -> vm.matches(word))) {

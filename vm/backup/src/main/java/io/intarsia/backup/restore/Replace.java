@@ -11,7 +11,7 @@ import io.intarsia.backup.take.SafetyBackup;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param command gives the shell command that restores some disks of a backup; none means all
  */
 public record Replace(
-    Library library,
+    LibraryServices library,
     Virsh virsh,
     Options options,
     Predicate<Path> mayWriteShared,

@@ -14,7 +14,7 @@ import io.intarsia.backup.restore.host.DomainDefiner;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Networks;
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress also receives the warnings
  */
 public record Restore(
-    Library library, Virsh virsh, Map<String, String> environment, Progress progress) {
+    LibraryServices library, Virsh virsh, Map<String, String> environment, Progress progress) {
 
   /**
    * What a restore would create.
@@ -225,7 +225,7 @@ public record Restore(
         error);
   }
 
-  static StoredMachine machine(Library library, VersionDetails version) throws IOException {
+  static StoredMachine machine(LibraryServices library, VersionDetails version) throws IOException {
     StoredMachine machine = StoredMachine.of(library, version);
     if (machine == null) {
       throw new LibraryException(

@@ -1,6 +1,6 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreadable the newest version, such as {@code web@20}, among those after it that cannot
  */
 record BackupHistory(@Nullable LastBackup last, @Nullable String unreadable) {
-  static BackupHistory read(Library library, String image, Vm vm) throws IOException {
+  static BackupHistory read(LibraryServices library, String image, Vm vm) throws IOException {
     List<VersionSummary> unreadable = new ArrayList<>();
     LastBackup last = LastBackup.find(library, image, vm, unreadable::add);
     return new BackupHistory(

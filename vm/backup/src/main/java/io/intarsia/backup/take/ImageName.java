@@ -1,6 +1,6 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
@@ -36,7 +36,7 @@ public final class ImageName {
   }
 
   /** The VM's name, followed by the start of its UUID if another image has that name. */
-  public static String of(Library library, Vm vm) throws IOException {
+  public static String of(LibraryServices library, Vm vm) throws IOException {
     String plain = plain(vm);
     String own = plain + "-" + vm.uuid().substring(0, UUID_DIGITS);
     if (!LastBackup.versions(library, own).isEmpty()) {
@@ -52,7 +52,7 @@ public final class ImageName {
    *
    * @param all the VMs of the host
    */
-  public static void requireAvailable(Library library, String image, Vm vm, List<Vm> all)
+  public static void requireAvailable(LibraryServices library, String image, Vm vm, List<Vm> all)
       throws IOException {
     if (image.equals(of(library, vm))) {
       return;
@@ -84,7 +84,8 @@ public final class ImageName {
    * A VM's backups share one copy of its definition, so a single lost pack can hide the UUID in all
    * of them. The backup list then decides, unless it names the image for several VMs.
    */
-  private static boolean holdsBackupsOf(Vm vm, Library library, String image) throws IOException {
+  private static boolean holdsBackupsOf(Vm vm, LibraryServices library, String image)
+      throws IOException {
     List<VersionSummary> unreadable = new ArrayList<>();
     if (LastBackup.find(library, image, vm, unreadable::add) != null) {
       return true;

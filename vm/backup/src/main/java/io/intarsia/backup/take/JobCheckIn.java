@@ -7,7 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -16,7 +16,6 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.Understood;
 import io.intarsia.library.checkin.plan.PlanLimits;
-import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the disks that a backup job serves as one version. */
 record JobCheckIn(
-    Library library,
+    LibraryServices library,
     LockedVm vm,
     BackupJob job,
     ChangeTracking tracking,
@@ -139,7 +138,7 @@ record JobCheckIn(
       warnings
           .keySet()
           .retainAll(
-              Coverage.of(library).ofVersion(stored).stream()
+              library.coverage().ofVersion(stored).stream()
                   .filter(Unexamined::isUnread)
                   .map(Unexamined::partition)
                   .toList());

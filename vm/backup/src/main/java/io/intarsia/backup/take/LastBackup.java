@@ -2,9 +2,8 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.bytes.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.NoSuchVersionException;
-import io.intarsia.library.history.NewestVersions;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -20,31 +19,33 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
   private static final int MAX_VERSIONS = 30;
 
   /** The newest versions of an image, newest first; empty if there is no such image. */
-  static List<VersionSummary> versions(Library library, String image) throws IOException {
+  static List<VersionSummary> versions(LibraryServices library, String image) throws IOException {
     try {
-      return library instanceof NewestVersions local
-          ? local.newestVersions(image, MAX_VERSIONS)
-          : library.versions(image).reversed().stream().limit(MAX_VERSIONS).toList();
+      return library.newestVersions(image, MAX_VERSIONS);
     } catch (NoSuchVersionException e) {
       return List.of();
     }
   }
 
   /** Finds it; null if the image has none. */
-  static @Nullable LastBackup find(Library library, String image, Vm vm) throws IOException {
+  static @Nullable LastBackup find(LibraryServices library, String image, Vm vm)
+      throws IOException {
     return find(library, image, vm, _ -> {});
   }
 
   /** Also passes on the newer versions that cannot be read. */
   static @Nullable LastBackup find(
-      Library library, String image, Vm vm, Consumer<VersionSummary> unreadable)
+      LibraryServices library, String image, Vm vm, Consumer<VersionSummary> unreadable)
       throws IOException {
     return find(library, image, other -> other.uuid().equals(vm.uuid()), unreadable);
   }
 
   /** The newest backup of any VM that is wanted; null if there is none. */
   static @Nullable LastBackup find(
-      Library library, String image, Predicate<Vm> isWanted, Consumer<VersionSummary> unreadable)
+      LibraryServices library,
+      String image,
+      Predicate<Vm> isWanted,
+      Consumer<VersionSummary> unreadable)
       throws IOException {
     for (VersionSummary each : versions(library, image)) {
       try {

@@ -1,6 +1,6 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.backup.StoredBackups;
@@ -27,7 +27,7 @@ public final class OtherHost {
   }
 
   /** The warning with which a stopped VM is skipped; null if it is to be backed up. */
-  public static @Nullable String warning(Library library, BackupRequest request)
+  public static @Nullable String warning(LibraryServices library, BackupRequest request)
       throws IOException {
     String other =
         request.adopt() ? null : of(library, request.image(), request.vm(), request.host());
@@ -42,7 +42,7 @@ public final class OtherHost {
   }
 
   /** The host that took the VM's newest backup; null if that is this host, or unknown. */
-  public static @Nullable String of(Library library, String image, Vm vm, String host)
+  public static @Nullable String of(LibraryServices library, String image, Vm vm, String host)
       throws IOException {
     String last = lastHost(library, image, vm, host);
     return last.isEmpty() || isSame(last, host) ? null : last;
@@ -54,7 +54,7 @@ public final class OtherHost {
    * that attempt, which need not own the VM. That host counts only if the newest backup is
    * unreadable, and only as a reason to skip the VM here.
    */
-  private static String lastHost(Library library, String image, Vm vm, String here)
+  private static String lastHost(LibraryServices library, String image, Vm vm, String here)
       throws IOException {
     List<VersionSummary> unreadable = new ArrayList<>();
     LastBackup last = LastBackup.find(library, image, vm, unreadable::add);

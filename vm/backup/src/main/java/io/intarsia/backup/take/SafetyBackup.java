@@ -4,7 +4,7 @@ import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -18,14 +18,14 @@ public final class SafetyBackup {
   private SafetyBackup() {}
 
   /** The image for a VM's safety backups. It need not exist. */
-  public static String image(Library library, Vm vm) throws IOException {
+  public static String image(LibraryServices library, Vm vm) throws IOException {
     String stem = ImageName.plain(vm).replaceFirst("(.{120}).+", "$1");
     return ImageName.of(library, new Vm(vm.uuid(), stem + SafetyImage.SUFFIX));
   }
 
   /** Backs up some disks, unless the rollback with this ID already has. Returns {@code NAME@V}. */
   public static String take(
-      Library library, Virsh virsh, Vm vm, String id, List<String> disks, Progress progress)
+      LibraryServices library, Virsh virsh, Vm vm, String id, List<String> disks, Progress progress)
       throws IOException {
     String image = image(library, vm);
     LastBackup last = LastBackup.find(library, image, vm);

@@ -10,7 +10,7 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.BackupResult.Consistency;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param progress also receives the warnings
  */
-public record VmBackup(Library library, Virsh virsh, BackupRequest request, Progress progress) {
+public record VmBackup(
+    LibraryServices library, Virsh virsh, BackupRequest request, Progress progress) {
 
   /**
    * Backs up the VM.

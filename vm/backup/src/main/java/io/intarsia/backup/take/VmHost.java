@@ -2,7 +2,7 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ public interface VmHost {
   List<String> exports(Vm vm) throws IOException;
 
   /** See {@link VmBackup#run}. */
-  @Nullable BackupResult backUp(Library library, BackupRequest request, Progress progress)
+  @Nullable BackupResult backUp(LibraryServices library, BackupRequest request, Progress progress)
       throws IOException;
 
   record Libvirt(Virsh virsh) implements VmHost {
@@ -50,8 +50,8 @@ public interface VmHost {
     }
 
     @Override
-    public @Nullable BackupResult backUp(Library library, BackupRequest request, Progress progress)
-        throws IOException {
+    public @Nullable BackupResult backUp(
+        LibraryServices library, BackupRequest request, Progress progress) throws IOException {
       return new VmBackup(library, virsh, request, progress).run();
     }
   }

@@ -10,7 +10,7 @@ import io.intarsia.boot.qemu.QemuCommand;
 import io.intarsia.boot.qemu.ScratchDirectory;
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class Run {
   private static final int LOG_LINES = 10;
   private static final String SHUTTING_DOWN = "shutting down; press Ctrl-C to force the VM off";
 
-  private final Library library;
+  private final LibraryServices library;
   private final RunRequest request;
   private final RunPlan plan;
   private final Consumer<String> hints;
@@ -59,7 +59,7 @@ public final class Run {
    * @param userDirectory the root of the {@link UserFiles}
    */
   public Run(
-      Library library,
+      LibraryServices library,
       RunRequest request,
       Path userDirectory,
       Consumer<String> hints,

@@ -5,7 +5,7 @@ import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machines;
 import io.intarsia.boot.qemu.Launch;
 import io.intarsia.boot.qemu.Launch.Forward;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record RunPlan(Launch launch, @Nullable String obstacle) {
   static final int SSH_PORT = 22;
 
-  static RunPlan of(Library library, RunRequest request) throws IOException {
+  static RunPlan of(LibraryServices library, RunRequest request) throws IOException {
     Machine machine = Machines.of(library, request.image(), request.options().firmware());
     GuestFiles files = new GuestFiles(library, machine.image());
     boolean cloudInit = files.hasCloudInit();

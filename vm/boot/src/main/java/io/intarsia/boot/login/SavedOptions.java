@@ -9,7 +9,7 @@ import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.bytes.ShellQuoting;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.VmOptionsFile;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public record SavedOptions(VmOptionsFile file) {
   }
 
   /** The request for a live image that has no saved options. */
-  public static RunRequest defaults(Library library, String name) throws IOException {
+  public static RunRequest defaults(LibraryServices library, String name) throws IOException {
     return new RunRequest(
         Clones.baseOf(library, name),
         name,
@@ -96,7 +96,8 @@ public record SavedOptions(VmOptionsFile file) {
    *
    * @throws LibraryException if a shared directory is gone, or the options cannot be trusted
    */
-  public RunRequest request(Library library, String name, UserFiles files) throws IOException {
+  public RunRequest request(LibraryServices library, String name, UserFiles files)
+      throws IOException {
     if (!isOwn(library, files)) {
       throw new LibraryException(
           "the options of '%s' were saved by another user; to accept them, run: %s"
@@ -134,7 +135,7 @@ public record SavedOptions(VmOptionsFile file) {
   }
 
   /** Whoever can write to the store could otherwise have root share any directory with a guest. */
-  private boolean isOwn(Library library, UserFiles files) throws IOException {
+  private boolean isOwn(LibraryServices library, UserFiles files) throws IOException {
     Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     Path saved = files.live().resolve(VmOptionsFile.NAME);
     return (user.equals(Files.getAttribute(library.directory(), "unix:uid"))

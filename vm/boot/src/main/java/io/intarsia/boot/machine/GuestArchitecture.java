@@ -2,7 +2,6 @@ package io.intarsia.boot.machine;
 
 import static java.util.Map.entry;
 
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import io.intarsia.packages.OperatingSystem;
@@ -38,7 +37,7 @@ final class GuestArchitecture {
    */
   static Architecture detect(GuestFiles files, List<PartitionDetails> efiPartitions)
       throws IOException {
-    OperatingSystem system = Inspection.of(files.library()).quickSoftware(files.image()).system();
+    OperatingSystem system = files.library().inspection().quickSoftware(files.image()).system();
     String name = system == null ? null : system.architecture();
     if (name == null) {
       List<String> loaders = new ArrayList<>(files.list(null, "/lib/."));

@@ -1,6 +1,6 @@
 package io.intarsia.boot.machine;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Detects a guest's software from the files in its root file system. */
-public record GuestFiles(Library library, ImageReference image) {
+public record GuestFiles(LibraryServices library, ImageReference image) {
   private static final int MAX_TEXT_BYTES = 1 << 20;
 
   /** False if the file system is encrypted, unknown or not indexed. */

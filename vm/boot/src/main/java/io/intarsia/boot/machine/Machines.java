@@ -6,7 +6,7 @@ import io.intarsia.boot.machine.Machine.Bus;
 import io.intarsia.boot.machine.Machine.Disk;
 import io.intarsia.boot.machine.Machine.Firmware;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
@@ -38,7 +38,8 @@ public final class Machines {
    * @throws UnsupportedGuestException if the version cannot boot from its disks on a supported
    *     machine
    */
-  public static Machine of(Library library, ImageReference image, @Nullable Firmware firmware)
+  public static Machine of(
+      LibraryServices library, ImageReference image, @Nullable Firmware firmware)
       throws IOException {
     VersionDetails version = library.show(image);
     ImageReference resolved =
@@ -88,7 +89,7 @@ public final class Machines {
   }
 
   /** Whether a BIOS would find only zeros to run, and hang without a message. */
-  public static boolean lacksBootCode(Library library, Machine machine) throws IOException {
+  public static boolean lacksBootCode(LibraryServices library, Machine machine) throws IOException {
     if (machine.firmware() != Firmware.BIOS) {
       return false;
     }
@@ -101,7 +102,7 @@ public final class Machines {
   }
 
   /** Whether a disk's first sector has any code for a BIOS to run. */
-  private static boolean hasBootCode(Library library, ImageReference image, int disk)
+  private static boolean hasBootCode(LibraryServices library, ImageReference image, int disk)
       throws IOException {
     try (ByteSource source = library.openDisk(image, disk)) {
       byte[] code = new byte[(int) Math.min(BOOT_CODE_BYTES, source.size())];

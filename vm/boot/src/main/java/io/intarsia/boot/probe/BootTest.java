@@ -12,7 +12,7 @@ import io.intarsia.boot.qemu.Launch;
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
 import io.intarsia.boot.qemu.VmOptions;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * @param notes receives warnings
  */
 public record BootTest(
-    Library library, VmOptions options, Duration timeout, Consumer<String> notes) {
+    LibraryServices library, VmOptions options, Duration timeout, Consumer<String> notes) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
   /** How long a guest must stay up after its first sign of success. */

@@ -6,8 +6,8 @@ import io.intarsia.boot.machine.Machine;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Errno;
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.Library;
-import io.intarsia.library.boot.Boots;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.live.LiveRecord;
@@ -43,24 +43,24 @@ public final class Clones implements AutoCloseable {
   private final Map<Integer, UnaryOperator<WritableDisk>> patches = new ConcurrentHashMap<>();
   private final List<VmMarker> markers = new CopyOnWriteArrayList<>();
   private final Cleanup cleanup = new Cleanup();
-  private final Library library;
+  private final LibraryServices library;
   private final LiveImages images;
 
-  private Clones(Library library) {
+  private Clones(LibraryServices library) {
     this.library = library;
     this.images = cleanup.add(new LiveImages(library));
   }
 
   /** Serves temporary clones, whose names start with {@code purpose}. */
   public static Clones serve(
-      Library library, Machine machine, String purpose, ScratchDirectory scratch)
+      LibraryServices library, Machine machine, String purpose, ScratchDirectory scratch)
       throws IOException {
     return serve(library, machine, purpose, null, scratch);
   }
 
   /** The same, with a size for the boot disk; null keeps its size. */
   public static Clones serve(
-      Library library,
+      LibraryServices library,
       Machine machine,
       String purpose,
       @Nullable Long bootDiskBytes,
@@ -79,7 +79,7 @@ public final class Clones implements AutoCloseable {
 
   /** Serves an existing live image, which is first enlarged unless {@code diskBytes} is null. */
   public static Clones serveExisting(
-      Library library, String name, @Nullable Long diskBytes, ScratchDirectory scratch)
+      LibraryServices library, String name, @Nullable Long diskBytes, ScratchDirectory scratch)
       throws IOException {
     Clones result = new Clones(library);
     try {
@@ -93,7 +93,7 @@ public final class Clones implements AutoCloseable {
   }
 
   /** The backing version of a live image, from which its hardware and software are detected. */
-  public static ImageReference baseOf(Library library, String name) throws IOException {
+  public static ImageReference baseOf(LibraryServices library, String name) throws IOException {
     LiveRecord live = library.liveRecords().find(name);
     LiveRecord.Base base = live.base();
     if (base == null) {
@@ -169,7 +169,8 @@ public final class Clones implements AutoCloseable {
 
   /** A cluster would download more than the guest reads. */
   private Exports prefetched(Exports exports) throws IOException {
-    return library instanceof Boots.Provider local && !local.boots().isCluster()
+    LocalServices local = library.local();
+    return local != null && !local.boots().isCluster()
         ? cleanup.add(new BootedExports(exports, local.boots(), images, false))
         : exports;
   }

@@ -11,7 +11,7 @@ import io.intarsia.boot.qemu.ScratchDirectory;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;
@@ -78,7 +78,8 @@ class DebianSelinuxTest {
     Path disk = directory.resolve("disk");
     HostProgram.run(
         List.of("mkfs.ext4", "-b1024", "-d", directory + "/tree", disk.toString(), "4M"));
-    try (Library library = Libraries.create(directory.resolve("store"), 4096)) {
+    try (LocalServices library =
+        LocalServices.of(Libraries.create(directory.resolve("store"), 4096))) {
       library.checkIn(CheckInRequest.of(disk, "debian"), Progress.none());
       Machine machine = Machines.of(library, ImageReference.parse("debian"), null);
       try (ScratchDirectory scratch = ScratchDirectory.create();

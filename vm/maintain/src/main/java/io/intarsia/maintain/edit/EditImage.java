@@ -1,6 +1,6 @@
 package io.intarsia.maintain.edit;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.Succession;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Edits an image: a command changes a live image, which becomes the next version. */
 public final class EditImage {
-  private final Library library;
+  private final LibraryServices library;
   private final LiveImages images;
   private final Consumer<String> notes;
   private final Gate gate;
@@ -37,7 +37,7 @@ public final class EditImage {
     boolean admit(CheckInResult result) throws IOException;
   }
 
-  public EditImage(Library library, LiveImages images, Consumer<String> notes, Gate gate) {
+  public EditImage(LibraryServices library, LiveImages images, Consumer<String> notes, Gate gate) {
     this.library = library;
     this.images = images;
     this.notes = notes;

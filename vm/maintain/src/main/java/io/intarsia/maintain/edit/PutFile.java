@@ -1,7 +1,7 @@
 package io.intarsia.maintain.edit;
 
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -14,7 +14,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces a file in a live image with content from any stored version. */
-public record PutFile(Library library, LiveImages images) {
+public record PutFile(LibraryServices library, LiveImages images) {
   /** Ends a search at its first hit. */
   private static final class FoundException extends IOException {
     private final SearchHit hit;

@@ -2,7 +2,7 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.SizeText;
 import io.intarsia.fuse.kernel.Mount;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.manifest.PlaceEntry.Segment;
@@ -130,7 +130,8 @@ public final class DiskGrowth {
   }
 
   /** Changes an unmounted live image of the new size, and returns the new layout of its disk. */
-  public DiskDetails run(Library library, LiveImages images, String live, Consumer<String> notes)
+  public DiskDetails run(
+      LibraryServices library, LiveImages images, String live, Consumer<String> notes)
       throws IOException {
     long[] lengthBytes = {diskBytes};
     if (!disk.scheme().equals("none")) {

@@ -1,12 +1,10 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.fuse.kernel.Mount;
-import io.intarsia.library.Library;
-import io.intarsia.library.coverage.Coverage;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
-import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -39,7 +37,7 @@ public final class MountedImage implements AutoCloseable {
 
   private static final int NOT_FOUND = 127;
 
-  private final Library library;
+  private final LibraryServices library;
   private final ImageReference version;
   private final WorkDirectory work;
   private final Mount parts;
@@ -51,7 +49,7 @@ public final class MountedImage implements AutoCloseable {
   private final List<TemporaryFile> temporary = new ArrayList<>();
 
   private MountedImage(
-      Library library,
+      LibraryServices library,
       ImageReference version,
       WorkDirectory work,
       Mount parts,
@@ -66,14 +64,15 @@ public final class MountedImage implements AutoCloseable {
   }
 
   /** Mounts the system of a live image in a private directory. */
-  public static MountedImage open(Library library, LiveImages images, String live)
+  public static MountedImage open(LibraryServices library, LiveImages images, String live)
       throws IOException {
     return open(library, images, live, null);
   }
 
   /** Mounts one {@code part}, or the system if it is null. On failure nothing stays mounted. */
   public static MountedImage open(
-      Library library, LiveImages images, String live, @Nullable String part) throws IOException {
+      LibraryServices library, LiveImages images, String live, @Nullable String part)
+      throws IOException {
     return open(library, images, live, part, part != null, null, null, mounter(false));
   }
 
@@ -82,7 +81,7 @@ public final class MountedImage implements AutoCloseable {
    * differs from the backing version's.
    */
   public static MountedImage open(
-      Library library,
+      LibraryServices library,
       LiveImages images,
       String live,
       @Nullable String part,
@@ -93,7 +92,11 @@ public final class MountedImage implements AutoCloseable {
 
   /** Like {@code open}, but mounts at a given directory, for all users who can access it. */
   public static MountedImage openAt(
-      Path directory, Library library, LiveImages images, String live, @Nullable String part)
+      Path directory,
+      LibraryServices library,
+      LiveImages images,
+      String live,
+      @Nullable String part)
       throws IOException {
     return open(library, images, live, part, false, null, directory, mounter(true));
   }
@@ -103,7 +106,7 @@ public final class MountedImage implements AutoCloseable {
   }
 
   private static MountedImage open(
-      Library library,
+      LibraryServices library,
       LiveImages images,
       String live,
       @Nullable String part,
@@ -147,7 +150,7 @@ public final class MountedImage implements AutoCloseable {
         system.sync();
         mounted.initialWrites = usage.writes();
         mounted.unexamined =
-            Coverage.of(library).ofPath(new PathReference(version, place, new byte[] {'/'}));
+            library.coverage().ofPath(new PathReference(version, place, new byte[] {'/'}));
         mounted.menu = BootCheck.of(system.root());
         return mounted;
       } catch (IOException | RuntimeException e) {
@@ -230,7 +233,7 @@ public final class MountedImage implements AutoCloseable {
 
   /** Rejects a system built for a different CPU architecture. */
   private void requireCompatibleArchitecture() throws IOException {
-    OperatingSystem found = Inspection.of(library).quickSoftware(version).system();
+    OperatingSystem found = library.inspection().quickSoftware(version).system();
     String architecture = found == null ? null : found.architecture();
     if (architecture != null
         && !architecture.equals(System.getProperty("os.arch").replace("aarch64", "arm64"))

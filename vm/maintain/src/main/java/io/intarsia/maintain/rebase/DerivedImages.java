@@ -1,6 +1,6 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.OutdatedImage;
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Rebases all descendants of an image, parents before their children. */
 public final class DerivedImages {
-  private final Library library;
+  private final LibraryServices library;
   private final Rebase rebase;
   private final Set<String> tried = new HashSet<>();
 
-  public DerivedImages(Library library, LiveImages images) {
+  public DerivedImages(LibraryServices library, LiveImages images) {
     this.library = library;
     this.rebase = new Rebase(library, images);
   }

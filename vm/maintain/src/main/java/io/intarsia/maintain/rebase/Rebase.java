@@ -1,6 +1,6 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Ancestor;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the changes between two versions of a base to an image derived from it. */
-public record Rebase(Library library, LiveImages images) {
+public record Rebase(LibraryServices library, LiveImages images) {
   /**
    * Merges the base's changes into a new version, derived from the new base.
    *

@@ -1,0 +1,82 @@
+package io.intarsia.library;
+
+import io.intarsia.catalog.Image;
+import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.boot.Boots;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.live.StoreHosts;
+import io.intarsia.library.overview.Overview;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.LocalPublications;
+import io.intarsia.library.repair.RepairResult;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.library.scan.StoredFindings;
+import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.library.stable.StableFiles;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.crypt.KeySource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A library with the services that need direct access to its store, which may also be a cluster or
+ * a mirror. Not part of the stable API; {@link Libraries} documents the methods that it exposes.
+ */
+public interface LocalServices extends LibraryServices {
+  String REFUSAL =
+      "this operation needs direct access to the store: run it on the server, with --store DIR";
+
+  /** The only downcast of a library. Refuses one that {@link Libraries} did not open. */
+  static LocalServices of(Library library) throws LibraryException {
+    if (library instanceof LocalServices local) {
+      return local;
+    }
+    throw new LibraryException(REFUSAL);
+  }
+
+  @Override
+  default LocalServices local() {
+    return this;
+  }
+
+  @Override
+  StoredBackups backups();
+
+  @Override
+  LocalPublications publishing();
+
+  StableFiles stableFiles();
+
+  LocalServices forUser(Principal principal);
+
+  Principal principal();
+
+  boolean isEncrypted() throws IOException;
+
+  ServiceFiles serviceFiles() throws IOException;
+
+  void renameUser(String from, String to) throws IOException;
+
+  Boots boots();
+
+  StoreHosts hosts();
+
+  StoredFindings findings();
+
+  Overview overview() throws IOException;
+
+  Map<String, Image> images() throws IOException;
+
+  /** The notes of all versions of an image. Far cheaper than showing each version. */
+  List<String> notes(String image) throws IOException;
+
+  /** Lets a server take samples on days when nothing is written. */
+  void recordUsage();
+
+  /** Repairs the store from these stores and image files, and then from the mirrors. */
+  RepairResult repair(
+      List<Path> from, List<StoreLocation> mirrors, KeySource fromKeys, Progress progress)
+      throws IOException;
+}
