@@ -5,6 +5,7 @@ import { alertBox, element, find, formatTime, spinner } from './dom.js';
 import { Download } from './download.js';
 import { destinationOf, encodePath, parentOf, printable } from './file-paths.js';
 import { clearFiles, showFiles } from './file-table.js';
+import { requireNoKey } from './key-guard.js';
 import { messageOf } from './problems.js';
 
 /** @import { Listing } from './backup-files.js' */
@@ -146,13 +147,24 @@ export function openFiles(status, vmName, point) {
   load('Opening the backup…', backup.details(), showSystems);
 }
 
+/**
+ * @param {HTMLInputElement} field
+ * @param {(text: string) => void} action
+ */
+function onSubmit(field, action) {
+  field.form?.addEventListener('submit', event => {
+    event.preventDefault();
+    try {
+      requireNoKey(field.value);
+    } catch (error) {
+      notes.replaceChildren(alertBox('bad', `${messageOf(error)} If it is a name, search for its first 20 characters.`));
+      return;
+    }
+    action(field.value);
+  });
+}
+
 system.onchange = () => browse('/');
 find('button', '#files-close').onclick = () => dialog.close();
-find('form', '#files-go').onsubmit = event => {
-  event.preventDefault();
-  browse(encodePath(pathField.value.replace(/^\/?/, '/')));
-};
-find('form', '#files-find').onsubmit = event => {
-  event.preventDefault();
-  search(searchField.value);
-};
+onSubmit(pathField, text => browse(encodePath(text.replace(/^\/?/, '/'))));
+onSubmit(searchField, search);

@@ -7,7 +7,7 @@ import { showOverview } from './overview.js';
 import { reportFailure, showRemedies } from './problems.js';
 import './recover-dialog.js';
 import './recover.js';
-import { showSettings } from './settings.js';
+import { returnToEdits, showSettings } from './settings.js';
 import { currentStatus, refreshStatus, statusEvents, watchVm } from './status.js';
 import { refreshTasks, taskEvents } from './tasks.js';
 import { followTheme } from './theme.js';
@@ -48,6 +48,9 @@ function render() {
   const { path, options } = cockpit.location;
   const uuid = path[0] === 'vm' ? path[1] : undefined;
   const view = uuid ? vmPage : path[0] === 'settings' ? settings : overview;
+  if (view !== settings && returnToEdits()) {
+    return;
+  }
   const vmStatus = watchVm(uuid);
   showRemedies(new Map(status.notices.map(notice => [notice.message, notice.actions.map(each => remedyButton(each, notice))])));
   if (uuid) {

@@ -1,7 +1,5 @@
 // Runs programs as root, from argument lists.
 
-const RECOVERY_KEY = /([0-9a-f]{8}-){6}[0-9a-f]/i;
-
 export class ProcessError extends Error {
   /**
    * @param {string} message
@@ -15,9 +13,6 @@ export class ProcessError extends Error {
 
 /** @param {string[]} words */
 export function spawn(words) {
-  if (words.some(word => RECOVERY_KEY.test(word))) {
-    throw new Error('This looks like a recovery key. It was not used, because other users can read a command line.');
-  }
   return cockpit.spawn(words, { superuser: 'require', err: 'message', directory: '/' });
 }
 

@@ -3,6 +3,7 @@
 import { find, spinner } from './dom.js';
 import { saveSettings } from './intarsia.js';
 import { messageOf, showProblems } from './problems.js';
+import { leaveSettings } from './settings.js';
 import { currentStatus, refreshStatus, statusEvents } from './status.js';
 
 const offer = find('div', '#recover-offer');
@@ -23,7 +24,7 @@ async function begin() {
     const result = await saveSettings({ 'recover-from': mirror.value, 'recovery-key': key.value, store: store.value });
     await refreshStatus();
     dialog.close();
-    cockpit.location.go([]);
+    leaveSettings();
     showProblems('action', [], result.warnings);
   } catch (error) {
     errorBox.textContent = messageOf(error);

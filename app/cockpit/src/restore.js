@@ -3,6 +3,7 @@
 import { alertBox, element, find, formatTime, spinner } from './dom.js';
 import { openFiles } from './files.js';
 import { planRestore, restoreCommand } from './intarsia.js';
+import { mayBecomeKey, requireNoKey } from './key-guard.js';
 import { messageOf, reportFailure } from './problems.js';
 import { launch } from './tasks.js';
 
@@ -74,8 +75,11 @@ function describePlan(plan) {
   ];
 }
 
-/** @param {HostStatus} status */
-async function requestPlan(status) {
+/**
+ * @param {HostStatus} status
+ * @param {boolean} isTypingDone
+ */
+async function requestPlan(status, isTypingDone) {
   const request = ++latestRequest;
   const isCurrent = () => request === latestRequest && dialog.open;
   ready = null;
@@ -84,16 +88,22 @@ async function requestPlan(status) {
   if (!isCurrent()) {
     return;
   }
+  const typed = replace.checked ? [] : [name.value, directory.value, networks.value];
+  if (!isTypingDone && typed.some(mayBecomeKey)) {
+    showPlan('refused', alertBox('info', 'When you have finished typing, click Check again.'));
+    return;
+  }
   const version = point.value;
   const options = chosenOptions(status);
   try {
+    typed.forEach(requireNoKey);
     const plan = await planRestore(status, version, options);
     if (!isCurrent()) {
       return;
     }
     if (!directory.value && plan.suggestedDirectory && plan.suggestedDirectory !== directory.placeholder) {
       directory.placeholder = plan.suggestedDirectory;
-      await requestPlan(status);
+      await requestPlan(status, isTypingDone);
     } else {
       // The plan names shared disks, so the typed name confirms them too.
       const consent = plan.disks.some(disk => disk.shared) ? ['--yes'] : [];
@@ -127,10 +137,10 @@ export function openRestore(status, vm, selected) {
   point.selectedIndex = Math.max(0, vm.points.findIndex(each => (selected ? each === selected : !each.damaged && !each.safety)));
   replace.disabled = !vm.defined || readsMirror(status);
   find('div', '#restore-networks-field').hidden = vm.defined;
-  const check = () => requestPlan(status);
+  const check = () => requestPlan(status, false);
   find('div', '#restore-options').oninput = check;
   point.onchange = check;
-  retry.onclick = check;
+  retry.onclick = () => requestPlan(status, true);
   find('button', '#restore-files').onclick = () => {
     const chosen = vm.points.find(each => each.version === point.value);
     if (chosen) {

@@ -151,6 +151,10 @@ export function fillFields(status) {
     delete saved.store;
     find('input', '#enabled').checked = true;
   }
+  forgetEdits();
+}
+
+export function forgetEdits() {
   shown = JSON.stringify(readFields());
 }
 

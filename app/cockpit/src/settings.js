@@ -3,7 +3,7 @@
 import { badge, element, find, showDialog, spinner } from './dom.js';
 import { saveSettings, testSettings } from './intarsia.js';
 import { messageOf, showProblems } from './problems.js';
-import { changedSettings, conflictingKeys, fillFields, hasEdits } from './settings-fields.js';
+import { changedSettings, conflictingKeys, fillFields, forgetEdits, hasEdits } from './settings-fields.js';
 import { exchangeKeys } from './ssh.js';
 import { refreshStatus } from './status.js';
 
@@ -131,7 +131,8 @@ async function perform(action) {
   }
 }
 
-function leave() {
+export function leaveSettings() {
+  forgetEdits();
   cockpit.location.go([]);
 }
 
@@ -144,12 +145,22 @@ async function confirmAndLeave() {
       return;
     }
   }
-  leave();
+  leaveSettings();
+}
+
+/** The browser's Back button cannot be stopped, so this returns to an edited form, and asks. */
+export function returnToEdits() {
+  const isEdited = !form.hidden && !fields.disabled && hasEdits();
+  if (isEdited) {
+    cockpit.location.go(['settings']);
+    void confirmAndLeave();
+  }
+  return isEdited;
 }
 
 form.addEventListener('submit', event => {
   event.preventDefault();
-  void perform(() => save().then(leave));
+  void perform(() => save().then(leaveSettings));
 });
 find('button', '#test').onclick = () => perform(() => save().then(test));
 find('button', '#settings-close').onclick = confirmAndLeave;

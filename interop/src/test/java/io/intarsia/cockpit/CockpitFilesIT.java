@@ -156,6 +156,17 @@ class CockpitFilesIT {
 
   @Test
   @Order(6)
+  void refusesRecoveryKeyAsNameOrPath() {
+    for (String field : List.of("#files-search", "#files-path")) {
+      page.fill("#files-path", "/etc" + Keys.ENTER);
+      page.find(row("fstab"));
+      page.fill(field, "0123cdef".repeat(8) + Keys.ENTER);
+      assertThat(page.text("#files-notes")).contains("looks like a recovery key");
+    }
+  }
+
+  @Test
+  @Order(7)
   void explainsBackupWithoutListing() throws IOException {
     browse("opaque");
     page.awaitText("#files-notes", "no file listing");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +100,7 @@ class CockpitRecoveryIT {
     vm.assertDiskEquals(vm.initialContent());
     assertThat(host.run("cat /var/log/commands; journalctl --output=export"))
         .contains("/intarsia nightly --set -", "--move-to", "/systemd-run ")
-        .doesNotContain(key.substring(0, 17), key.replace("-", ""));
+        .doesNotContain(key.substring(0, 8), key.substring(key.length() - 8));
     assertThat(host.run("grep -rlsF $1 /etc /run /root /srv /tmp /var/log || true", key))
         .matches("/etc/intarsia/recovery-\\w+\\.key");
     assertThat(page.consoleErrors()).isEmpty();
@@ -124,8 +125,17 @@ class CockpitRecoveryIT {
 
   private static void restoreFromMirror(Host host, Page page, String key) throws IOException {
     page.click("tr[data-vm=web] .restore");
-    page.fill("#restore-name", key);
-    page.awaitText("#restore-plan", "looks like a recovery key");
+    for (String separator : List.of("-", "", " ")) {
+      String typed = key.replace("-", separator);
+      page.fill("#restore-name", typed.substring(0, 10));
+      page.awaitText("#restore-plan", "finished typing");
+      page.find("#restore-name").sendKeys(typed.substring(10));
+      page.awaitText("#restore-plan", "looks like a recovery key");
+    }
+    page.fill("#restore-name", "cafe");
+    page.awaitText("#restore-plan", "finished typing");
+    page.click("#restore-retry");
+    page.awaitText("#restore-plan[data-state=ready]", "cafe");
     page.fill("#restore-name", "web");
     page.awaitText("#restore-plan", "while it runs");
     page.checkLayouts("recover-restore");

@@ -72,10 +72,12 @@ class CockpitScheduleIT {
       page.click("#settings-close");
       page.checkLayouts("discard");
       page.click("#discard .link");
+      page.goBack();
+      page.click("#discard .link");
       page.click("#save");
       page.click("#open-settings");
       page.fill("#manual-days", "1");
-      page.click("#settings-close");
+      page.goBack();
       page.click("#discard-confirm");
       page.click("#open-settings");
       page.click("#settings-close");

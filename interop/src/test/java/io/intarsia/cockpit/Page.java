@@ -69,6 +69,10 @@ final class Page implements AutoCloseable {
     enterFrame();
   }
 
+  void goBack() {
+    driver.executeScript("top.history.back()");
+  }
+
   void open(String fragment) {
     driver.get("about:blank"); // a new fragment alone would not load the page again
     driver.get(ADDRESS + fragment);

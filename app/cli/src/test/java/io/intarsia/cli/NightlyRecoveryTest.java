@@ -129,8 +129,10 @@ class NightlyRecoveryTest {
 
   @Test
   void neverQuotesAKeyInAnotherField() throws IOException {
+    String digits = key.replace("-", "");
     for (String name : Stream.concat(Key.names().stream(), Stream.of("time")).toList()) {
-      for (String text : List.of(key, "/srv/" + key, key.substring(3), key.replace("-", ""))) {
+      for (String text :
+          List.of(key, "/srv/" + key, key.substring(3), digits, digits.substring(1))) {
         assertRefused(Map.of(name, text), "looks like the key");
       }
     }

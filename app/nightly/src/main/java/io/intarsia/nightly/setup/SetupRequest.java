@@ -34,9 +34,9 @@ public final class SetupRequest {
   private static final String VM = "vm.";
   private static final int MAX_JSON_BYTES = 256 << 10;
 
-  /** At least half of a recovery key, or the content of a generated key file. */
+  /** At least half of a recovery key, or most of any key alone, however it is grouped. */
   private static final Pattern KEY =
-      Pattern.compile("(\\p{XDigit}{8}[-\\s]){3}\\p{XDigit}{8}|^\\p{XDigit}{64}$");
+      Pattern.compile("(\\p{XDigit}{8}[-\\s]){3}\\p{XDigit}{8}|^[-\\s\\p{XDigit}]{48,}$");
 
   /**
    * A setting of nightly.toml.
