@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.util.List;
 
 /** Several disks as one sequence of bytes, one after the other. Closing it leaves them open. */
-public final class JoinedDisks implements ByteSource {
-  private final String description;
+public final class JoinedDisks extends AbstractSource {
   private final List<ByteSource> disks;
   private final long[] ends;
 
   /** The disks may be empty, and total less than 2^63 bytes. */
   public JoinedDisks(String description, List<ByteSource> disks) {
-    this.description = description;
+    super(description, disks.stream().mapToLong(ByteSource::size).sum());
     this.disks = List.copyOf(disks);
     this.ends = new long[disks.size()];
     long end = 0;
@@ -25,16 +24,6 @@ public final class JoinedDisks implements ByteSource {
   public static ByteSource of(List<ByteSource> disks) {
     String name = disks.isEmpty() ? "no disks" : disks.getFirst().description() + " and others";
     return disks.size() == 1 ? disks.getFirst() : new JoinedDisks(name, disks);
-  }
-
-  @Override
-  public long size() {
-    return ends.length == 0 ? 0 : ends[ends.length - 1];
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override
@@ -83,7 +72,4 @@ public final class JoinedDisks implements ByteSource {
   private long start(int disk) {
     return disk == 0 ? 0 : ends[disk - 1];
   }
-
-  @Override
-  public void close() {}
 }

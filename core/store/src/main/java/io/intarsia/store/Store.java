@@ -243,12 +243,10 @@ public final class Store implements AutoCloseable {
     return StoreLocation.of(directory).exists();
   }
 
-  /** Reads the records without opening the store, which avoids the index and a session. */
-  public static RecordLog records(StoreLocation location, StoreKeys keys) throws IOException {
-    return records(location, keys, _ -> {});
-  }
-
-  /** Also reports the damage of each record that is read from its copy. */
+  /**
+   * Reads the records without opening the store, which avoids the index and a session. Reports the
+   * damage of each record that is read from its copy.
+   */
   public static RecordLog records(
       StoreLocation location, StoreKeys keys, Consumer<DamagedException> bypassed)
       throws IOException {

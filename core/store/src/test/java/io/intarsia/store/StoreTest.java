@@ -240,7 +240,8 @@ class StoreTest {
       assertThatThrownBy(() -> kept[0].restore(1, new byte[1]))
           .isInstanceOf(IllegalStateException.class);
     }
-    assertThat(Store.records(StoreLocation.of(directory), StoreKeys.none()).last()).isEqualTo(1);
+    assertThat(Store.records(StoreLocation.of(directory), StoreKeys.none(), _ -> {}).last())
+        .isEqualTo(1);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -58,11 +59,7 @@ public record BackupsReport(
   }
 
   private Instant now() {
-    return vms.isEmpty() ? Instant.now() : now(vms.getFirst());
-  }
-
-  private static Instant now(BackupStatus vm) {
-    return Objects.requireNonNullElseGet(vm.listed(), Instant::now);
+    return vms.isEmpty() ? Instant.now() : DueTimes.now(vms.getFirst());
   }
 
   public void text(TextOutput text) throws IOException {
@@ -133,10 +130,10 @@ public record BackupsReport(
       return "-";
     }
     return kind == Kind.OFFSITE
-        ? MirrorsReport.age(check.time(), now(vm), " old")
+        ? MirrorsReport.age(check.time(), DueTimes.now(vm), " old")
         : BackupCheck.text(check.outcome())
             + " "
-            + MirrorsReport.age(check.time(), now(vm), " ago");
+            + MirrorsReport.age(check.time(), DueTimes.now(vm), " ago");
   }
 
   public void json(JsonOutput json) {

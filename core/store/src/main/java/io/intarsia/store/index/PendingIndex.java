@@ -79,12 +79,6 @@ public final class PendingIndex {
     frames.set(frame, pack, location);
   }
 
-  public synchronized void placeFrame(
-      int frame, int pack, long offset, int stored, int plain, byte codec, long checksum) {
-    placeFrame(
-        frame, pack, new FrameId(packs.get(pack).id(), offset, stored, plain, codec, checksum));
-  }
-
   /** Adds an entry; a fingerprint may be added again from another pack. */
   public synchronized void add(Fingerprint fingerprint, int frame, int offset, int length) {
     if (count >= capacity / 4 * 3) {

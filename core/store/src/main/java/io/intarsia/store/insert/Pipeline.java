@@ -170,11 +170,6 @@ public final class Pipeline {
     return Math.clamp(MAX_IN_FLIGHT_BYTES / (2 * frameSize), MIN_IN_FLIGHT, wanted);
   }
 
-  public void addChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
-      throws IOException {
-    addChunk(fingerprint, bytes, offset, length, null);
-  }
-
   /** Adds a chunk that is not pending; a base must be no longer than a frame. Writer thread. */
   public void addChunk(
       Fingerprint fingerprint, byte[] bytes, int offset, int length, @Nullable Base base)

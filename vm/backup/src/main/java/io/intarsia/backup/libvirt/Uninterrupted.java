@@ -1,5 +1,6 @@
 package io.intarsia.backup.libvirt;
 
+import io.intarsia.bytes.Workers;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
@@ -24,18 +25,7 @@ public final class Uninterrupted {
           work.run();
           return null;
         });
-    Thread thread = Thread.ofPlatform().daemon().start(task);
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Workers.join(Thread.ofPlatform().daemon().start(task));
     Threads.await(task); // a completed task ignores the interrupt status
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.maintain.mount.Part.Piece;
@@ -8,19 +9,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Presents one partition or volume of a live disk as a disk. */
-final class PartDisk implements WritableDisk {
+final class PartDisk extends AbstractSource implements WritableDisk {
   private final WritableDisk disk;
-  private final String name;
   private final List<Piece> pieces;
-  private final long size;
   private final PartUsage usage;
 
   /** Takes ownership of the disk, and registers with {@code usage}. */
   PartDisk(WritableDisk disk, Part part, PartUsage usage) {
+    super(disk.description() + " > " + part.name(), part.length());
     this.disk = disk;
-    this.name = part.name();
     this.pieces = part.pieces();
-    this.size = part.length();
     this.usage = usage;
     usage.opened();
   }
@@ -53,16 +51,6 @@ final class PartDisk implements WritableDisk {
       }
       begin += piece.length();
     }
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return disk.description() + " > " + name;
   }
 
   @Override

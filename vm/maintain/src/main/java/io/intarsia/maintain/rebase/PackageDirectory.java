@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.FileTrees;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.maintain.mount.MountedImage;
@@ -12,12 +13,10 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A private host directory with the base's packages. The image sees it at /run/packages. */
 final class PackageDirectory implements AutoCloseable {
@@ -92,10 +91,6 @@ final class PackageDirectory implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    FileTrees.delete(path);
   }
 }

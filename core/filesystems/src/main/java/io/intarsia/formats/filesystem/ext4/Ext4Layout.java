@@ -57,13 +57,11 @@ final class Ext4Layout {
 
   static final int INCOMPAT_RECOVER = 0x4;
   static final int INCOMPAT_META_BG = 0x10;
-  static final int INCOMPAT_EXTENTS = 0x40;
   static final int INCOMPAT_64BIT = 0x80;
   static final int INCOMPAT_MMP = 0x100;
   static final int INCOMPAT_EA_INODE = 0x400;
   static final int INCOMPAT_CSUM_SEED = 0x2000;
   static final int INCOMPAT_LARGEDIR = 0x4000;
-  static final int INCOMPAT_INLINE_DATA = 0x8000;
 
   static final int RO_COMPAT_SPARSE_SUPER = 0x1;
   static final int RO_COMPAT_LARGE_FILE = 0x2;
