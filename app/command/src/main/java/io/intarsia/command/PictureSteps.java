@@ -1,6 +1,8 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.IoConsumer;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
@@ -80,7 +82,7 @@ final class PictureSteps {
   }
 
   /** Reads from a file, and prefixes any error with the file's name. */
-  private static <T> T of(Path file, Source<T> source) throws IOException {
+  private static <T> T of(Path file, IoSupplier<T> source) throws IOException {
     if (!Files.exists(file)) {
       throw new NoSuchFileException(file.toString());
     }
@@ -88,14 +90,14 @@ final class PictureSteps {
       throw new LibraryException(file + ": is a directory");
     }
     try {
-      return source.read();
+      return source.get();
     } catch (PictureException e) {
       throw new LibraryException(file + ": " + e.getMessage(), e);
     }
   }
 
   /** Writes a file atomically. */
-  private static void write(Path target, Sink sink) throws IOException {
+  private static void write(Path target, IoConsumer<OutputStream> sink) throws IOException {
     if (Files.exists(target) && !Files.isRegularFile(target)) {
       throw new LibraryException(target + ": exists and is not a regular file");
     }
@@ -108,7 +110,7 @@ final class PictureSteps {
         temporary,
         _ -> {
           try (OutputStream out = new BufferedOutputStream(create(temporary, target))) {
-            sink.write(out);
+            sink.accept(out);
           }
           OutputGuard.requireUnused(target);
         });
@@ -149,13 +151,5 @@ final class PictureSteps {
       }
       text.line(", " + Durations.text(seconds));
     }
-  }
-
-  private interface Source<T> {
-    T read() throws IOException;
-  }
-
-  private interface Sink {
-    void write(OutputStream out) throws IOException;
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.command.terminal.Converters;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -8,11 +9,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Ends a listing early, so that the Cockpit page need not wait for millions of files. */
 final class ResultLimit {
   private long remaining;
-
-  @FunctionalInterface
-  interface Listing {
-    void run(ResultLimit limit) throws IOException;
-  }
 
   private static final class Reached extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -29,9 +25,9 @@ final class ResultLimit {
   }
 
   /** Runs the listing until it has counted the maximum, if there is one. */
-  static void run(@Nullable Integer maximum, Listing listing) throws IOException {
+  static void run(@Nullable Integer maximum, IoConsumer<ResultLimit> listing) throws IOException {
     try {
-      listing.run(new ResultLimit(maximum == null ? Long.MAX_VALUE : maximum));
+      listing.accept(new ResultLimit(maximum == null ? Long.MAX_VALUE : maximum));
     } catch (Reached expected) {
       // A visitor has no other way to stop.
     }

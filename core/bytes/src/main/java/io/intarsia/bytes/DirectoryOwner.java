@@ -37,18 +37,13 @@ public final class DirectoryOwner {
     }
   }
 
-  @FunctionalInterface
-  private interface Work {
-    void in(Path directory) throws IOException;
-  }
-
-  private static void open(Path directory, Work work) throws IOException {
+  private static void open(Path directory, IoConsumer<Path> work) throws IOException {
     int descriptor = Linux.open(directory, Linux.O_NONBLOCK);
     if (descriptor < 0) {
       throw Linux.failure(directory, descriptor);
     }
     try {
-      work.in(Path.of("/proc/self/fd/" + descriptor));
+      work.accept(Path.of("/proc/self/fd/" + descriptor));
     } finally {
       Linux.close(descriptor);
     }

@@ -23,18 +23,13 @@ public final class DiskCopy {
 
   private final RecentlyUsed<Object, Integer> loads = new RecentlyUsed<>(REMEMBERED_LOADS);
 
-  @FunctionalInterface
-  public interface Reading {
-    void run() throws IOException;
-  }
-
   /** The copy for which this thread is reading, if any. */
   public static @Nullable DiskCopy current() {
     return CURRENT.isBound() ? CURRENT.get() : null;
   }
 
   /** Reads for a copy, or in the ordinary way if that is null. */
-  public static void run(@Nullable DiskCopy copy, Reading reading) throws IOException {
+  public static void run(@Nullable DiskCopy copy, IoAction reading) throws IOException {
     if (copy == null) {
       reading.run();
     } else {

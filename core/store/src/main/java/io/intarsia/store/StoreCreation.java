@@ -1,5 +1,6 @@
 package io.intarsia.store;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeyChanges;
 import io.intarsia.store.crypt.Secret;
@@ -12,11 +13,6 @@ import java.io.IOException;
 /** Initializes a store in an empty location. */
 final class StoreCreation {
   private StoreCreation() {}
-
-  @FunctionalInterface
-  private interface Preparation {
-    void run(BlobStore raw) throws IOException;
-  }
 
   static void plain(StoreLocation location, StoreOptions options) throws IOException {
     create(location, new StoreHeader(StoreHeader.randomId(), options), StoreKeys::discard);
@@ -38,7 +34,8 @@ final class StoreCreation {
   }
 
   /** The header is written last: it makes the directory a store. */
-  private static void create(StoreLocation location, StoreHeader header, Preparation preparation)
+  private static void create(
+      StoreLocation location, StoreHeader header, IoConsumer<BlobStore> preparation)
       throws IOException {
     location.prepare();
     Coordination coordination = location.coordination();
@@ -49,7 +46,7 @@ final class StoreCreation {
         throw new StoreExistsException(location.directory());
       }
       location.reserve().restore();
-      preparation.run(blobs);
+      preparation.accept(blobs);
       StoreHeaderFile.write(blobs, header);
     }
   }

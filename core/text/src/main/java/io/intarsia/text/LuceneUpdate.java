@@ -4,6 +4,7 @@ import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.search.TextIndex;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
@@ -102,19 +103,15 @@ final class LuceneUpdate implements TextIndex.Update {
         .setMergeScheduler(new SerialMergeScheduler());
   }
 
-  private interface ContentVisitor {
-    void visit(BytesRef content) throws IOException;
-  }
-
   /** Visits the contents that were not removed. */
-  private void visit(ContentVisitor visitor) throws IOException {
+  private void visit(IoConsumer<BytesRef> visitor) throws IOException {
     try (DirectoryReader reader = DirectoryReader.open(writer)) {
       for (LeafReaderContext leaf : reader.leaves()) {
         Bits live = leaf.reader().getLiveDocs();
         BinaryDocValues contents = DocValues.getBinary(leaf.reader(), LuceneText.CONTENT);
         for (int next = contents.nextDoc(); next != NO_MORE_DOCS; next = contents.nextDoc()) {
           if (live == null || live.get(next)) {
-            visitor.visit(contents.binaryValue());
+            visitor.accept(contents.binaryValue());
           }
         }
       }

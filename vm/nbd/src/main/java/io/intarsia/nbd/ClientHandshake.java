@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.error.LibraryException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -171,20 +172,15 @@ final class ClientHandshake {
     }
   }
 
-  @FunctionalInterface
-  private interface Content {
-    void to(DataOutputStream data) throws IOException;
-  }
-
   private static void write(DataOutputStream data, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     data.writeInt(bytes.length);
     data.write(bytes);
   }
 
-  private void option(int option, Content content) throws IOException {
+  private void option(int option, IoConsumer<DataOutputStream> content) throws IOException {
     ByteArrayOutputStream data = new ByteArrayOutputStream();
-    content.to(new DataOutputStream(data));
+    content.accept(new DataOutputStream(data));
     out.writeLong(Protocol.IHAVEOPT);
     out.writeInt(option);
     out.writeInt(data.size());

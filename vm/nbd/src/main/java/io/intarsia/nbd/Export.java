@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,12 +105,7 @@ final class Export {
     return disk;
   }
 
-  @FunctionalInterface
-  private interface Action {
-    void run() throws IOException;
-  }
-
-  private void run(Action action) throws RequestException {
+  private void run(IoAction action) throws RequestException {
     try {
       action.run();
     } catch (IOException | RuntimeException | Error e) {

@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ClientHandshake.ExportInfo;
@@ -31,11 +32,6 @@ final class ReconnectingClient implements Closeable {
   record Timeout(Duration silence, Duration restart) {
     static final Timeout DEFAULT = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
     static final Timeout ONE_CONNECTION = new Timeout(DEFAULT.silence, Duration.ZERO);
-  }
-
-  @FunctionalInterface
-  interface Call<T> {
-    T run(ClientConnection connection) throws IOException;
   }
 
   /** Connects, or throws {@link LibraryException}. A bitmap requires a single connection. */
@@ -75,13 +71,13 @@ final class ReconnectingClient implements Closeable {
   }
 
   /** Retries until there is a reply or the timeout expires. */
-  <T> T execute(Call<T> call) throws IOException {
+  <T> T execute(IoFunction<ClientConnection, T> call) throws IOException {
     int errors = 0;
     Long brokenSince = null;
     while (true) {
       ClientConnection open = connection;
       try {
-        return call.run(open);
+        return call.apply(open);
       } catch (InterruptedIOException e) {
         throw e;
       } catch (LibraryException e) {

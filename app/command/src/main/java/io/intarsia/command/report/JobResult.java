@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -30,11 +31,6 @@ public record JobResult(String summary, @Nullable String version, String report)
     void onResult(JobResult result);
   }
 
-  @FunctionalInterface
-  public interface Report {
-    void print(TextOutput text) throws IOException;
-  }
-
   /** Passes this result to the job, if the work runs as one. */
   public void reportTo(Progress progress) {
     if (progress instanceof Listener job) {
@@ -42,11 +38,11 @@ public record JobResult(String summary, @Nullable String version, String report)
     }
   }
 
-  public static JobResult of(String summary, @Nullable String version, Report report)
-      throws IOException {
+  public static JobResult of(
+      String summary, @Nullable String version, IoConsumer<TextOutput> report) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (TextOutput text = new TextOutput(out, false)) {
-      report.print(text);
+      report.accept(text);
     }
     int length = Math.min(out.size(), MAX_REPORT_BYTES);
     String start = new String(out.toByteArray(), 0, length, StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package io.intarsia.nightly.setup;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.lifecycle.RestorePoints;
 import io.intarsia.command.lifecycle.VmLife;
@@ -64,11 +65,6 @@ public final class JobStatus {
           Key.MANUAL_DAYS);
   private static final List<Key> LISTS = List.of(Key.PUSH, Key.MIRROR, Key.MAIL);
 
-  @FunctionalInterface
-  private interface Part {
-    void read() throws IOException;
-  }
-
   private final NightlySettings settings;
   private final NightlyHost host;
   private final List<String> selection;
@@ -118,9 +114,9 @@ public final class JobStatus {
     problems.addAll(0, settings.problems().stream().map(SettingsProblem::sentence).toList());
   }
 
-  private void attempt(Part part) {
+  private void attempt(IoAction part) {
     try {
-      part.read();
+      part.run();
     } catch (IOException e) {
       problems.add(Failure.of(e).message());
     }

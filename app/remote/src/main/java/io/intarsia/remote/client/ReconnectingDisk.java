@@ -2,6 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoFunction;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -73,17 +74,13 @@ final class ReconnectingDisk extends AbstractSource {
     }
   }
 
-  private interface DiskOperation<T> {
-    T execute(ByteSource disk) throws IOException;
-  }
-
-  private <T> T execute(DiskOperation<T> operation) throws IOException {
+  private <T> T execute(IoFunction<ByteSource, T> operation) throws IOException {
     permits.acquireUninterruptibly();
     try {
       return Retries.whileBroken(() -> {
         ByteSource open = take();
         try {
-          T result = operation.execute(open);
+          T result = operation.apply(open);
           returnToPool(open);
           return result;
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.intarsia.server.glance;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
@@ -101,7 +102,8 @@ record GlanceCall(
    *
    * @throws GlanceException if it was deleted concurrently
    */
-  FoundImage change(FoundImage image, ImageChange change) throws IOException {
+  FoundImage change(FoundImage image, IoFunction<GlanceImage, GlanceImage> change)
+      throws IOException {
     ImageSummary stored = image.stored();
     GlanceImage now = save(image, change);
     if (stored != null) {
@@ -111,7 +113,8 @@ record GlanceCall(
   }
 
   /** Updates only the image's record. */
-  GlanceImage save(FoundImage image, ImageChange change) throws IOException {
+  GlanceImage save(FoundImage image, IoFunction<GlanceImage, GlanceImage> change)
+      throws IOException {
     return Objects.requireNonNull(
         images
             .saved()
@@ -123,11 +126,6 @@ record GlanceCall(
                   }
                   return change.apply(before == null ? image.image() : before.as(image.stored()));
                 }));
-  }
-
-  @FunctionalInterface
-  interface ImageChange {
-    GlanceImage apply(GlanceImage before) throws IOException;
   }
 
   void answer(int status) {

@@ -1,6 +1,7 @@
 package io.intarsia.server.notify;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.command.notify.Channel;
 import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.Message;
@@ -55,11 +56,6 @@ public final class Notifications {
    */
   public record State(Channel channel, @Nullable Instant time, @Nullable String error) {}
 
-  @FunctionalInterface
-  public interface Change {
-    NotifySettings apply(NotifySettings before) throws IOException;
-  }
-
   public NotifySettings settings() throws IOException {
     lastRead = read(files.read(FILE));
     return lastRead;
@@ -73,7 +69,7 @@ public final class Notifications {
    * Changes the settings; damaged settings count as empty. A new recipient is also notified of
    * ongoing alerts.
    */
-  public void change(Change change) throws IOException {
+  public void change(IoFunction<NotifySettings, NotifySettings> change) throws IOException {
     List<Channel> changed = new ArrayList<>();
     files.changeOrBeginAnew(
         FILE,

@@ -1,6 +1,7 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.cluster.database.Changes;
 import io.intarsia.cluster.database.Changes.Entry;
 import io.intarsia.cluster.database.Changes.Mark;
@@ -128,17 +129,12 @@ final class MirrorFile implements Closeable {
     writer.update("DELETE FROM blob WHERE key = ?", key);
   }
 
-  @FunctionalInterface
-  interface Source {
-    void read(Changes.Sink sink) throws IOException;
-  }
-
   /**
    * Inserts in batches, which is five times faster; {@code isFullReload} replaces the whole table.
    */
-  void put(String table, boolean isFullReload, Source source) throws IOException {
+  void put(String table, boolean isFullReload, IoConsumer<Changes.Sink> source) throws IOException {
     List<Object> batch = new ArrayList<>();
-    source.read(
+    source.accept(
         new Changes.Sink() {
           @Override
           public void begin() throws IOException {

@@ -1,6 +1,7 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.Waits;
 import io.intarsia.cluster.database.Task;
 import java.io.IOException;
@@ -18,11 +19,6 @@ final class PeriodicTasks implements AutoCloseable {
 
   private final Map<String, Semaphore> triggers = new ConcurrentHashMap<>();
   private final List<Thread> threads = new ArrayList<>();
-
-  @FunctionalInterface
-  interface Each<T> {
-    void run(T one) throws IOException;
-  }
 
   synchronized void begin(String name, Duration interval, Task work) {
     Semaphore trigger = triggers.computeIfAbsent(name, _ -> new Semaphore(0));
@@ -63,10 +59,10 @@ final class PeriodicTasks implements AutoCloseable {
   }
 
   /** Processes all items concurrently and waits, ignoring failures. */
-  static <T> void each(List<T> all, Each<T> work) {
+  static <T> void each(List<T> all, IoConsumer<T> work) {
     List<Thread> threads = new ArrayList<>();
     for (T one : all) {
-      threads.add(Thread.ofVirtual().start(() -> attempt(() -> work.run(one))));
+      threads.add(Thread.ofVirtual().start(() -> attempt(() -> work.accept(one))));
     }
     for (Thread thread : threads) {
       if (!Waits.untilInterrupted(thread::join)) {

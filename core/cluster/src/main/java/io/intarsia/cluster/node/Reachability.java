@@ -1,6 +1,7 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.cluster.database.Task;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
@@ -26,11 +27,6 @@ final class Reachability {
     this.writeTimeout = writeTimeout;
   }
 
-  @FunctionalInterface
-  interface Query<T> {
-    T run() throws IOException;
-  }
-
   boolean isDown() {
     return down;
   }
@@ -50,7 +46,7 @@ final class Reachability {
   }
 
   /** Reads from the database, falling back to the mirror after a short timeout. */
-  <T> T read(Query<T> database, Query<T> mirror) throws IOException {
+  <T> T read(IoSupplier<T> database, IoSupplier<T> mirror) throws IOException {
     return read(timeout, database, mirror);
   }
 
@@ -65,11 +61,12 @@ final class Reachability {
   }
 
   /** Like {@link #read}, for startup, when no client is waiting yet. */
-  <T> T readFirst(Query<T> database, Query<T> mirror) throws IOException {
+  <T> T readFirst(IoSupplier<T> database, IoSupplier<T> mirror) throws IOException {
     return read(INITIAL_TIMEOUT, database, mirror);
   }
 
-  private <T> T read(Duration timeout, Query<T> database, Query<T> mirror) throws IOException {
+  private <T> T read(Duration timeout, IoSupplier<T> database, IoSupplier<T> mirror)
+      throws IOException {
     if (!down) {
       try {
         return runWithTimeout(timeout, database);
@@ -78,11 +75,11 @@ final class Reachability {
         markDown();
       }
     }
-    return mirror.run();
+    return mirror.get();
   }
 
-  private static <T> T runWithTimeout(Duration timeout, Query<T> database) throws IOException {
-    FutureTask<T> task = new FutureTask<>(database::run);
+  private static <T> T runWithTimeout(Duration timeout, IoSupplier<T> database) throws IOException {
+    FutureTask<T> task = new FutureTask<>(database::get);
     Thread.ofVirtual().name("database-read").start(task);
     try {
       return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -102,12 +99,12 @@ final class Reachability {
   }
 
   /** Waits out a failover, but fails at once during a long outage. */
-  <T> T write(Query<T> database) throws IOException {
+  <T> T write(IoSupplier<T> database) throws IOException {
     if (down && System.nanoTime() - downSince > writeTimeout.toNanos()) {
       throw unwritable(null);
     }
     try {
-      return database.run();
+      return database.get();
     } catch (ClusterException e) {
       throw down ? unwritable(e) : e;
     }

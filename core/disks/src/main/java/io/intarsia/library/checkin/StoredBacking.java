@@ -2,6 +2,7 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.CoarseRanges;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingNotAllowedException;
 import io.intarsia.formats.image.DiskImage;
@@ -65,9 +66,9 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
   }
 
   /** Opens an image on this disk. */
-  DiskImage open(Opening opening, String file) throws IOException {
+  DiskImage open(IoFunction<BackingFiles, DiskImage> opening, String file) throws IOException {
     try {
-      DiskImage image = opening.open(this);
+      DiskImage image = opening.apply(this);
       if (used && image.disk() instanceof MappedDisk) {
         return image;
       }
@@ -79,11 +80,6 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     }
     throw new LibraryException(
         file + " is not a qcow2 overlay with a backing file; omit --backing");
-  }
-
-  @FunctionalInterface
-  interface Opening {
-    DiskImage open(BackingFiles backing) throws IOException;
   }
 
   /** The incremental base for an image that was opened on this disk. */

@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem;
 import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
@@ -24,20 +25,16 @@ public final class ExtentSource extends AbstractSource {
     this.disk = disk;
   }
 
-  @FunctionalInterface
-  public interface Pieces {
-    void visit(FileSystem.ExtentVisitor visitor) throws IOException;
-  }
-
   /**
    * Builds a file from extents, none of them {@link Extent.Kind#ELSEWHERE}. The disk stays open.
    *
    * @throws UnsupportedException if there are more than four million extents
    */
-  public static ExtentSource of(ByteSource disk, String description, long size, Pieces pieces)
+  public static ExtentSource of(
+      ByteSource disk, String description, long size, IoConsumer<FileSystem.ExtentVisitor> pieces)
       throws IOException {
     ExtentSource source = new ExtentSource(disk, description, size);
-    pieces.visit(source::add);
+    pieces.accept(source::add);
     return source;
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.formats.filesystem;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoFunction;
 import java.io.IOException;
 
 /**
@@ -9,12 +10,10 @@ import java.io.IOException;
  * @param version the name and revision, such as {@code ext4/1}. Increment it when the output
  *     changes.
  */
-public record FileSystemReader(String version, Step<Boolean> recogniser, Step<FileSystem> opener) {
-
-  @FunctionalInterface
-  public interface Step<R> {
-    R apply(ByteSource source) throws IOException;
-  }
+public record FileSystemReader(
+    String version,
+    IoFunction<ByteSource, Boolean> recogniser,
+    IoFunction<ByteSource, FileSystem> opener) {
 
   /** Whether the source has this family's signature. Reads at most a few sectors. */
   public boolean recognises(ByteSource source) throws IOException {

@@ -1,6 +1,7 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.IoFunction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,17 +26,14 @@ public final class NeededAllowedBackingFiles implements BackingFiles {
     this.missing = missing;
   }
 
-  @FunctionalInterface
-  public interface Opening {
-    DiskImage open(BackingFiles files) throws IOException;
-  }
-
   /** Extends the error about the first refused file to all of them. */
   public static BackingNotAllowedException all(
-      AllowedBackingFiles files, BackingNotAllowedException refused, Opening opening) {
+      AllowedBackingFiles files,
+      BackingNotAllowedException refused,
+      IoFunction<BackingFiles, DiskImage> opening) {
     NeededAllowedBackingFiles needed =
         new NeededAllowedBackingFiles(files, new LinkedHashSet<>(), new LinkedHashSet<>());
-    try (DiskImage image = opening.open(needed)) {
+    try (DiskImage image = opening.apply(needed)) {
       image.format();
     } catch (IOException | RuntimeException e) {
       // Report the files found so far.

@@ -1,5 +1,6 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
@@ -39,17 +40,13 @@ final class StoredOrigin implements TreeOrigin {
     return place;
   }
 
-  @FunctionalInterface
-  interface Reading {
-    void read(StoredOrigin origin) throws IOException;
-  }
-
   /** Finds a path and reads it; damage is reported with the name of the version. */
-  static void read(Workspace workspace, PathReference path, Reading reading) throws IOException {
+  static void read(Workspace workspace, PathReference path, IoConsumer<StoredOrigin> reading)
+      throws IOException {
     VersionFinder.Found found = VersionFinder.version(workspace, path.image());
     try {
       VersionTree tree = new VersionTree(workspace, found);
-      reading.read(new StoredOrigin(tree.reader(), tree.require(path, false)));
+      reading.accept(new StoredOrigin(tree.reader(), tree.require(path, false)));
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       throw new DamagedVersionException(found.name(), e);
     }

@@ -1,6 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.RetryPolicy;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.store.error.DamagedException;
@@ -21,11 +22,6 @@ import org.jspecify.annotations.Nullable;
 record FoundCheckpoint(Checkpoint head, boolean isCurrent) {
   /** The records are there to fall back on, so nobody waits long for a checkpoint. */
   private static final int ATTEMPTS = 3;
-
-  @FunctionalInterface
-  interface Parser<T> {
-    T parse(byte[] bytes) throws IOException;
-  }
 
   /** Returns null if the mirror has no usable checkpoint. */
   static @Nullable FoundCheckpoint in(MirrorSource source, Map<String, Listed> files)
@@ -77,7 +73,7 @@ record FoundCheckpoint(Checkpoint head, boolean isCurrent) {
   }
 
   /** Downloads and parses the start of a file. */
-  static <T> T download(MirrorSource source, String file, long length, Parser<T> parser)
+  static <T> T download(MirrorSource source, String file, long length, IoFunction<byte[], T> parser)
       throws IOException {
     if (length > Checkpoint.MAX_HEAD_BYTES) {
       throw new DamagedException(file, "the file is too large");
@@ -85,6 +81,6 @@ record FoundCheckpoint(Checkpoint head, boolean isCurrent) {
     // rclone remembers the size of a file that has since been replaced.
     return RetryPolicy.upTo(ATTEMPTS, e -> !(e instanceof StalledException))
         .then((_, _) -> source.reconnect())
-        .run(_ -> parser.parse(MirrorClient.tryRead(source, file, 0, (int) length)));
+        .run(_ -> parser.apply(MirrorClient.tryRead(source, file, 0, (int) length)));
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.cache;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.transfer.SpooledStream;
 import io.intarsia.library.workspace.Workspace;
@@ -26,11 +27,6 @@ final class PopularList {
 
   /** A listed chunk, with the id of a version that contains it and its uncompressed length. */
   record Entry(String version, int rank, Fingerprint chunk, int length) {}
-
-  @FunctionalInterface
-  interface Visitor {
-    void visit(Entry entry) throws IOException;
-  }
 
   private record Chunks(DefaultVersions versions) implements Popularity.Units<Fingerprint> {
     @Override
@@ -75,7 +71,7 @@ final class PopularList {
   }
 
   /** Reads a list, and returns whether the store is encrypted. */
-  static boolean read(SpooledStream list, Visitor visitor) throws IOException {
+  static boolean read(SpooledStream list, IoConsumer<Entry> visitor) throws IOException {
     try (DataInputStream in = list.read()) {
       boolean isEncrypted = in.readBoolean();
       String version = "";
@@ -85,7 +81,7 @@ final class PopularList {
         if (kind == VERSION) {
           version = Fingerprint.read(name, 0).toHex();
         } else {
-          visitor.visit(
+          visitor.accept(
               new Entry(version, kind - FIRST_RANK, Fingerprint.read(name, 0), in.readInt()));
         }
       }

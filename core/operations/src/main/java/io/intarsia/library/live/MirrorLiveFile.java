@@ -1,6 +1,7 @@
 package io.intarsia.library.live;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Workspace;
@@ -44,11 +45,6 @@ final class MirrorLiveFile {
 
   private record Entry(LiveRecord live, byte[] key) {}
 
-  @FunctionalInterface
-  interface Change {
-    void apply(MirrorLiveFile file) throws IOException;
-  }
-
   private MirrorLiveFile() {}
 
   static MirrorLiveFile read(Workspace workspace) throws IOException {
@@ -66,7 +62,7 @@ final class MirrorLiveFile {
     }
   }
 
-  static void change(Workspace workspace, Change change) throws IOException {
+  static void change(Workspace workspace, IoConsumer<MirrorLiveFile> change) throws IOException {
     workspace.permissions().requireAdministrator();
     Coordination coordination = workspace.location().coordination();
     try (Session session = coordination.begin();
@@ -74,7 +70,7 @@ final class MirrorLiveFile {
       BlobStore blobs = workspace.keys().blobs(workspace.location().blobs(session.name()));
       Replacement replacement = Replacement.begin(blobs, KEY);
       MirrorLiveFile file = read(workspace);
-      change.apply(file);
+      change.accept(file);
       files(blobs).replace(replacement, file.encode());
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.workspace.Threads;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -19,16 +20,6 @@ public final class Pipe {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private Pipe() {}
-
-  @FunctionalInterface
-  public interface Writer {
-    void write(OutputStream out) throws IOException;
-  }
-
-  @FunctionalInterface
-  public interface Reader {
-    void read(InputStream in) throws IOException;
-  }
 
   private static final class Counted extends FilterOutputStream {
     private final LongConsumer listener;
@@ -62,7 +53,9 @@ public final class Pipe {
    * @throws IOException the writer's exception if it failed, since the reader's is then only a
    *     consequence
    */
-  public static long run(Writer writer, Reader reader, LongConsumer listener) throws IOException {
+  public static long run(
+      IoConsumer<OutputStream> writer, IoConsumer<InputStream> reader, LongConsumer listener)
+      throws IOException {
     PipedInputStream in = new PipedInputStream(BUFFER_BYTES);
     Counted out = new Counted(new PipedOutputStream(in), listener);
     AtomicReference<@Nullable Exception> first = new AtomicReference<>();
@@ -75,7 +68,7 @@ public final class Pipe {
             return true;
           });
       try {
-        reader.read(in);
+        reader.accept(in);
         in.transferTo(OutputStream.nullOutputStream());
         Threads.await(writing);
       } catch (IOException | RuntimeException e) {
@@ -93,10 +86,10 @@ public final class Pipe {
 
   /** A failure is recorded before the reader sees the end of the stream. */
   private static void write(
-      Writer writer, OutputStream out, AtomicReference<@Nullable Exception> first)
+      IoConsumer<OutputStream> writer, OutputStream out, AtomicReference<@Nullable Exception> first)
       throws IOException {
     try {
-      writer.write(out);
+      writer.accept(out);
     } catch (IOException | RuntimeException e) {
       first.compareAndSet(null, e);
       throw e;

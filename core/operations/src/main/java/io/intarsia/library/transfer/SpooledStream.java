@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.IoConsumer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -31,12 +32,7 @@ public final class SpooledStream implements AutoCloseable {
     this.key = key;
   }
 
-  @FunctionalInterface
-  public interface Source {
-    void write(OutputStream out) throws IOException;
-  }
-
-  public static SpooledStream of(Source source) throws IOException {
+  public static SpooledStream of(IoConsumer<OutputStream> source) throws IOException {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     SpooledStream groups =
@@ -47,7 +43,7 @@ public final class SpooledStream implements AutoCloseable {
             new CipherOutputStream(
                 Files.newOutputStream(groups.file), groups.cipher(Cipher.ENCRYPT_MODE)),
             BUFFER_BYTES)) {
-      source.write(out);
+      source.accept(out);
     } catch (IOException | RuntimeException e) {
       groups.close();
       throw e;

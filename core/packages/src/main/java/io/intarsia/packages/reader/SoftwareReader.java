@@ -1,5 +1,6 @@
 package io.intarsia.packages.reader;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.OperatingSystem;
 import io.intarsia.packages.OtherSystem;
@@ -31,15 +32,10 @@ public final class SoftwareReader {
     this.found = new FoundPackages(facts);
   }
 
-  @FunctionalInterface
-  private interface Step {
-    void read() throws IOException;
-  }
-
   /** Reads as far as the files are there. */
-  private void read(Step step) throws IOException {
+  private void read(IoAction step) throws IOException {
     try {
-      step.read();
+      step.run();
     } catch (LostFileException e) {
       found.lost("/", e);
     }

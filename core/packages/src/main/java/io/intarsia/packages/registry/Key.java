@@ -1,5 +1,6 @@
 package io.intarsia.packages.registry;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.packages.files.InvalidFileException;
 import java.io.IOException;
@@ -16,11 +17,6 @@ public final class Key {
   private final Hive hive;
   private final long cell;
   private final byte[] record;
-
-  @FunctionalInterface
-  public interface Visitor {
-    void visit(Key key) throws IOException;
-  }
 
   Key(Hive hive, long cell) throws IOException {
     this.hive = hive;
@@ -65,11 +61,11 @@ public final class Key {
   }
 
   /** Visits all subkeys. If some are damaged, it visits the others before it fails. */
-  public void visitSubkeys(Visitor visitor) throws IOException {
+  public void visitSubkeys(IoConsumer<Key> visitor) throws IOException {
     InvalidFileException damage = null;
     for (long each : subkeys()) {
       try {
-        visitor.visit(new Key(hive, each));
+        visitor.accept(new Key(hive, each));
       } catch (InvalidFileException e) {
         damage = damage == null ? e : damage;
       }

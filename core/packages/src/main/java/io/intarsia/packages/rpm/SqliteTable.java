@@ -1,6 +1,7 @@
 package io.intarsia.packages.rpm;
 
 import io.intarsia.bytes.BigEndian;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.packages.files.InvalidFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +30,6 @@ final class SqliteTable {
     this.pagesLeft = pages.count();
   }
 
-  @FunctionalInterface
-  private interface RecordVisitor {
-    void record(Columns columns) throws IOException;
-  }
-
   static boolean isDatabase(byte[] magic) {
     return Arrays.equals(magic, MAGIC);
   }
@@ -55,7 +51,7 @@ final class SqliteTable {
     new SqliteTable(pages).walk(root[0], columns -> values.header(columns.last()));
   }
 
-  private void walk(long root, RecordVisitor visitor) throws IOException {
+  private void walk(long root, IoConsumer<Columns> visitor) throws IOException {
     ArrayDeque<Long> todo = new ArrayDeque<>();
     todo.push(root);
     while (!todo.isEmpty()) {
@@ -80,7 +76,7 @@ final class SqliteTable {
           throw new InvalidFileException("page " + number + " is damaged");
         }
         if (isLeaf) {
-          visitor.record(new Columns(record(new Varints(page, cell))));
+          visitor.accept(new Columns(record(new Varints(page, cell))));
         } else {
           todo.push(BigEndian.u32(page, cell));
         }

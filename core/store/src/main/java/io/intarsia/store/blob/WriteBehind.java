@@ -1,5 +1,6 @@
 package io.intarsia.store.blob;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.Workers;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
@@ -20,13 +21,8 @@ final class WriteBehind implements AutoCloseable {
   private final Semaphore slots = new Semaphore(MAX_PENDING);
   private volatile @Nullable Throwable failure;
 
-  @FunctionalInterface
-  interface Write {
-    void run() throws IOException;
-  }
-
   /** Waits while too many writes are pending. Throws if an earlier write has failed. */
-  void submit(Write write) throws IOException {
+  void submit(IoAction write) throws IOException {
     Workers.rethrow(failure);
     Runnable task = () -> run(write);
     slots.acquireUninterruptibly();
@@ -37,7 +33,7 @@ final class WriteBehind implements AutoCloseable {
     }
   }
 
-  private void run(Write write) {
+  private void run(IoAction write) {
     try {
       if (failure == null) {
         write.run();

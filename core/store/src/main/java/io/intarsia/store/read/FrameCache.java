@@ -2,6 +2,7 @@ package io.intarsia.store.read;
 
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.DiskCopy;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.FrameFiles;
@@ -216,13 +217,8 @@ public final class FrameCache {
     }
   }
 
-  @FunctionalInterface
-  private interface Load {
-    void run() throws IOException;
-  }
-
   /** Runs a load that is registered in {@link #loading}, and notifies its waiters. */
-  private void share(FrameId frame, CompletableFuture<Boolean> result, Load load)
+  private void share(FrameId frame, CompletableFuture<Boolean> result, IoAction load)
       throws IOException {
     try {
       load.run();

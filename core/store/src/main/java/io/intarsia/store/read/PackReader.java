@@ -1,6 +1,7 @@
 package io.intarsia.store.read;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
@@ -87,19 +88,15 @@ public final class PackReader implements AutoCloseable {
     suspects.accept(pack);
   }
 
-  private interface Reading<T> {
-    T run() throws IOException;
-  }
-
   /** Retries a damaged read, first bypassing cached copies and then using parity. */
-  private <T> T withRecovery(PackId pack, Reading<T> reading) throws IOException {
+  private <T> T withRecovery(PackId pack, IoSupplier<T> reading) throws IOException {
     try {
-      return reading.run();
+      return reading.get();
     } catch (DamagedException e) {
       DebugLog.event("a pack is damaged: {}", e);
       if (reopen(pack)) {
         try {
-          return reading.run();
+          return reading.get();
         } catch (DamagedException again) {
           e.addSuppressed(again);
         }
@@ -109,7 +106,7 @@ public final class PackReader implements AutoCloseable {
         throw e;
       }
       try {
-        return reading.run();
+        return reading.get();
       } catch (DamagedException again) {
         // With parity, unreadable blocks are zeros, so an I/O error looks like a bad checksum.
         throw e.getCause() instanceof UnreadableException ? e : again;

@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.CatalogChange;
@@ -150,15 +151,11 @@ public final class DetailChanges {
     }
   }
 
-  @FunctionalInterface
-  private interface Change {
-    CatalogChange of(Image image) throws IOException;
-  }
-
-  private void commit(String name, AccessRight needed, Change change) throws IOException {
+  private void commit(String name, AccessRight needed, IoFunction<Image, CatalogChange> change)
+      throws IOException {
     HistoryChanges.commit(
         workspace,
         catalog ->
-            change.of(new HistoryChanges(workspace).requireModifiable(catalog, name, needed)));
+            change.apply(new HistoryChanges(workspace).requireModifiable(catalog, name, needed)));
   }
 }

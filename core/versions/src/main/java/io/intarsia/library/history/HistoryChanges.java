@@ -1,6 +1,7 @@
 package io.intarsia.library.history;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -211,12 +212,7 @@ public final class HistoryChanges {
     return image;
   }
 
-  @FunctionalInterface
-  interface Change {
-    CatalogChange make(Catalog catalog) throws IOException;
-  }
-
-  private void commit(Change change) throws IOException {
+  private void commit(IoFunction<Catalog, CatalogChange> change) throws IOException {
     commit(workspace, change);
   }
 
@@ -224,8 +220,9 @@ public final class HistoryChanges {
    * Commits a change. Removals free space on a full disk, so they may use the reserve, as may
    * prerequisites such as unlocking.
    */
-  static void commit(Workspace workspace, Change change) throws IOException {
-    commitRecord(workspace, catalog -> VersionRecord.of(change.make(catalog)));
+  static void commit(Workspace workspace, IoFunction<Catalog, CatalogChange> change)
+      throws IOException {
+    commitRecord(workspace, catalog -> VersionRecord.of(change.apply(catalog)));
   }
 
   static void commitRecord(Workspace workspace, Workspace.RecordMaker maker) throws IOException {

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryCursor;
@@ -32,11 +33,6 @@ record GuestDirectory(ChunkReader reader, FileSystemManifest fs, String path) {
     return new GuestDirectory(reader, root.named().fileSystem(), directory);
   }
 
-  @FunctionalInterface
-  private interface Action {
-    void on(DirectoryEntry entry) throws IOException;
-  }
-
   boolean has(String name) throws IOException {
     return visit(name, _ -> {});
   }
@@ -44,7 +40,7 @@ record GuestDirectory(ChunkReader reader, FileSystemManifest fs, String path) {
   /** Empty if the file is missing. */
   byte[] bytes(String name) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    Action copy =
+    IoConsumer<DirectoryEntry> copy =
         file -> {
           if (file.type() == FileType.FILE && file.size() <= MAX_BYTES) {
             ContentBytes.copy(reader, file.content(), bytes);
@@ -75,13 +71,13 @@ record GuestDirectory(ChunkReader reader, FileSystemManifest fs, String path) {
     return paths;
   }
 
-  private boolean visit(String name, Action action) throws IOException {
+  private boolean visit(String name, IoConsumer<DirectoryEntry> action) throws IOException {
     try {
       TreePath found =
           TreePath.find(
               reader::readObject, fs, (path + name).getBytes(StandardCharsets.UTF_8), true);
       if (found != null) {
-        action.on(found.entry());
+        action.accept(found.entry());
       }
       return found != null;
     } catch (LibraryException

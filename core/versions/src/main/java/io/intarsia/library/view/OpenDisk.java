@@ -2,6 +2,7 @@ package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FileRecipe;
@@ -122,16 +123,12 @@ public final class OpenDisk extends ForwardingSource {
             + " was not kept; store the file again with 'intarsia checkin --keep-file'");
   }
 
-  @FunctionalInterface
-  private interface Opening {
-    ByteSource open(DiskSession.Use use) throws IOException;
-  }
-
-  private static OpenDisk open(Workspace library, DiskSession session, Opening opening)
+  private static OpenDisk open(
+      Workspace library, DiskSession session, IoFunction<DiskSession.Use, ByteSource> opening)
       throws IOException {
     DiskSession.Use use = session.enter(library);
     try {
-      return new OpenDisk(opening.open(use), use);
+      return new OpenDisk(opening.apply(use), use);
     } catch (IOException | RuntimeException | Error e) {
       use.close();
       throw e;

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
@@ -51,11 +52,6 @@ final class RenewedReader implements ChunkReader {
     }
   }
 
-  @FunctionalInterface
-  private interface Reading<T> {
-    T by(ChunkReader reader) throws IOException;
-  }
-
   /** Starts the first session, which closes {@code first}. The cache outlives the sessions. */
   RenewedReader(Workspace first, FrameCache frames) throws IOException {
     this.frames = frames;
@@ -94,13 +90,13 @@ final class RenewedReader implements ChunkReader {
     generation.end();
   }
 
-  private <T> T read(Reading<T> reading) throws IOException {
+  private <T> T read(IoFunction<ChunkReader, T> reading) throws IOException {
     while (true) {
       Generation now = generation;
       long stamp = now.reads.tryReadLock();
       if (stamp != 0) {
         try {
-          return reading.by(now.reader);
+          return reading.apply(now.reader);
         } finally {
           now.reads.unlockRead(stamp);
         }

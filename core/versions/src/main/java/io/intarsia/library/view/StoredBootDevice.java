@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.bootmenu.BootDevice;
 import io.intarsia.library.error.LibraryException;
@@ -32,11 +33,6 @@ final class StoredBootDevice implements BootDevice {
   private final Map<String, @Nullable DirectoryEntry> entries = new HashMap<>();
   private final Map<String, String> texts = new HashMap<>();
   private long totalBytes;
-
-  @FunctionalInterface
-  private interface Read<T> {
-    T get() throws IOException;
-  }
 
   /** The file system starts at the {@code offset} of the {@code disk}, if that is known. */
   StoredBootDevice(
@@ -114,7 +110,7 @@ final class StoredBootDevice implements BootDevice {
     return entries.get(path);
   }
 
-  private String cached(String key, Read<String> source) throws IOException {
+  private String cached(String key, IoSupplier<String> source) throws IOException {
     String text = texts.get(key);
     if (text == null) {
       if (totalBytes > MAX_TOTAL_BYTES) {
@@ -127,7 +123,7 @@ final class StoredBootDevice implements BootDevice {
     return text;
   }
 
-  private static <T> T read(Read<T> source) throws IOException {
+  private static <T> T read(IoSupplier<T> source) throws IOException {
     try {
       return source.get();
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {

@@ -1,6 +1,7 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreCatalog {
   private final StoreLocation location;
   private final Catalogs catalogs;
-  private final Keys keys;
+  private final IoSupplier<StoreKeys> keys;
 
   /**
    * The number of the data key that encrypts the catalog; 0 while unknown. A newer key may exist.
@@ -32,12 +33,7 @@ public final class StoreCatalog {
 
   private @Nullable CatalogCipher cipher;
 
-  @FunctionalInterface
-  interface Keys {
-    StoreKeys open() throws IOException;
-  }
-
-  StoreCatalog(StoreLocation location, Keys keys) {
+  StoreCatalog(StoreLocation location, IoSupplier<StoreKeys> keys) {
     this.location = location;
     this.catalogs = new SqliteCatalogs(location.directory());
     this.keys = keys;
@@ -56,7 +52,7 @@ public final class StoreCatalog {
   /** The number of the data key that encrypts the catalog; 1 for an unencrypted store. */
   int epoch() throws IOException {
     if (epoch == 0) {
-      epoch = keys.open() instanceof KeyRing ring ? ring.epoch() : 1;
+      epoch = keys.get() instanceof KeyRing ring ? ring.epoch() : 1;
     }
     return epoch;
   }
@@ -65,7 +61,7 @@ public final class StoreCatalog {
   CatalogCipher cipher() throws IOException {
     if (cipher == null) {
       cipher =
-          keys.open() instanceof KeyRing ring
+          keys.get() instanceof KeyRing ring
               ? new ColumnCipher(ColumnSeal.of(ring, epoch()))
               : CatalogCipher.none();
     }
@@ -110,7 +106,7 @@ public final class StoreCatalog {
 
   /** Switches to the newest data key, and returns whether that is a change. */
   private boolean followRotation() throws IOException {
-    boolean isRotated = keys.open() instanceof KeyRing ring && ring.epochNow() != epoch();
+    boolean isRotated = keys.get() instanceof KeyRing ring && ring.epochNow() != epoch();
     if (isRotated) {
       keysChanged();
     }

@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +15,7 @@ final class Undo implements AutoCloseable {
   private final Deque<Entry> entries = new ArrayDeque<>();
   private final Consumer<String> warnings;
 
-  @FunctionalInterface
-  interface Step {
-    void run() throws IOException;
-  }
-
-  private record Entry(String what, Step removal) {}
+  private record Entry(String what, IoAction removal) {}
 
   /**
    * @param warnings receives what could not be removed
@@ -28,7 +24,7 @@ final class Undo implements AutoCloseable {
     this.warnings = warnings;
   }
 
-  void add(String what, Step removal) {
+  void add(String what, IoAction removal) {
     entries.push(new Entry(what, removal));
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.directory.names;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.sqlite.Sql;
 import java.io.IOException;
 import java.util.List;
@@ -142,18 +143,13 @@ public final class Contents {
     return nodes(LARGE);
   }
 
-  @FunctionalInterface
-  public interface Visitor {
-    void visit(Node file) throws IOException;
-  }
-
   /** Visits all files with data on the host, of which there may be too many for a list. */
-  public void written(Visitor visitor) throws IOException {
+  public void written(IoConsumer<Node> visitor) throws IOException {
     sql.query(
         "SELECT * FROM node WHERE written <> 0",
         rows -> {
           while (rows.next()) {
-            visitor.visit(NodeRow.read(rows, 1));
+            visitor.accept(NodeRow.read(rows, 1));
           }
           return visitor;
         });

@@ -2,6 +2,7 @@ package io.intarsia.directory.storing;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.OpenFiles.Waiting;
@@ -82,7 +83,7 @@ public final class BackgroundStorer implements Closeable {
     this.threads = List.of(thread("store-files", this::storeDue), thread("tidy", this::cleanUp));
   }
 
-  private Thread thread(String name, Work work) {
+  private Thread thread(String name, IoAction work) {
     return Thread.ofPlatform().name(name).daemon().unstarted(() -> repeat(work));
   }
 
@@ -96,7 +97,7 @@ public final class BackgroundStorer implements Closeable {
     threads.forEach(Thread::start);
   }
 
-  private void repeat(Work work) {
+  private void repeat(IoAction work) {
     while (!closed) {
       try {
         pause(POLL_INTERVAL);
@@ -165,13 +166,8 @@ public final class BackgroundStorer implements Closeable {
     unusedBytes += unused.version() == 0 ? 0 : unused.dataBytes();
   }
 
-  @FunctionalInterface
-  private interface Work {
-    void run() throws IOException;
-  }
-
   /** Ignores errors caused by a file being removed or truncated while it is stored. */
-  private static void attempt(Work work, List<IOException> failures) {
+  private static void attempt(IoAction work, List<IOException> failures) {
     try {
       work.run();
     } catch (MissingContentException e) {

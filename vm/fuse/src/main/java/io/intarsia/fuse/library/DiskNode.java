@@ -1,6 +1,7 @@
 package io.intarsia.fuse.library;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Node;
@@ -10,15 +11,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A disk as a file; {@code flush} commits a live image, and is null for stored disks. */
-record DiskNode(NodeContext context, long size, @Nullable Flush flush, Opener opener)
+record DiskNode(
+    NodeContext context, long size, @Nullable Flush flush, IoSupplier<ByteSource> opener)
     implements Node {
   private static final byte[] FLUSH = "user.intarsia.flush".getBytes(StandardCharsets.US_ASCII);
   private static final int MAX_VERSION_BYTES = 250;
-
-  @FunctionalInterface
-  interface Opener {
-    ByteSource open() throws IOException;
-  }
 
   @FunctionalInterface
   interface Flush {
@@ -59,6 +56,6 @@ record DiskNode(NodeContext context, long size, @Nullable Flush flush, Opener op
 
   @Override
   public ByteSource open() throws IOException {
-    return opener.open();
+    return opener.get();
   }
 }

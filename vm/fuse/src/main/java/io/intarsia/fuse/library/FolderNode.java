@@ -1,5 +1,6 @@
 package io.intarsia.fuse.library;
 
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Directory;
@@ -8,13 +9,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A synthetic directory, listed again each time the kernel needs it. */
-record FolderNode(NodeContext context, Opener opener) implements Node {
+record FolderNode(NodeContext context, IoSupplier<Directory> opener) implements Node {
   private static final int PERMISSIONS = 5;
-
-  @FunctionalInterface
-  interface Opener {
-    Directory open() throws IOException;
-  }
 
   @Override
   public Attributes attributes() {
@@ -33,6 +29,6 @@ record FolderNode(NodeContext context, Opener opener) implements Node {
 
   @Override
   public Directory directory() throws IOException {
-    return opener.open();
+    return opener.get();
   }
 }

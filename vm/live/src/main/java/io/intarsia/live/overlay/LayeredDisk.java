@@ -3,6 +3,7 @@ package io.intarsia.live.overlay;
 import static io.intarsia.live.overlay.Layer.BLOCK;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
@@ -236,12 +237,7 @@ public final class LayeredDisk implements WritableDisk {
     }
   }
 
-  @FunctionalInterface
-  private interface Request {
-    void to(LayerStack view) throws IOException;
-  }
-
-  private void change(long offset, long length, Request change) throws IOException {
+  private void change(long offset, long length, IoConsumer<LayerStack> change) throws IOException {
     if (length == 0) {
       return;
     }
@@ -281,12 +277,12 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /** Retries the request if a rebase intervened. */
-  private void with(Request request) throws IOException {
+  private void with(IoConsumer<LayerStack> request) throws IOException {
     while (true) {
       requireUsable();
       LayerStack view = stack;
       try {
-        request.to(view);
+        request.accept(view);
         return;
       } catch (ClosedChannelException e) {
         if (view.equals(stack)) {

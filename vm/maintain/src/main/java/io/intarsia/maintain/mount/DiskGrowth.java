@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.library.LibraryServices;
@@ -191,17 +192,12 @@ public final class DiskGrowth {
     }
   }
 
-  @FunctionalInterface
-  private interface FileAction {
-    void run(Path file) throws IOException;
-  }
-
-  private static void withFile(LiveImages images, String live, Part part, FileAction action)
+  private static void withFile(LiveImages images, String live, Part part, IoConsumer<Path> action)
       throws IOException {
     try (WorkDirectory work = WorkDirectory.create();
         Mount _ =
             PartFile.mount(work.parts(), images, live, List.of(part), new PartUsage(), false)) {
-      action.run(work.parts().resolve(part.fileName()));
+      action.accept(work.parts().resolve(part.fileName()));
     }
   }
 

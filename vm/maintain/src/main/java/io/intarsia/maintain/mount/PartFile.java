@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.Attributes;
@@ -14,12 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /** A part of a live disk as a file owned by {@code uid}, to back a loop device. */
-record PartFile(Part part, long inode, long uid, Opener opener) implements Node {
-
-  @FunctionalInterface
-  interface Opener {
-    ByteSource open(Part part) throws IOException;
-  }
+record PartFile(Part part, long inode, long uid, IoFunction<Part, ByteSource> opener)
+    implements Node {
 
   /** Exposes parts of a live image as files in a directory; to all users if {@code isShared}. */
   static Mount mount(
@@ -37,7 +34,8 @@ record PartFile(Part part, long inode, long uid, Opener opener) implements Node 
         (_, _) -> {});
   }
 
-  private static Node rootDirectory(List<Part> parts, long uid, Opener opener) {
+  private static Node rootDirectory(
+      List<Part> parts, long uid, IoFunction<Part, ByteSource> opener) {
     Map<String, Node> files = new LinkedHashMap<>();
     for (Part part : parts) {
       files.put(part.fileName(), new PartFile(part, files.size() + 2L, uid, opener));
@@ -57,6 +55,6 @@ record PartFile(Part part, long inode, long uid, Opener opener) implements Node 
 
   @Override
   public ByteSource open() throws IOException {
-    return opener.open(part);
+    return opener.apply(part);
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Ancestor;
@@ -29,16 +30,12 @@ public final class DerivedImages {
   /** The result for an image, or the problem that left it unchanged. */
   public record Outcome(String image, @Nullable RebaseResult result, @Nullable String problem) {}
 
-  @FunctionalInterface
-  public interface Visitor {
-    void outcome(Outcome outcome) throws IOException;
-  }
-
   /**
    * Rebases all descendants. After a failure, continues with those that do not depend on the failed
    * image.
    */
-  public void run(String base, RebaseRequest request, Progress progress, Visitor visitor)
+  public void run(
+      String base, RebaseRequest request, Progress progress, IoConsumer<Outcome> visitor)
       throws IOException {
     while (true) {
       Map<String, OutdatedImage> outdated = outdated(base);
@@ -54,7 +51,7 @@ public final class DerivedImages {
         return;
       }
       tried.add(next.image());
-      visitor.outcome(run(next, request, progress));
+      visitor.accept(run(next, request, progress));
     }
   }
 
@@ -73,11 +70,11 @@ public final class DerivedImages {
     }
   }
 
-  private void reportWaiting(Map<String, OutdatedImage> outdated, Visitor visitor)
+  private void reportWaiting(Map<String, OutdatedImage> outdated, IoConsumer<Outcome> visitor)
       throws IOException {
     for (OutdatedImage each : outdated.values()) {
       if (!tried.contains(each.image())) {
-        visitor.outcome(
+        visitor.accept(
             new Outcome(
                 each.image() + "@" + each.version(),
                 null,

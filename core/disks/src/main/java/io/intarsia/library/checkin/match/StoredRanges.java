@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.match;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
@@ -20,19 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredRanges implements BlockMap.Visitor {
   private final ChunkReader reader;
-  private final Sink sink;
+  private final IoConsumer<StoredRange> sink;
   private long covered;
   private @Nullable Fingerprint listId;
   private @Nullable ContentList list;
   private @Nullable Fingerprint chunk;
   private final List<StoredRange.Piece> pieces = new ArrayList<>();
 
-  @FunctionalInterface
-  interface Sink {
-    void take(StoredRange range) throws IOException;
-  }
-
-  StoredRanges(ChunkReader reader, Sink sink) {
+  StoredRanges(ChunkReader reader, IoConsumer<StoredRange> sink) {
     this.reader = reader;
     this.sink = sink;
   }
@@ -55,7 +51,7 @@ final class StoredRanges implements BlockMap.Visitor {
       throw new InvalidObjectException(
           "a block map refers to bytes past the end of chunk " + ended);
     }
-    sink.take(
+    sink.accept(
         first.length() == place.length()
             ? new StoredRange.Hashed(first.disk(), first.length(), ended)
             : new StoredRange.Parts(ended, place.length(), pieces));
@@ -68,7 +64,7 @@ final class StoredRanges implements BlockMap.Visitor {
     end();
     long start = Math.max(diskOffset, covered);
     if (start < diskOffset + length) {
-      sink.take(new StoredRange.Zeros(start, diskOffset + length - start));
+      sink.accept(new StoredRange.Zeros(start, diskOffset + length - start));
     }
   }
 
@@ -82,7 +78,7 @@ final class StoredRanges implements BlockMap.Visitor {
     if (diskOffset < covered || length == 0) {
       throw new InvalidObjectException("a block map has a nested or empty entry");
     }
-    sink.take(new StoredRange.Hashed(diskOffset, length, fingerprint));
+    sink.accept(new StoredRange.Hashed(diskOffset, length, fingerprint));
     covered = diskOffset + length;
   }
 

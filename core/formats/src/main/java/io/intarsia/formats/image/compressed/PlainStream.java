@@ -4,6 +4,7 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.EOFException;
@@ -32,23 +33,19 @@ public final class PlainStream extends BulkInputStream {
     this.plain = plain;
   }
 
-  @FunctionalInterface
-  interface Decoder {
-    InputStream open(InputStream input) throws IOException;
-  }
-
   static PlainStream open(Compression compression, ByteSource file) throws IOException {
     return open(file, input -> decoder(compression, input));
   }
 
-  static PlainStream open(ByteSource file, Decoder decoder) throws IOException {
+  static PlainStream open(ByteSource file, IoFunction<InputStream, InputStream> decoder)
+      throws IOException {
     SourceStream input = new SourceStream(file);
     try {
       if (file.size() == 0) {
         // Not all libraries think that this is an error.
         throw new EOFException("the file is empty");
       }
-      return new PlainStream(file, input, decoder.open(input));
+      return new PlainStream(file, input, decoder.apply(input));
     } catch (IOException | RuntimeException e) {
       throw classify(file, input, e);
     }

@@ -1,6 +1,7 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.SlicedSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -29,15 +30,12 @@ final class ApplianceDisks implements AutoCloseable {
     this.opener = opener;
   }
 
-  interface Opening {
-    void addTo(ApplianceDisks disks) throws IOException;
-  }
-
   /** Opens all disks or none. */
-  static ApplianceDisks of(String where, BackingOpener opener, Opening opening) throws IOException {
+  static ApplianceDisks of(String where, BackingOpener opener, IoConsumer<ApplianceDisks> opening)
+      throws IOException {
     ApplianceDisks disks = new ApplianceDisks(where, opener);
     try {
-      opening.addTo(disks);
+      opening.accept(disks);
       return disks;
     } catch (IOException | RuntimeException e) {
       try (disks) {
