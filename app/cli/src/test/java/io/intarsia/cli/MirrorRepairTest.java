@@ -246,7 +246,7 @@ class MirrorRepairTest {
 
     loseRecord(13);
     assertThat(failedRepair()).contains("repair --from " + mirror());
-    assertThat(failedRepair("--from", disk)).contains("has given up nothing");
+    assertThat(failedRepair("--from", disk)).contains("has discarded nothing");
     run(0, "--store", scratch, "mirror", "--restore", mirror().toString());
     run(0, "repair", "--from", mirror().toString());
     run(0, "show", "disk@2");
@@ -258,7 +258,7 @@ class MirrorRepairTest {
     run(0, "repair", "--accept-lost-records");
 
     loseRecord(2);
-    assertThat(failedRepair("--accept-lost-records")).contains("has now been given up");
+    assertThat(failedRepair("--accept-lost-records")).contains("has now been discarded");
     assertThat(failedRepair()).contains("on hold").doesNotContain("Repair from the mirror");
     run(0, "repair", "--accept-lost-records");
     run(0, "verify");
@@ -276,7 +276,7 @@ class MirrorRepairTest {
     replace(remaining, new byte[33 << 20]); // unlike a mode of 0, this is a read error for root too
 
     assertThat(run(ExitStatus.FAILED, "repair", "--from", mirror().toString()).err())
-        .contains(RecordFile.key(1), "read error", "has given up nothing");
+        .contains(RecordFile.key(1), "read error", "has discarded nothing");
 
     replace(remaining, record);
     run(0, "repair", "--from", mirror().toString());

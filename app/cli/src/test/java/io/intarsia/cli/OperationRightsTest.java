@@ -327,8 +327,8 @@ class OperationRightsTest {
         user -> user.library.compare(path("open:/"), path("secret:/")));
     addRule(
         READER,
-        "Inspection.quickSoftware(ImageReference)",
-        user -> user.library.inspection().quickSoftware(SECRET));
+        "Inspection.softwareWithoutSearch(ImageReference)",
+        user -> user.library.inspection().softwareWithoutSearch(SECRET));
     addRule(
         READER,
         "Inspection.differences(ImageReference,ImageReference,List,Visitor)",
@@ -597,7 +597,7 @@ class OperationRightsTest {
         });
   }
 
-  /** No groups, no parcels. */
+  /** No groups, no batches. */
   private static InputStream emptyTransfer() {
     return new ByteArrayInputStream(new byte[1]);
   }

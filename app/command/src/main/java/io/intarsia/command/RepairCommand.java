@@ -42,7 +42,7 @@ final class RepairCommand extends LibraryCommand {
           "--accept-lost-records",
           "End the hold that follows the loss of a record. First check the owners, permissions,"
               + " locks and protected versions.",
-          "If the lost record has not been given up yet, give it up without trying the mirror, and"
+          "If the lost record has not been discarded yet, discard it without trying the mirror, and"
               + " start the hold. This cannot be undone.");
 
   RepairCommand(Intarsia program) {
@@ -54,9 +54,9 @@ final class RepairCommand extends LibraryCommand {
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog"
             + " and the list of packs that gc is about to delete. The header, keys, settings, accounts and records are"
             + " restored from their spare copies, and records also from the catalog or a copy of the store in --from.",
-        "If a record has no copy left, 'intarsia repair' itself gives it up, which cannot be undone. If you have a copy"
+        "If a record has no copy left, 'intarsia repair' itself discards it, which cannot be undone. If you have a copy"
             + " of the store, use --from on the first run. A store with a mirror stops instead and shows how to"
-            + " recover the record. It gives the record up only if a copy of the store in --from lacks it too, or"
+            + " recover the record. It discards the record only if a copy of the store in --from lacks it too, or"
             + " with --accept-lost-records.",
         "Only the change in that record is lost. The store is then on hold: only administrators can use the older"
             + " images, and nothing is removed or freed, until you accept the loss.",
@@ -158,7 +158,7 @@ final class RepairCommand extends LibraryCommand {
     }
     long held = result.damaged().stream().filter(VerifyReport::isHold).count();
     if (held > 0) {
-      text.line("a record that has been given up cannot be restored, even with --from");
+      text.line("a record that has been discarded cannot be restored, even with --from");
       text.line(Hold.ADVICE);
     }
     if (held > 0 && held == result.damaged().size()) {

@@ -29,7 +29,9 @@ final class ShowCommand extends LibraryCommand {
     VersionDetails details = library.show(image.get());
     VersionSummary version = details.summary();
     InstalledSoftware software =
-        library.inspection().quickSoftware(new ImageReference(version.image(), version.version()));
+        library
+            .inspection()
+            .softwareWithoutSearch(new ImageReference(version.image(), version.version()));
     ImageSummary imageSummary = library.image(version.image());
     warnOfUnlisted(library, details);
     printResult(

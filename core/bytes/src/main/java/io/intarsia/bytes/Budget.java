@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Caches are sized from the {@linkplain #baseHeap base heap}, so that small jobs stay small on a
  * large host. Threads, and the data that a job cannot do without, may fill the {@link #capacity}.
  *
- * <p>Each running operation claims the memory that it needs with two threads. The rest pays for
+ * <p>Each running operation reserves the memory that it needs with two threads. The rest pays for
  * additional threads, in equal shares. Operations ask for their share as they go, so they shrink
- * when another one starts and grow when it ends. A claim never blocks, so the budget cannot
+ * when another one starts and grow when it ends. A reservation never blocks, so the budget cannot
  * deadlock. Thread-safe.
  */
 public final class Budget {
@@ -24,7 +24,7 @@ public final class Budget {
   /** The buffers that each additional thread keeps busy, with frames of the default size. */
   private static final long THREAD_BYTES = 12L << 20;
 
-  /** Covered by an operation's claim. */
+  /** Covered by an operation's reservation. */
   private static final int BASE_THREADS = 2;
 
   /** Bounds the buffers in a large heap too. */
@@ -86,34 +86,36 @@ public final class Budget {
     return HostMemory.LOCAL.available() / 2 / Math.max(1, load.operations);
   }
 
-  /** The bytes of the capacity that no running operation has claimed; may be negative. */
-  public static long unclaimed() {
-    return capacity() - load.claimedBytes;
+  /** The bytes of the capacity that no running operation has reserved; may be negative. */
+  public static long unreserved() {
+    return capacity() - load.reservedBytes;
   }
 
-  /** The running operations, the sum of their claims, and the cost of an additional thread. */
-  record Load(int operations, long claimedBytes, long threadBytes) {
+  /**
+   * The running operations, the sum of their reservations, and the cost of an additional thread.
+   */
+  record Load(int operations, long reservedBytes, long threadBytes) {
     /** The threads of each operation, given the memory, processors and limit of the process. */
     int threads(long heapBytes, int processors, int limit) {
       int sharers = Math.max(1, operations);
-      long claimed = operations == 0 ? OPERATION_BYTES : claimedBytes;
-      if (sharers > 1 && claimed > heapBytes) {
+      long reserved = operations == 0 ? OPERATION_BYTES : reservedBytes;
+      if (sharers > 1 && reserved > heapBytes) {
         return 1;
       }
-      long spare = Math.max(0, heapBytes - heapBytes / 4 - claimed); // a quarter caches frames
+      long spare = Math.max(0, heapBytes - heapBytes / 4 - reserved); // a quarter caches frames
       long affordable = Math.min(MAX_THREADS, BASE_THREADS + spare / sharers / threadBytes);
       return Math.clamp(Math.min(affordable, limit / sharers), 1, processors);
     }
   }
 
   /** An operation's memory, which is released by the first call of {@link #close}. */
-  public interface Claim extends AutoCloseable {
+  public interface Reservation extends AutoCloseable {
     @Override
     void close();
   }
 
   /** Registers an operation that needs this much heap with two threads. */
-  public static Claim claim(long bytes) {
+  public static Reservation reserve(long bytes) {
     add(1, bytes);
     AtomicBoolean isOpen = new AtomicBoolean(true);
     return () -> {
@@ -124,12 +126,12 @@ public final class Budget {
   }
 
   private static synchronized void add(int operations, long bytes) {
-    load = new Load(load.operations + operations, load.claimedBytes + bytes, load.threadBytes);
+    load = new Load(load.operations + operations, load.reservedBytes + bytes, load.threadBytes);
   }
 
   /** Raises the cost of a thread for the rest of the process, for a store with large frames. */
   public static synchronized void raiseThreadCost(long bytes) {
-    load = new Load(load.operations, load.claimedBytes, Math.max(bytes, load.threadBytes));
+    load = new Load(load.operations, load.reservedBytes, Math.max(bytes, load.threadBytes));
   }
 
   /** Limits the threads of all operations together; each still gets at least one. */
@@ -151,7 +153,7 @@ public final class Budget {
   public static int threads(long bytesEach) {
     Load now = load;
     return threads(
-        new Load(now.operations, now.claimedBytes, Math.max(bytesEach, now.threadBytes)));
+        new Load(now.operations, now.reservedBytes, Math.max(bytesEach, now.threadBytes)));
   }
 
   /** Asks the kernel only if the base heap does not pay for all processors. */

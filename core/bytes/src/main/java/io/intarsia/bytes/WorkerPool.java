@@ -14,10 +14,10 @@ public final class WorkerPool extends ThreadPoolExecutor {
   private static final long IDLE_SECONDS = 5;
 
   private final int maxThreads;
-  private final Budget.Claim claim;
+  private final Budget.Reservation reservation;
 
   private WorkerPool(
-      String name, int maxThreads, BlockingQueue<Runnable> queue, Budget.Claim claim) {
+      String name, int maxThreads, BlockingQueue<Runnable> queue, Budget.Reservation reservation) {
     super(
         1,
         1,
@@ -26,20 +26,23 @@ public final class WorkerPool extends ThreadPoolExecutor {
         queue,
         Thread.ofPlatform().daemon().name(name + "-", 0).factory());
     this.maxThreads = maxThreads;
-    this.claim = claim;
+    this.reservation = reservation;
   }
 
-  /** The pool of an operation, which claims {@code claimBytes} until the pool has terminated. */
-  public static ExecutorService ofOperation(String name, long claimBytes) {
-    return ofOperation(name, claimBytes, Integer.MAX_VALUE);
+  /**
+   * The pool of an operation, which reserves {@code reservedBytes} until the pool has terminated.
+   */
+  public static ExecutorService ofOperation(String name, long reservedBytes) {
+    return ofOperation(name, reservedBytes, Integer.MAX_VALUE);
   }
 
   /** The same with at most {@code maxThreads}. */
-  public static ExecutorService ofOperation(String name, long claimBytes, int maxThreads) {
-    return new WorkerPool(name, maxThreads, new LinkedBlockingQueue<>(), Budget.claim(claimBytes));
+  public static ExecutorService ofOperation(String name, long reservedBytes, int maxThreads) {
+    return new WorkerPool(
+        name, maxThreads, new LinkedBlockingQueue<>(), Budget.reserve(reservedBytes));
   }
 
-  /** A pool that claims nothing and need not be shut down, because its idle threads exit. */
+  /** A pool that reserves nothing and need not be shut down, because its idle threads exit. */
   public static ThreadPoolExecutor shared(String name, int maxWaitingTasks) {
     WorkerPool pool =
         new WorkerPool(
@@ -66,6 +69,6 @@ public final class WorkerPool extends ThreadPoolExecutor {
 
   @Override
   protected void terminated() {
-    claim.close();
+    reservation.close();
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BudgetTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    // case, heap, processors, limit, operations, claimed memory, cost per thread, threads; in MiB
+    // case, heap, processors, limit, operations, reserved memory, cost per thread, threads; in MiB
     "one processor, 417, 1, 999, 1, 128, 12, 1",
     "two processors, 417, 2, 999, 1, 128, 12, 2",
     "two processors and three operations, 417, 2, 999, 3, 384, 12, 2",
@@ -36,10 +36,10 @@ class BudgetTest {
       int processors,
       int limit,
       int operations,
-      long claimed,
+      long reserved,
       long cost,
       int threads) {
-    Budget.Load load = new Budget.Load(operations, claimed << 20, cost << 20);
+    Budget.Load load = new Budget.Load(operations, reserved << 20, cost << 20);
     assertThat(load.threads(heap << 20, processors, limit)).as(name).isEqualTo(threads);
   }
 

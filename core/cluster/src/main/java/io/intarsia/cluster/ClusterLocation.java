@@ -6,7 +6,7 @@ import io.intarsia.cluster.database.Database;
 import io.intarsia.cluster.database.HostLeases;
 import io.intarsia.cluster.database.Values;
 import io.intarsia.cluster.object.Bucket;
-import io.intarsia.cluster.object.ReadAhead;
+import io.intarsia.cluster.object.ObjectReadAhead;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.Reserve;
@@ -42,7 +42,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   private final Values values;
   private final BlobRows rows;
   private final RangeCache cache;
-  private final ReadAhead readAhead;
+  private final ObjectReadAhead readAhead;
   private final long hostId;
   private final HostLeases host;
 
@@ -68,7 +68,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
             settings.secretKey(),
             settings.sessionToken(),
             outages);
-    this.readAhead = new ReadAhead(bucket::read);
+    this.readAhead = new ObjectReadAhead(bucket::read);
     this.coordination = new ClusterCoordination(database, this::deleteUnused);
     this.values = new Values(database, coordination);
     this.rows = new BlobRows(database, coordination);

@@ -405,7 +405,7 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public RecoveryService recovery() {
-    return new StoredRecovery(workspaces, Repair::giveUpRecords);
+    return new StoredRecovery(workspaces, Repair::discardRecords);
   }
 
   @Override

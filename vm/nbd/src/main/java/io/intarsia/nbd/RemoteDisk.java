@@ -1,12 +1,12 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.BlockReadAhead;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PackedRanges;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.RateLimit;
-import io.intarsia.bytes.ReadAhead;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.NearDisk;
 import io.intarsia.library.error.LibraryException;
@@ -29,7 +29,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
   private final RangeList data;
 
   private final PackedRanges wanted;
-  private final ReadAhead fetched;
+  private final BlockReadAhead fetched;
   private final LongAdder readBytes;
   private volatile RateLimit limit = RateLimit.NONE;
 
@@ -47,7 +47,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
     RangeList whole =
         dirty.without(dirty.without(data)).widened(server.exportInfo().minBlockBytes());
     this.wanted = new PackedRanges(whole.slice(0, server.exportInfo().size()));
-    this.fetched = new ReadAhead(wanted.size(), this::fetch);
+    this.fetched = new BlockReadAhead(wanted.size(), this::fetch);
   }
 
   /** Opens a disk that reconnects when needed; throws {@link LibraryException} on failure. */

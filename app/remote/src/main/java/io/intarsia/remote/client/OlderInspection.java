@@ -17,7 +17,7 @@ import java.util.Set;
 /** Emulates {@link Inspection} for servers up to 0.4.0. */
 record OlderInspection(Library library) implements Inspection {
   @Override
-  public InstalledSoftware quickSoftware(ImageReference version) throws IOException {
+  public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return library.software(version);
   }
 

@@ -162,7 +162,7 @@ public final class Dispatch {
       case COVERAGE_PATH -> result = coverage().ofPath(arg());
       case COVERAGE_IMAGES -> result = coverage().ofImages(arg(), booleanArg());
       case COVERAGE_PACKAGES -> result = coverage().ofPackages(arg(), booleanArg());
-      case QUICK_SOFTWARE -> result = inspection().quickSoftware(arg());
+      case QUICK_SOFTWARE -> result = inspection().softwareWithoutSearch(arg());
       case DIFFERENCES -> inspection().differences(arg(), arg(), arg(), arg());
       case DIFFERENCES_BELOW -> inspection().differencesBelow(arg(), arg(), arg(), arg());
       case SPACE_ESTIMATE -> result = space().estimate();

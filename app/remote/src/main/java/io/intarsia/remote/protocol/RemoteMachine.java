@@ -1,10 +1,10 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.BlockReadAhead;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PackedRanges;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.bytes.ReadAhead;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.GivenMachine;
@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 /** Reads the machine that the peer offers ({@link SentMachine}). */
 public final class RemoteMachine {
   private final ByteSource file;
-  private final ReadAhead bytes;
+  private final BlockReadAhead bytes;
 
   /** Where the next part of the file begins. */
   private long position;
 
   private RemoteMachine(ByteSource file) {
     this.file = file;
-    this.bytes = new ReadAhead(file.size(), this::fetch);
+    this.bytes = new BlockReadAhead(file.size(), this::fetch);
   }
 
   /** The machine that the peer offers in its next messages. */

@@ -70,7 +70,7 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
         var found =
             library
                 .inspection()
-                .quickSoftware(new ImageReference(image.name(), image.defaultVersion()));
+                .softwareWithoutSearch(new ImageReference(image.name(), image.defaultVersion()));
         SYSTEMS.put(key(library, image), found.system() == null ? "" : found.system().name());
       } catch (IOException e) {
         SYSTEMS.put(key(library, image), ""); // the version's page reports the damage

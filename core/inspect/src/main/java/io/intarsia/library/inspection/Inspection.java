@@ -14,7 +14,7 @@ public interface Inspection {
    * A version's software. Language packages are left out, with a note, if they are not cached and
    * there are many files to search.
    */
-  InstalledSoftware quickSoftware(ImageReference version) throws IOException;
+  InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException;
 
   /** Visits the differences of each set of kinds in turn, in the byte order of their paths. */
   void differences(

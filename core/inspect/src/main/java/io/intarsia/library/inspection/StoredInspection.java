@@ -15,7 +15,7 @@ import java.util.Set;
 /** Inspects a store that this process accesses directly. */
 public record StoredInspection(Workspaces workspaces) implements Inspection {
   @Override
-  public InstalledSoftware quickSoftware(ImageReference version) throws IOException {
+  public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return workspaces.call(workspace ->
         new VersionSoftware(workspace).quickly(VersionFinder.version(workspace, version)));
   }

@@ -121,21 +121,21 @@ class ReceiverRightsTest {
   void rejectsReferencesToInaccessibleObjects() throws IOException {
     Fingerprint hidden = Fingerprint.parse(secret.id());
     StoredObject object = new StoredObject((byte) 'I', List.of(hidden), List.of(), NONE, NONE);
-    assertRejected(receiver, parcel(Group.Kind.OBJECTS, List.of(), object.encode()));
+    assertRejected(receiver, batch(Group.Kind.OBJECTS, List.of(), object.encode()));
     Fingerprint unknown = hidden.complement();
     StoredObject other = new StoredObject((byte) 'I', List.of(unknown), List.of(), NONE, NONE);
-    assertRejected(receiver, parcel(Group.Kind.OBJECTS, List.of(), other.encode()));
-    assertRejected(receiver, parcel(Group.Kind.OBJECTS, List.of(hidden), object.encode()));
+    assertRejected(receiver, batch(Group.Kind.OBJECTS, List.of(), other.encode()));
+    assertRejected(receiver, batch(Group.Kind.OBJECTS, List.of(hidden), object.encode()));
   }
 
   @Test
-  void rejectsCorruptOrTruncatedParcels() throws IOException {
+  void rejectsCorruptOrTruncatedBatches() throws IOException {
     byte[] bytes = "some bytes".getBytes(StandardCharsets.US_ASCII);
-    byte[] parcel = parcel(Group.Kind.CHUNKS, List.of(), bytes);
-    parcel[parcel.length - 2]++;
-    assertRejected(administrator.transfer(), parcel);
+    byte[] batch = batch(Group.Kind.CHUNKS, List.of(), bytes);
+    batch[batch.length - 2]++;
+    assertRejected(administrator.transfer(), batch);
     assertThatThrownBy(
-            () -> receiver.put(List.of(), new ByteArrayInputStream(parcel, 0, parcel.length - 1)))
+            () -> receiver.put(List.of(), new ByteArrayInputStream(batch, 0, batch.length - 1)))
         .isInstanceOf(IOException.class);
   }
 
@@ -143,7 +143,7 @@ class ReceiverRightsTest {
   @Test
   void anInvalidVersionIsNotAdded() throws IOException {
     byte[] bytes = "some bytes".getBytes(StandardCharsets.US_ASCII);
-    receiver.put(List.of(), new ByteArrayInputStream(parcel(Group.Kind.CHUNKS, List.of(), bytes)));
+    receiver.put(List.of(), new ByteArrayInputStream(batch(Group.Kind.CHUNKS, List.of(), bytes)));
     Fingerprint chunk = Fingerprint.ofChunk(bytes, 0, bytes.length);
     List<StoredObject> objects = new ArrayList<>();
     objects.add(new StoredObject((byte) 'I', List.of(), List.of(chunk), NONE, NONE));
@@ -158,7 +158,7 @@ class ReceiverRightsTest {
     for (StoredObject object : objects) {
       receiver.put(
           List.of(),
-          new ByteArrayInputStream(parcel(Group.Kind.OBJECTS, List.of(), object.encode())));
+          new ByteArrayInputStream(batch(Group.Kind.OBJECTS, List.of(), object.encode())));
       SentVersion version = withId(object.fingerprint().toHex());
       assertThatThrownBy(() -> receiver.finish(version, List.of(), "none", Progress.none()))
           .isInstanceOf(LibraryException.class)
@@ -172,7 +172,7 @@ class ReceiverRightsTest {
   void rejectsVersionsThatWouldBreakGc() throws IOException {
     byte[] bytes = "some bytes".getBytes(StandardCharsets.US_ASCII);
     Fingerprint chunk = Fingerprint.ofChunk(bytes, 0, bytes.length);
-    receiver.put(List.of(), new ByteArrayInputStream(parcel(Group.Kind.CHUNKS, List.of(), bytes)));
+    receiver.put(List.of(), new ByteArrayInputStream(batch(Group.Kind.CHUNKS, List.of(), bytes)));
     List<StoredObject> objects = new ArrayList<>();
     Fingerprint disk =
         new DiskManifest(512, "none", List.of(), List.of(), Arrays.asList((Fingerprint) null), 0)
@@ -185,7 +185,7 @@ class ReceiverRightsTest {
     for (StoredObject object : objects) {
       receiver.put(
           List.of(),
-          new ByteArrayInputStream(parcel(Group.Kind.OBJECTS, List.of(), object.encode())));
+          new ByteArrayInputStream(batch(Group.Kind.OBJECTS, List.of(), object.encode())));
     }
     for (StoredObject object : objects.subList(2, 4)) {
       assertThatThrownBy(() ->
@@ -228,7 +228,7 @@ class ReceiverRightsTest {
     for (StoredObject object : objects) {
       receiver.put(
           List.of(),
-          new ByteArrayInputStream(parcel(Group.Kind.OBJECTS, List.of(), object.encode())));
+          new ByteArrayInputStream(batch(Group.Kind.OBJECTS, List.of(), object.encode())));
     }
     Instant beforeEpoch = Instant.parse("1900-01-01T00:00:00Z");
     SentVersion old = withId(image.toHex(), beforeEpoch, "anna.test");
@@ -262,13 +262,13 @@ class ReceiverRightsTest {
         List.of());
   }
 
-  private static void assertRejected(Transfer receiver, byte[] parcel) {
-    assertThatThrownBy(() -> receiver.put(List.of(), new ByteArrayInputStream(parcel)))
+  private static void assertRejected(Transfer receiver, byte[] batch) {
+    assertThatThrownBy(() -> receiver.put(List.of(), new ByteArrayInputStream(batch)))
         .isInstanceOf(LibraryException.class);
   }
 
   /** Packs the bytes with their correct fingerprint. */
-  private static byte[] parcel(Group.Kind kind, List<Fingerprint> bases, byte[] bytes)
+  private static byte[] batch(Group.Kind kind, List<Fingerprint> bases, byte[] bytes)
       throws IOException {
     Fingerprint name =
         kind == Group.Kind.OBJECTS
@@ -278,7 +278,7 @@ class ReceiverRightsTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     DataOutputStream data = new DataOutputStream(out);
     try (FrameCodec codec = new FrameCodec(1)) {
-      new Parcel.Packer(codec).pack(group, _ -> bytes).write(data);
+      new TransferBatch.Packer(codec).pack(group, _ -> bytes).write(data);
     }
     Group.writeEnd(data);
     return out.toByteArray();

@@ -4,7 +4,7 @@ import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.library.transfer.Group;
-import io.intarsia.library.transfer.Parcel;
+import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -29,13 +29,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cached contents in a {@code deploy} cache, one parcel per file. Specified in
+ * The cached contents in a {@code deploy} cache, one batch per file. Specified in
  * docs/internals/formats/cache.md. Not thread-safe, but other processes may read and fill the cache
  * concurrently.
  */
 public final class CacheFiles {
   private static final String FOLDER = "intarsia-contents";
-  private static final String PARCELS = "parcels/";
+  private static final String BATCHES = "parcels/";
   private static final int MAGIC = 0x49434331; // ICC1
   private static final int MAX_FILE_BYTES = 16 << 20;
 
@@ -71,7 +71,7 @@ public final class CacheFiles {
   }
 
   public List<String> list() throws IOException {
-    return raw.list(PARCELS);
+    return raw.list(BATCHES);
   }
 
   long size(String key) throws IOException {
@@ -95,15 +95,15 @@ public final class CacheFiles {
     }
   }
 
-  /** Reads and verifies a file's parcel; null if it is missing or damaged. */
-  public @Nullable Parcel read(String key) {
+  /** Reads and verifies a file's batch; null if it is missing or damaged. */
+  public @Nullable TransferBatch read(String key) {
     try {
       byte[] all = Blobs.readAll(blobs, key, MAX_FILE_BYTES);
       int end = all.length - Long.BYTES;
       if (end < Integer.BYTES || ByteBuffer.wrap(all).getLong(end) != TwinCrc.of(all, 0, end)) {
         return null;
       }
-      return Parcel.read(
+      return TransferBatch.read(
           new DataInputStream(new ByteArrayInputStream(all, Integer.BYTES, end - Integer.BYTES)));
     } catch (IOException e) {
       DebugLog.ignored("cannot read a cache file", e);
@@ -111,11 +111,11 @@ public final class CacheFiles {
     }
   }
 
-  static byte[] encode(Parcel parcel) throws IOException {
+  static byte[] encode(TransferBatch batch) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeInt(MAGIC);
-    parcel.write(out);
+    batch.write(out);
     out.writeLong(TwinCrc.of(bytes.toByteArray(), 0, bytes.size()));
     return bytes.toByteArray();
   }
@@ -127,7 +127,7 @@ public final class CacheFiles {
 
   /** Adds a file, and returns its key. After a power failure it may be damaged. */
   String add(byte[] encoded) throws IOException {
-    String key = PARCELS + UUID.randomUUID() + ".parcel";
+    String key = BATCHES + UUID.randomUUID() + ".parcel";
     Blobs.writeLosable(blobs, key, encoded);
     return key;
   }

@@ -41,5 +41,5 @@ public interface Contents {
    * @param names up to {@link #MAX_NAMES} names of 32 bytes each
    * @throws io.intarsia.library.error.LibraryException if one of them is not part of the version
    */
-  void send(String version, InputStream names, OutputStream parcels) throws IOException;
+  void send(String version, InputStream names, OutputStream batches) throws IOException;
 }

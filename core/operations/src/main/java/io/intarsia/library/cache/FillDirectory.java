@@ -4,8 +4,8 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.transfer.Group;
-import io.intarsia.library.transfer.Parcel;
 import io.intarsia.library.transfer.SpooledStream;
+import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreFullException;
 import java.io.Closeable;
@@ -107,7 +107,7 @@ public final class FillDirectory {
         && (!call.getFirst().version().equals(entry.version())
             || call.size() == Contents.MAX_NAMES
             || callBytes + bytes
-                > Math.min(Parcels.CALL_BYTES, ranked.availableBytes(entry.rank())))) {
+                > Math.min(TransferBatches.CALL_BYTES, ranked.availableBytes(entry.rank())))) {
       fetch();
     }
     isFull = callBytes + bytes > ranked.availableBytes(entry.rank());
@@ -122,18 +122,18 @@ public final class FillDirectory {
       return;
     }
     PopularList.Entry first = call.getFirst();
-    Parcels.fetch(
+    TransferBatches.fetch(
         contents,
         first.version(),
         call.stream().map(PopularList.Entry::chunk).toList(),
-        parcel -> keep(parcel, first.rank()));
+        batch -> keep(batch, first.rank()));
     call.clear();
     callBytes = 0;
   }
 
-  private void keep(Parcel parcel, int rank) throws IOException {
+  private void keep(TransferBatch batch, int rank) throws IOException {
     try {
-      int bytes = ranked.add(parcel, rank);
+      int bytes = ranked.add(batch, rank);
       fetchedBytes += bytes;
       progress.advance(bytes);
     } catch (StoreFullException e) {

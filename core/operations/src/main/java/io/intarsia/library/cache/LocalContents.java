@@ -120,7 +120,7 @@ public record LocalContents(Workspaces workspaces) implements Contents {
   }
 
   @Override
-  public void send(String version, InputStream names, OutputStream parcels) throws IOException {
+  public void send(String version, InputStream names, OutputStream batches) throws IOException {
     workspaces.run(workspace -> {
       Fingerprint id = readable(workspace, version);
       ChunkReader reader = workspace.store().reader();
@@ -134,7 +134,7 @@ public record LocalContents(Workspaces workspaces) implements Contents {
           reader,
           Group.Kind.CHUNKS,
           wanted,
-          new DataOutputStream(new BufferedOutputStream(parcels)));
+          new DataOutputStream(new BufferedOutputStream(batches)));
     });
   }
 

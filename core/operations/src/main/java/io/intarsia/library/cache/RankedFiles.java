@@ -3,7 +3,7 @@ package io.intarsia.library.cache;
 import io.intarsia.bytes.LongIntMap;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.transfer.Group;
-import io.intarsia.library.transfer.Parcel;
+import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.Arrays;
@@ -113,15 +113,15 @@ final class RankedFiles {
     return sizeBytes - Arrays.stream(bytesOfRank, 0, rank + 1).sum();
   }
 
-  /** Stores a parcel that fits into {@link #availableBytes}, and returns its size. */
-  int add(Parcel parcel, int rank) throws IOException {
-    byte[] encoded = CacheFiles.encode(parcel);
+  /** Stores a batch that fits into {@link #availableBytes}, and returns its size. */
+  int add(TransferBatch batch, int rank) throws IOException {
+    byte[] encoded = CacheFiles.encode(batch);
     long bytes = CacheFiles.encryptedSize(encoded.length);
     if (bytes > availableBytes(rank)) {
       throw Group.malformed(); // received more than was requested
     }
     evictUntilFits(bytes);
-    register(files.add(encoded), rank, parcel.group().items());
+    register(files.add(encoded), rank, batch.group().items());
     return encoded.length;
   }
 }

@@ -2,9 +2,9 @@ package io.intarsia.library.deploy;
 
 import io.intarsia.bytes.DebugLog;
 import io.intarsia.library.cache.CacheFiles;
-import io.intarsia.library.cache.Parcels;
+import io.intarsia.library.cache.TransferBatches;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.transfer.Parcel;
+import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.frame.FrameCodec;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -52,12 +52,12 @@ final class CachedContents {
     }
   }
 
-  /** False if the parcel is damaged. */
-  private boolean write(@Nullable Parcel parcel, WantedChunks wanted, FrameCodec codec)
+  /** False if the batch is damaged. */
+  private boolean write(@Nullable TransferBatch batch, WantedChunks wanted, FrameCodec codec)
       throws IOException {
-    return parcel != null
-        && Parcels.openVerified(
-            parcel,
+    return batch != null
+        && TransferBatches.openVerified(
+            batch,
             codec,
             origin.fingerprints(),
             wanted::has,

@@ -3,7 +3,7 @@ package io.intarsia.library.deploy;
 import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
-import io.intarsia.library.cache.Parcels;
+import io.intarsia.library.cache.TransferBatches;
 import io.intarsia.library.checkout.GuestSectors;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
@@ -77,7 +77,7 @@ final class ServerOrigin implements Origin {
   private Head read(DataInputStream in) throws IOException {
     Head read = new Head(in.readBoolean(), in.readInt());
     try (FrameCodec codec = new FrameCodec(1)) {
-      Parcels.read(in, parcel -> Parcels.open(parcel, codec, this::keep));
+      TransferBatches.read(in, batch -> TransferBatches.open(batch, codec, this::keep));
     }
     return read;
   }
@@ -176,12 +176,13 @@ final class ServerOrigin implements Origin {
 
   private void fetch(WantedChunks wanted, FrameCodec codec) throws IOException {
     List<Fingerprint> asked = wanted.first(CALL_CHUNKS);
-    Parcels.fetch(
+    TransferBatches.fetch(
         server.contents(),
         manifest.toHex(),
         asked,
-        parcel -> {
-          if (!Parcels.openVerified(parcel, codec, fingerprints(), _ -> true, wanted::write)) {
+        batch -> {
+          if (!TransferBatches.openVerified(
+              batch, codec, fingerprints(), _ -> true, wanted::write)) {
             throw Group.malformed();
           }
         });

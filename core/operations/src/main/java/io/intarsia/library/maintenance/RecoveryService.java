@@ -35,7 +35,7 @@ public interface RecoveryService {
 
   /**
    * Ends the hold that follows the loss of records, and returns how many were lost. Only for
-   * administrators. If a lost record has not been given up yet, this call gives it up and throws,
+   * administrators. If a lost record has not been discarded yet, this call discards it and throws,
    * so that the store can be checked during the hold; a second call ends the hold.
    */
   long acceptLostRecords() throws IOException;

@@ -19,9 +19,9 @@ import java.util.List;
 /**
  * The {@link RecoveryService} of a store that this process accesses directly.
  *
- * @param giveUpRecords repairs a store that lacks records, and throws if that puts it on hold
+ * @param discardRecords repairs a store that lacks records, and throws if that puts it on hold
  */
-public record StoredRecovery(Workspaces workspaces, Workspaces.Action giveUpRecords)
+public record StoredRecovery(Workspaces workspaces, Workspaces.Action discardRecords)
     implements RecoveryService {
   @Override
   public Verified verify(ImageReference version, Progress progress) throws IOException {
@@ -64,7 +64,7 @@ public record StoredRecovery(Workspaces workspaces, Workspaces.Action giveUpReco
       if (!e.file().startsWith(RecordFile.PREFIX)) {
         throw e;
       }
-      workspaces.runAlone(giveUpRecords);
+      workspaces.runAlone(discardRecords);
       return workspaces.call(Hold::end);
     }
   }

@@ -31,16 +31,16 @@ final class MirrorHint {
             + " next update deletes that data.");
   }
 
-  /** The lines to show if the repair has stopped rather than give up a record. */
+  /** The lines to show if the repair has stopped rather than discard a record. */
   static List<String> forRecords(Workspace workspace) {
     List<String> lines =
         commands(
             workspace,
-            "the repair has stopped, and has given up nothing: a record has no intact copy in this store, but the"
+            "the repair has stopped, and has discarded nothing: a record has no intact copy in this store, but the"
                 + " mirror may have one.");
     lines.add(
-        "if the mirror lacks the record too, that repair gives it up. If the mirror is gone, 'intarsia repair"
-            + " --accept-lost-records' gives it up. A record that has been given up cannot be restored");
+        "if the mirror lacks the record too, that repair discards it. If the mirror is gone, 'intarsia repair"
+            + " --accept-lost-records' discards it. A record that has been discarded cannot be restored");
     return lines;
   }
 

@@ -61,7 +61,7 @@ final class RecordRepair {
   /**
    * Reports restored records and failures to {@code notes}.
    *
-   * @param sparesForMirror whether to give up no record unless a copy of the store lacks it too
+   * @param sparesForMirror whether to discard no record unless a copy of the store lacks it too
    */
   RecordRepair(
       Workspace workspace, RepairSources sources, boolean sparesForMirror, List<String> notes) {
@@ -82,7 +82,7 @@ final class RecordRepair {
         store.commit(
             null,
             records -> {
-              restoreOrGiveUp(opened, catalog, records, lost);
+              restoreOrDiscard(opened, catalog, records, lost);
               return lost;
             });
       }
@@ -142,7 +142,7 @@ final class RecordRepair {
     return lost;
   }
 
-  private void restoreOrGiveUp(
+  private void restoreOrDiscard(
       Workspace opened, Catalog catalog, RecordLog records, List<Long> lost) throws IOException {
     Store store = opened.store();
     Source own = new Source("the catalog", catalog::record);
@@ -173,7 +173,7 @@ final class RecordRepair {
       }
     }
     if (!left.isEmpty()) {
-      giveUp(opened, catalog, records, left);
+      discard(opened, catalog, records, left);
     }
   }
 
@@ -206,12 +206,12 @@ final class RecordRepair {
     return true;
   }
 
-  private void giveUp(Workspace opened, Catalog catalog, RecordLog records, List<Long> lost)
+  private void discard(Workspace opened, Catalog catalog, RecordLog records, List<Long> lost)
       throws IOException {
     for (long number : lost) {
       if (readErrors.containsKey(number)) {
         throw new LibraryException(
-            "cannot restore %s from %s; the repair has stopped, and has given up nothing. Try again, or omit that source if the error is permanent"
+            "cannot restore %s from %s; the repair has stopped, and has discarded nothing. Try again, or omit that source if the error is permanent"
                 .formatted(RecordFile.key(number), readErrors.get(number)));
       }
     }

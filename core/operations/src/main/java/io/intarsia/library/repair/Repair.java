@@ -92,11 +92,11 @@ public final class Repair {
   }
 
   /**
-   * Repairs, and gives up the records that have no copy even if a mirror may have them.
+   * Repairs, and discards the records that have no copy even if a mirror may have them.
    *
    * @throws DamagedException if the store is then on hold, because it could not be checked yet
    */
-  public static void giveUpRecords(Workspace workspace) throws IOException {
+  public static void discardRecords(Workspace workspace) throws IOException {
     workspace.requireWritable();
     workspace.close();
     Repair repair = new Repair(workspace, List.of(), KeySource.NONE, Progress.none());
@@ -105,7 +105,7 @@ public final class Repair {
       if (isHold(damage)) {
         throw new DamagedException(
             damage.file(),
-            "the record has now been given up, and the store is on hold until you run this command"
+            "the record has now been discarded, and the store is on hold until you run this command"
                 + " a second time: "
                 + Hold.ADVICE);
       }

@@ -164,9 +164,9 @@ public final class ClientCheckIn implements AutoCloseable {
     }
 
     @Override
-    public void send(String version, List<String> common, InputStream groups, OutputStream parcels)
+    public void send(String version, List<String> common, InputStream groups, OutputStream batches)
         throws IOException {
-      local.send(version, List.of(), groups, parcels);
+      local.send(version, List.of(), groups, batches);
     }
 
     @Override
@@ -185,7 +185,7 @@ public final class ClientCheckIn implements AutoCloseable {
     }
 
     @Override
-    public void put(List<String> common, InputStream parcels) {
+    public void put(List<String> common, InputStream batches) {
       throw new UnsupportedOperationException();
     }
 

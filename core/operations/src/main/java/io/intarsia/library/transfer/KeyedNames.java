@@ -280,7 +280,7 @@ final class KeyedNames implements SharedNames {
                     : asked.equals(name) ? segment : reader.readObject(asked),
             Renaming.segmentBytes(segment),
             Arrays.asList(nodeName));
-    return Cells.read(map, 0, reader);
+    return CellVerifier.read(map, 0, reader);
   }
 
   @Override

@@ -89,7 +89,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
-  public void send(String version, List<String> common, InputStream groups, OutputStream parcels)
+  public void send(String version, List<String> common, InputStream groups, OutputStream batches)
       throws IOException {
     workspaces.run(workspace -> {
       SharedNames names = names(workspace);
@@ -110,13 +110,13 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
         reach.requireAll(group.items().stream().map(Group.Item::name).toList());
         wanted.add(group);
       }
-      Sending.send(names, wanted, output(parcels));
+      Sending.send(names, wanted, output(batches));
     });
   }
 
   @Override
   public List<MirroredImage> images() throws IOException {
-    return workspaces.call(Mirroring::images);
+    return workspaces.call(Replication::images);
   }
 
   @Override
@@ -192,7 +192,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   }
 
   @Override
-  public void put(List<String> common, InputStream parcels) throws IOException {
+  public void put(List<String> common, InputStream batches) throws IOException {
     workspaces.permissions().requireSending();
     workspaces.run(workspace -> {
       workspace.requireWritable();
@@ -202,7 +202,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
         boolean isAdministrator = workspace.permissions().seesAll();
         Receiving receiving =
             new Receiving(receiver.names, receiver.reach, inserter, isAdministrator);
-        IOException end = receiving.receive(input(parcels));
+        IOException end = receiving.receive(input(batches));
         inserter.seal();
         receiver.names.save();
         if (receiver.sent != null) {
@@ -213,7 +213,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
         }
       } catch (CondemnedException | MissingChunkException e) {
         DebugLog.retry("gc freed a delta base during the transfer", e);
-        // gc freed a delta base of these parcels: the sender will ask again what is missing
+        // gc freed a delta base of these batches: the sender will ask again what is missing
         workspace.reopenStore();
       }
     });
@@ -246,7 +246,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
   @Override
   public boolean adopt(MirroredImage image, boolean isNew) throws IOException {
     workspaces.permissions().requireAdministrator();
-    MirroredDetails notes = new MirroredDetails(new ServiceFiles(workspaces));
-    return workspaces.call(workspace -> new Mirroring(workspace, notes).adopt(image, isNew));
+    ReplicatedDetails notes = new ReplicatedDetails(new ServiceFiles(workspaces));
+    return workspaces.call(workspace -> new Replication(workspace, notes).adopt(image, isNew));
   }
 }

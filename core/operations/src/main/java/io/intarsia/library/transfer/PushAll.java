@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mirrors all images of a store, with their details, to another store. Images that exist only at
+ * Replicates all images of a store, with their details, to another store. Images that exist only at
  * the destination are kept. A repeated run sends only the differences.
  *
  * @param from the sender

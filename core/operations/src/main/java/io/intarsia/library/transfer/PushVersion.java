@@ -165,10 +165,10 @@ public final class PushVersion {
     if (isAny) {
       transferred =
           Pipe.run(
-              parcels ->
+              batches ->
                   from.send(
-                      version, common, new ByteArrayInputStream(wanted.toByteArray()), parcels),
-              parcels -> to.put(common, parcels),
+                      version, common, new ByteArrayInputStream(wanted.toByteArray()), batches),
+              batches -> to.put(common, batches),
               bytes -> {
                 limit.acquire(bytes);
                 progress.advance(bytes);

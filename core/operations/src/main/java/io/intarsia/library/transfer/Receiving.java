@@ -43,7 +43,7 @@ final class Receiving {
     this.keepsAttributes = keepsAttributes;
   }
 
-  /** Stores all complete parcels; returns why the last was incomplete, or null. */
+  /** Stores all complete batches; returns why the last was incomplete, or null. */
   @Nullable IOException receive(DataInputStream in) throws IOException {
 
     try (FrameCodec codec = new FrameCodec(1);
@@ -52,12 +52,14 @@ final class Receiving {
                 "receive", Budget.OPERATION_BYTES, Sending::groupsInFlight, this::store)) {
       IOException end = null;
       try {
-        for (Parcel next = Parcel.read(in); next != null; next = Parcel.read(in)) {
-          Parcel parcel = next;
-          requireAll(parcel.group().bases());
+        for (TransferBatch next = TransferBatch.read(in);
+            next != null;
+            next = TransferBatch.read(in)) {
+          TransferBatch batch = next;
+          requireAll(batch.group().bases());
           work.awaitCapacity();
           byte[] buffer = freeBuffers.isEmpty() ? new byte[Group.MAX_BYTES] : freeBuffers.pop();
-          work.submit(() -> open(parcel, codec, buffer));
+          work.submit(() -> open(batch, codec, buffer));
         }
       } catch (LibraryException | StoreException e) {
         throw e;
@@ -73,11 +75,11 @@ final class Receiving {
     return entries;
   }
 
-  private Unpacked open(Parcel parcel, FrameCodec codec, byte[] buffer) throws IOException {
-    Group group = parcel.group();
+  private Unpacked open(TransferBatch batch, FrameCodec codec, byte[] buffer) throws IOException {
+    Group group = batch.group();
     boolean areObjects = group.kind() == Group.Kind.OBJECTS;
     byte[] plain =
-        parcel.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec, buffer);
+        batch.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec, buffer);
     if (!areObjects) {
       group.verifyChunks(plain);
     }

@@ -45,29 +45,26 @@ public final class Sending {
 
   /** Sends data by its names in a store. {@code chunks} reads from that store. */
   public static void send(
-      ChunkReader reader, Parcel.Bytes chunks, List<Group> groups, DataOutputStream out)
+      ChunkReader reader, TransferBatch.Bytes chunks, List<Group> groups, DataOutputStream out)
       throws IOException {
     send(new PlainNames(reader), chunks, groups, out);
   }
 
   private static void send(
-      SharedNames names, Parcel.Bytes chunks, List<Group> groups, DataOutputStream out)
+      SharedNames names, TransferBatch.Bytes chunks, List<Group> groups, DataOutputStream out)
       throws IOException {
-    Parcel.Bytes objects = name -> names.get(name).encode();
+    TransferBatch.Bytes objects = name -> names.get(name).encode();
 
     try (ReadPlan plan = names.reader().plan(reads -> list(names, groups, reads));
         FrameCodec codec = new FrameCodec(LEVEL);
-        OrderedWork<Parcel> work =
+        OrderedWork<TransferBatch> work =
             new OrderedWork<>(
-                "send",
-                Budget.STREAM_BYTES,
-                Sending::groupsInFlight,
-                parcel -> parcel.write(out))) {
-      Parcel.Packer packer = new Parcel.Packer(codec);
+                "send", Budget.STREAM_BYTES, Sending::groupsInFlight, batch -> batch.write(out))) {
+      TransferBatch.Packer packer = new TransferBatch.Packer(codec);
       for (int i = 0; i < groups.size(); i++) {
         Group group = groups.get(i);
         plan.reach(i);
-        Parcel.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
+        TransferBatch.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
         work.submit(() -> packer.pack(group, bytes));
       }
       work.drain();

@@ -53,14 +53,14 @@ public interface Transfer {
   void needed(String version, List<String> common, OutputStream groups) throws IOException;
 
   /**
-   * Writes parcels, which are groups with their compressed data.
+   * Writes batches, which are groups with their compressed data.
    *
    * @param version the version id
    * @param common as for {@link #needed}
    * @param groups the wanted groups from {@link #needed}, or parts of them, up to {@link
    *     #CALL_BYTES}; read completely before anything is written
    */
-  void send(String version, List<String> common, InputStream groups, OutputStream parcels)
+  void send(String version, List<String> common, InputStream groups, OutputStream batches)
       throws IOException;
 
   /**
@@ -101,11 +101,11 @@ public interface Transfer {
    * Stores the output of {@link #send}. All data is durable on return; after a failure, part of it
    * may be.
    *
-   * @param common the ids of versions that contain the delta bases of these parcels
+   * @param common the ids of versions that contain the delta bases of these batches
    * @throws LibraryException if the data does not match its names, or depends on data that the user
    *     may not read
    */
-  void put(List<String> common, InputStream parcels) throws IOException;
+  void put(List<String> common, InputStream batches) throws IOException;
 
   /**
    * Adds a version whose data is completely stored. Does nothing if the image already has that

@@ -148,7 +148,7 @@ final class VersionCheck {
   }
 
   private void checkSegment(BlockMap map, long start) throws IOException {
-    Cells cells = new Cells(start);
+    CellVerifier cells = new CellVerifier(start);
     map.visit(start, start + 1, cells);
     map.visitChunks(
         start,

@@ -38,7 +38,7 @@ import java.util.Set;
  */
 final class Rewriting {
   /** More than other operations need, because frames wait in two pipelines. */
-  private static final long CLAIM_BYTES = Budget.OPERATION_BYTES * 3 / 2;
+  private static final long RESERVED_BYTES = Budget.OPERATION_BYTES * 3 / 2;
 
   private final StoreParts parts;
   private final Marks marks;
@@ -99,7 +99,7 @@ final class Rewriting {
             .thenComparingInt(use -> use.pack().kind())
             .thenComparing(use -> use.pack().id()));
     try (reader;
-        Budget.Claim _ = Budget.claim(CLAIM_BYTES)) {
+        Budget.Reservation _ = Budget.reserve(RESERVED_BYTES)) {
       moveFirst(readFirst, retired);
       runRounds(ordered, progress);
       return List.of();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * parts are produced page by page on all CPUs, ahead of a sequential reader.
  */
 public final class FileView extends AbstractSource {
-  private static final int PAGE_BYTES = ReadAhead.STEP_BYTES;
+  private static final int PAGE_BYTES = DiskReadAhead.STEP_BYTES;
 
   /** Prefetching starts after this many sequential pages. */
   private static final int SEQUENTIAL_PAGES = 3;
@@ -33,7 +33,7 @@ public final class FileView extends AbstractSource {
   private final ByteSource disk;
   private final ByteSource rest;
   private final PieceIndex pieces;
-  private final ReadAhead ahead;
+  private final DiskReadAhead ahead;
   private final long firstPage = (long) OPENED.incrementAndGet() << Integer.SIZE;
   private final Object[] pageLocks = new Object[16];
 
@@ -43,7 +43,7 @@ public final class FileView extends AbstractSource {
     this.disk = disk;
     this.rest = new ImageView(description, reader, recipe.restMap(reader::readObject), false);
     this.pieces = new PieceIndex(reader::readObject, recipe.parts());
-    this.ahead = new ReadAhead(size, SEQUENTIAL_PAGES, this::prefetch);
+    this.ahead = new DiskReadAhead(size, SEQUENTIAL_PAGES, this::prefetch);
     Arrays.setAll(pageLocks, _ -> new Object());
   }
 

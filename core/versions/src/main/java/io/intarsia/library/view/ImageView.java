@@ -29,7 +29,7 @@ public final class ImageView extends AbstractSource {
   private final ChunkReader reader;
   private final BlockMap map;
   private final SegmentCache segments;
-  private final ReadAhead ahead;
+  private final DiskReadAhead ahead;
   private volatile boolean isOpen = true;
 
   /** The most recently found range without holes, which may span gigabytes. */
@@ -49,8 +49,8 @@ public final class ImageView extends AbstractSource {
     this.segments = new SegmentCache(map);
     this.ahead =
         prefetches
-            ? new ReadAhead(map.diskSize(), SEQUENTIAL_STEPS, this::load, this::preload)
-            : new ReadAhead(map.diskSize(), SEQUENTIAL_STEPS, (_, _) -> {});
+            ? new DiskReadAhead(map.diskSize(), SEQUENTIAL_STEPS, this::load, this::preload)
+            : new DiskReadAhead(map.diskSize(), SEQUENTIAL_STEPS, (_, _) -> {});
   }
 
   @Override

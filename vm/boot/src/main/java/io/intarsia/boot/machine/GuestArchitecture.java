@@ -37,7 +37,8 @@ final class GuestArchitecture {
    */
   static Architecture detect(GuestFiles files, List<PartitionDetails> efiPartitions)
       throws IOException {
-    OperatingSystem system = files.library().inspection().quickSoftware(files.image()).system();
+    OperatingSystem system =
+        files.library().inspection().softwareWithoutSearch(files.image()).system();
     String name = system == null ? null : system.architecture();
     if (name == null) {
       List<String> loaders = new ArrayList<>(files.list(null, "/lib/."));

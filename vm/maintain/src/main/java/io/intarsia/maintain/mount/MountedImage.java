@@ -233,7 +233,7 @@ public final class MountedImage implements AutoCloseable {
 
   /** Rejects a system built for a different CPU architecture. */
   private void requireCompatibleArchitecture() throws IOException {
-    OperatingSystem found = library.inspection().quickSoftware(version).system();
+    OperatingSystem found = library.inspection().softwareWithoutSearch(version).system();
     String architecture = found == null ? null : found.architecture();
     if (architecture != null
         && !architecture.equals(System.getProperty("os.arch").replace("aarch64", "arm64"))

@@ -161,7 +161,8 @@ final class TreeBuilder {
   }
 
   private DirectoryEntry buildTree() throws IOException {
-    try (ReadAhead tree = ReadAhead.start(new TreeReader(fs, unchanged, subvolumes, unread))) {
+    try (TreeReadAhead tree =
+        TreeReadAhead.start(new TreeReader(fs, unchanged, subvolumes, unread))) {
       DirectoryEntry finished = null;
       for (List<TreeReader.@Nullable Found> steps = tree.next();
           !steps.isEmpty();

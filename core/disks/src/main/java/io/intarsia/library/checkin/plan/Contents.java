@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Contents {
   private final ByteSource disk;
-  private final Claims claims;
+  private final ClaimedRanges claims;
   private final List<FileSystem> fileSystems = new ArrayList<>();
   private final LongColumn inode = new LongColumn();
   private final LongColumn size = new LongColumn();
@@ -47,7 +47,7 @@ public final class Contents {
   /** A file that a thread reads, probably from its start to its end. */
   private record OpenFile(int content, ByteSource source) {}
 
-  Contents(ByteSource disk, Claims claims) {
+  Contents(ByteSource disk, ClaimedRanges claims) {
     this.disk = disk;
     this.claims = claims;
     firstClaim.add(0);

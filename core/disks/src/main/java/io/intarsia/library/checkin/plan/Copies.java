@@ -113,7 +113,7 @@ public final class Copies {
     private final int maxClaims;
     private final ByteSource space;
     private final PlanTotals totals;
-    private final Claims equal = new Claims();
+    private final ClaimedRanges equal = new ClaimedRanges();
     private final byte[] original = new byte[WINDOW_BYTES];
     private final byte[] copy = new byte[WINDOW_BYTES];
 

@@ -15,7 +15,7 @@ final class ExtentClaims {
   private final String type;
   private final @Nullable VolumeMap map;
   private final long regionLength;
-  private final Claims claims;
+  private final ClaimedRanges claims;
   private final PlanMemory memory;
   private final int content;
   private boolean indirect;

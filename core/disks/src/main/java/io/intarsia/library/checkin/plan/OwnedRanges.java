@@ -9,13 +9,13 @@ import java.util.List;
  * The disk ranges that belong to contents: ascending, disjoint, and each with its offset in one
  * content. Everything else belongs to the skeleton.
  */
-public final class OwnedRanges extends Claims {
+public final class OwnedRanges extends ClaimedRanges {
   private final BitSet overlapping = new BitSet();
 
   private OwnedRanges() {}
 
   /** Settles overlapping claims: a byte belongs to the claim that begins first on the disk. */
-  static OwnedRanges settle(Claims claims) {
+  static OwnedRanges settle(ClaimedRanges claims) {
     OwnedRanges owned = new OwnedRanges();
     long end = 0;
     int last = -1;
@@ -53,7 +53,7 @@ public final class OwnedRanges extends Claims {
 
   /** The union of these ranges with others. */
   OwnedRanges with(OwnedRanges others) {
-    Claims both = new Claims();
+    ClaimedRanges both = new ClaimedRanges();
     for (OwnedRanges each : List.of(this, others)) {
       for (int i = 0; i < each.size(); i++) {
         both.add(each.content(i), each.file(i), each.disk(i), each.length(i));

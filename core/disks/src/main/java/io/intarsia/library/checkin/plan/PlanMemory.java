@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the heap that an image's files need until they are stored, and claims it from the
+ * Estimates the heap that an image's files need until they are stored, and reserves it from the
  * {@link Budget} while the plan grows, so that concurrent check-ins do not count on the same
  * memory.
  */
@@ -16,14 +16,14 @@ final class PlanMemory implements AutoCloseable {
   private static final int SHARED_RANGE_BYTES = 32;
 
   /** The part of the heap that a check-in needs for its buffers and caches. */
-  private static final long RESERVED_BYTES = 96L << 20;
+  private static final long BUFFER_BYTES = 96L << 20;
 
-  /** Memory is claimed in steps of this size. Any heap has room for the first. */
+  /** Memory is reserved in steps of this size. Any heap has room for the first. */
   private static final long STEP_BYTES = 8L << 20;
 
-  private final Claims claims;
+  private final ClaimedRanges claims;
   private final LongSupplier room;
-  private Budget.@Nullable Claim claim;
+  private Budget.@Nullable Reservation reservation;
   private long grantedBytes = STEP_BYTES;
   private int inodes;
   private int acceptedInodes;
@@ -33,12 +33,12 @@ final class PlanMemory implements AutoCloseable {
   private long acceptedOtherBytes;
   private long spareBytes;
 
-  PlanMemory(Claims claims) {
+  PlanMemory(ClaimedRanges claims) {
     this(claims, PlanMemory::room);
   }
 
   /** {@code room} gives the bytes that the plan may take at the moment. */
-  PlanMemory(Claims claims, LongSupplier room) {
+  PlanMemory(ClaimedRanges claims, LongSupplier room) {
     this.claims = claims;
     this.room = room;
   }
@@ -47,10 +47,13 @@ final class PlanMemory implements AutoCloseable {
     return inodes * INODE_BYTES + claims * CLAIM_BYTES;
   }
 
-  /** The bytes for one more plan. Claims are generous, so other operations cannot take them all. */
+  /**
+   * The bytes for one more plan. Reservations are generous, so other operations cannot take them
+   * all.
+   */
   static long room() {
-    long guaranteed = Math.max(STEP_BYTES, (Budget.baseHeap() - RESERVED_BYTES) / 2);
-    return Math.max(guaranteed, Budget.unclaimed() - RESERVED_BYTES);
+    long guaranteed = Math.max(STEP_BYTES, (Budget.baseHeap() - BUFFER_BYTES) / 2);
+    return Math.max(guaranteed, Budget.unreserved() - BUFFER_BYTES);
   }
 
   void addInode(String type) throws TooLargeException {
@@ -90,7 +93,7 @@ final class PlanMemory implements AutoCloseable {
   private boolean grow() {
     close();
     grantedBytes = Math.clamp(room.getAsLong() - spareBytes, 0, neededBytes() + STEP_BYTES);
-    claim = Budget.claim(grantedBytes);
+    reservation = Budget.reserve(grantedBytes);
     return neededBytes() <= grantedBytes;
   }
 
@@ -124,11 +127,11 @@ final class PlanMemory implements AutoCloseable {
     acceptedOtherBytes = otherBytes;
   }
 
-  /** Releases the claim. The operation that stores the plan makes its own. */
+  /** Releases the reservation. The operation that stores the plan makes its own. */
   @Override
   public void close() {
-    if (claim != null) {
-      claim.close();
+    if (reservation != null) {
+      reservation.close();
     }
   }
 }

@@ -8,7 +8,7 @@ package io.intarsia.library.checkin.plan;
  */
 record PlanState(
     Contents contents,
-    Claims claims,
+    ClaimedRanges claims,
     PlanTotals totals,
     PlanMemory memory,
     boolean isRemote,

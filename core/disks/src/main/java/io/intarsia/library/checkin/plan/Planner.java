@@ -30,7 +30,7 @@ public final class Planner {
   private final ByteSource space;
   private final PlanOptions options;
   private final HiddenRanges hidden = new HiddenRanges();
-  private final Claims claims = new Claims();
+  private final ClaimedRanges claims = new ClaimedRanges();
   private final PlanMemory memory = new PlanMemory(claims);
   private final ByteSource filtered;
   private final Contents contents;

@@ -13,13 +13,13 @@ class OwnedRangesTest {
   void assignsEachByteToTheClaimThatStartsFirst() {
     Random random = Seeded.random();
     for (int round = 0; round < 3000; round++) {
-      Claims claims = randomClaims(random);
+      ClaimedRanges claims = randomClaims(random);
       assertMatchesModel(claims, OwnedRanges.settle(claims));
     }
   }
 
-  private static Claims randomClaims(Random random) {
-    Claims claims = new Claims();
+  private static ClaimedRanges randomClaims(Random random) {
+    ClaimedRanges claims = new ClaimedRanges();
     int contents = random.nextInt(12);
     for (int content = 0; content < contents; content++) {
       long file = random.nextInt(5);
@@ -33,7 +33,7 @@ class OwnedRangesTest {
     return claims;
   }
 
-  private static void assertMatchesModel(Claims claims, OwnedRanges owned) {
+  private static void assertMatchesModel(ClaimedRanges claims, OwnedRanges owned) {
     int[] owner = ownerOfEachByte(claims);
     long end = 0;
     int covered = 0;
@@ -60,7 +60,7 @@ class OwnedRangesTest {
   }
 
   /** Reference implementation: in order of their start, claims take the unowned bytes. */
-  private static int[] ownerOfEachByte(Claims claims) {
+  private static int[] ownerOfEachByte(ClaimedRanges claims) {
     int[] owner = new int[DISK];
     java.util.Arrays.fill(owner, -1);
     for (int start = 0; start < DISK; start++) {

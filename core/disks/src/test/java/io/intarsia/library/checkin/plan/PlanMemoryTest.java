@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PlanMemoryTest {
-  private final Claims claims = new Claims();
+  private final ClaimedRanges claims = new ClaimedRanges();
   private final AtomicLong room = new AtomicLong(16 << 20);
 
   private static void addInodes(PlanMemory memory, int count) throws TooLargeException {

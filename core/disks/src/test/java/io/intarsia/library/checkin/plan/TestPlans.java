@@ -43,7 +43,7 @@ public final class TestPlans {
       throws IOException {
     HiddenRanges hidden = new HiddenRanges();
     ByteSource shown = drop ? new HidingSource(disk, hidden) : disk;
-    Claims claims = new Claims();
+    ClaimedRanges claims = new ClaimedRanges();
     Contents contents = new Contents(shown, claims);
     PlanState state =
         new PlanState(

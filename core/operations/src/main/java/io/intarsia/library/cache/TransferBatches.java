@@ -2,8 +2,8 @@ package io.intarsia.library.cache;
 
 import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.library.transfer.Group;
-import io.intarsia.library.transfer.Parcel;
 import io.intarsia.library.transfer.Pipe;
+import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.ChunkVerifier;
 import io.intarsia.store.frame.Fingerprints;
@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Receives what {@link Contents} sends. */
-public final class Parcels {
+public final class TransferBatches {
   /** The approximate number of uncompressed bytes requested per call. */
   public static final long CALL_BYTES = 64L << 20;
 
-  private Parcels() {}
+  private TransferBatches() {}
 
   @FunctionalInterface
   public interface Visitor {
-    void visit(Parcel parcel) throws IOException;
+    void visit(TransferBatch batch) throws IOException;
   }
 
   @FunctionalInterface
@@ -46,18 +46,21 @@ public final class Parcels {
         _ -> {});
   }
 
-  /** Reads parcels up to the last. */
+  /** Reads batches up to the last. */
   public static void read(DataInputStream in, Visitor visitor) throws IOException {
-    for (Parcel parcel = Parcel.read(in); parcel != null; parcel = Parcel.read(in)) {
-      visitor.visit(parcel);
+    for (TransferBatch batch = TransferBatch.read(in);
+        batch != null;
+        batch = TransferBatch.read(in)) {
+      visitor.visit(batch);
     }
   }
 
-  /** Decompresses a parcel, and visits its items. */
-  public static void open(Parcel parcel, FrameCodec codec, ItemVisitor visitor) throws IOException {
-    byte[] plain = unpack(parcel, codec);
+  /** Decompresses a batch, and visits its items. */
+  public static void open(TransferBatch batch, FrameCodec codec, ItemVisitor visitor)
+      throws IOException {
+    byte[] plain = unpack(batch, codec);
     int at = 0;
-    for (Group.Item item : parcel.group().items()) {
+    for (Group.Item item : batch.group().items()) {
       visitor.visit(item.name(), plain, at, item.length());
       at += item.length();
     }
@@ -69,24 +72,25 @@ public final class Parcels {
    * @param fingerprints null to accept all chunks
    */
   public static boolean openVerified(
-      Parcel parcel,
+      TransferBatch batch,
       FrameCodec codec,
       @Nullable Fingerprints fingerprints,
       Predicate<Fingerprint> isWanted,
       ItemVisitor visitor)
       throws IOException {
-    byte[] plain = unpack(parcel, codec);
-    Sha256Batch batch = new Sha256Batch(plain);
+    byte[] plain = unpack(batch, codec);
+    Sha256Batch hashes = new Sha256Batch(plain);
     List<ChunkVerifier.Chunk> chunks = new ArrayList<>();
     int at = 0;
-    for (Group.Item item : parcel.group().items()) {
+    for (Group.Item item : batch.group().items()) {
       if (isWanted.test(item.name())) {
         chunks.add(new ChunkVerifier.Chunk(item.name(), at, item.length()));
-        batch.add(at, item.length());
+        hashes.add(at, item.length());
       }
       at += item.length();
     }
-    List<Fingerprint> found = fingerprints == null ? null : fingerprints.ofDigests(batch.digests());
+    List<Fingerprint> found =
+        fingerprints == null ? null : fingerprints.ofDigests(hashes.digests());
     boolean isIntact = true;
     for (int i = 0; i < chunks.size(); i++) {
       ChunkVerifier.Chunk chunk = chunks.get(i);
@@ -99,8 +103,8 @@ public final class Parcels {
     return isIntact;
   }
 
-  private static byte[] unpack(Parcel parcel, FrameCodec codec) throws IOException {
-    return parcel.unpack(
+  private static byte[] unpack(TransferBatch batch, FrameCodec codec) throws IOException {
+    return batch.unpack(
         _ -> {
           throw Group.malformed();
         },

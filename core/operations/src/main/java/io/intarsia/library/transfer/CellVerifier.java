@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Verifies the cell marks in a block map segment, which give the fingerprint of several pieces
- * combined. Check-ins trust these marks, so they must be verified before another user's check-in
- * can use them.
+ * Verifies the fingerprints that a block map segment gives for cells that are stored in several
+ * pieces. Check-ins trust them, so they must be verified before another user's check-in can use
+ * them.
  */
-final class Cells implements BlockMap.Visitor {
+final class CellVerifier implements BlockMap.Visitor {
   private final long start;
   private final List<Cell> cells = new ArrayList<>();
 
   private record Cell(int offset, int length, Fingerprint fingerprint) {}
 
-  Cells(long start) {
+  CellVerifier(long start) {
     this.start = start;
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * streams and slightly reordered requests. The reads of a {@link DiskCopy} always count as
  * sequential. Thread-safe.
  */
-final class ReadAhead implements AutoCloseable {
+final class DiskReadAhead implements AutoCloseable {
   static final int STEP_BYTES = 1 << 20;
 
   /**
@@ -66,12 +66,12 @@ final class ReadAhead implements AutoCloseable {
    * Prefetching starts after {@code minSequentialSteps} (below 64) consecutive, recently read
    * steps.
    */
-  ReadAhead(long size, int minSequentialSteps, Loader loader) {
+  DiskReadAhead(long size, int minSequentialSteps, Loader loader) {
     this(size, minSequentialSteps, loader, null);
   }
 
   /** The {@code planner} gets much larger ranges than the {@code loader}, and gets them first. */
-  ReadAhead(long size, int minSequentialSteps, Loader loader, @Nullable Loader planner) {
+  DiskReadAhead(long size, int minSequentialSteps, Loader loader, @Nullable Loader planner) {
     this.windows =
         planner == null
             ? null

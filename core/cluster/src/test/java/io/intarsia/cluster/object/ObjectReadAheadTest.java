@@ -8,16 +8,16 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class ReadAheadTest {
+class ObjectReadAheadTest {
   private final byte[] object = new byte[30 << 20];
   private final AtomicInteger reads = new AtomicInteger();
-  private final ReadAhead ahead =
-      new ReadAhead((_, position, length) -> {
+  private final ObjectReadAhead ahead =
+      new ObjectReadAhead((_, position, length) -> {
         reads.incrementAndGet();
         return Arrays.copyOfRange(object, (int) position, (int) position + length);
       });
 
-  ReadAheadTest() {
+  ObjectReadAheadTest() {
     new Random(1).nextBytes(object);
   }
 

@@ -8,13 +8,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ReadAheadTest {
-  private static final long STEP = ReadAhead.STEP_BYTES;
+class DiskReadAheadTest {
+  private static final long STEP = DiskReadAhead.STEP_BYTES;
   private static final int REQUEST = 128 << 10;
 
   private final BlockingQueue<Long> loaded = new LinkedBlockingQueue<>();
-  private final ReadAhead ahead =
-      new ReadAhead(1000 * STEP, 4, (from, _) -> loaded.add(from / STEP));
+  private final DiskReadAhead ahead =
+      new DiskReadAhead(1000 * STEP, 4, (from, _) -> loaded.add(from / STEP));
 
   private void readSequentially(long from, long to) {
     for (long at = from; at < to; at += REQUEST) {

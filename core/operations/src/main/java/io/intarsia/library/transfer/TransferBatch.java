@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A group with the data of all its items in order, either plain or compressed. */
-public final class Parcel {
+public final class TransferBatch {
   private static final int PLAIN = 0;
   private static final int COMPRESSED = 1;
 
@@ -21,7 +21,7 @@ public final class Parcel {
   private final boolean isCompressed;
   private final byte[] stored;
 
-  private Parcel(Group group, boolean isCompressed, byte[] stored) {
+  private TransferBatch(Group group, boolean isCompressed, byte[] stored) {
     this.group = group;
     this.isCompressed = isCompressed;
     this.stored = stored;
@@ -47,7 +47,7 @@ public final class Parcel {
       this.codec = codec;
     }
 
-    Parcel pack(Group group, Bytes bytes) throws IOException {
+    TransferBatch pack(Group group, Bytes bytes) throws IOException {
       int length = (int) group.bytes();
       byte[] plain;
       byte[] into;
@@ -69,11 +69,11 @@ public final class Parcel {
               ? codec.compress(plain, length, into)
               : codec.compress(prefix(group.bases(), bytes), plain, length, into, 0);
       return stored < 0
-          ? new Parcel(
+          ? new TransferBatch(
               new Group(group.kind(), List.of(), group.items()),
               false,
               Arrays.copyOf(plain, length))
-          : new Parcel(group, true, Arrays.copyOf(into, stored));
+          : new TransferBatch(group, true, Arrays.copyOf(into, stored));
     }
 
     private static byte[] data(Group.Item item, Bytes bytes) throws IOException {
@@ -141,8 +141,8 @@ public final class Parcel {
     out.write(stored);
   }
 
-  /** Reads the next parcel; null after the last. */
-  public static @Nullable Parcel read(DataInputStream in) throws IOException {
+  /** Reads the next batch; null after the last. */
+  public static @Nullable TransferBatch read(DataInputStream in) throws IOException {
     Group group = Group.read(in);
     if (group == null) {
       return null;
@@ -154,6 +154,6 @@ public final class Parcel {
     }
     byte[] stored = new byte[length];
     in.readFully(stored);
-    return new Parcel(group, form == COMPRESSED, stored);
+    return new TransferBatch(group, form == COMPRESSED, stored);
   }
 }

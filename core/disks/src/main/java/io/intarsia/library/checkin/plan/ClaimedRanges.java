@@ -7,13 +7,13 @@ import io.intarsia.bytes.RangeList;
  * The disk ranges that contents claim, stored in columns at up to 28 bytes per claim. Until they
  * are settled, the claims of each content are adjacent and sorted by file offset.
  */
-public sealed class Claims permits OwnedRanges {
+public sealed class ClaimedRanges permits OwnedRanges {
   private final LongColumn disk = new LongColumn();
   private final LongColumn file = new LongColumn();
   private final LongColumn length = new LongColumn();
   private final LongColumn content = new LongColumn();
 
-  Claims() {}
+  ClaimedRanges() {}
 
   void add(int contentIndex, long fileOffset, long diskOffset, long bytes) {
     disk.add(diskOffset);
@@ -58,7 +58,7 @@ public sealed class Claims permits OwnedRanges {
 
   /** Removes file ranges from the claims of the last content, which begin at {@code first}. */
   void remove(int first, RangeList fileRanges) {
-    Claims kept = new Claims();
+    ClaimedRanges kept = new ClaimedRanges();
     for (int i = first; i < size(); i++) {
       long end = file(i) + length(i);
       for (long pos = fileRanges.nextOutside(file(i)); pos < end; ) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a tree in a background thread, a few steps ahead of its single consumer. The thread is
  * never interrupted, because that would close the image file.
  */
-final class ReadAhead implements AutoCloseable {
+final class TreeReadAhead implements AutoCloseable {
   private static final int STEPS_PER_BATCH = 256;
   private static final int MAX_BATCHES = 16;
   private static final int WAIT_MILLIS = 20;
@@ -29,12 +29,12 @@ final class ReadAhead implements AutoCloseable {
   private volatile boolean cancelled;
   private volatile @Nullable Throwable failure;
 
-  private ReadAhead(TreeReader reader) {
+  private TreeReadAhead(TreeReader reader) {
     thread = Thread.ofPlatform().daemon().name("read-tree").unstarted(() -> run(reader));
   }
 
-  static ReadAhead start(TreeReader reader) {
-    ReadAhead ahead = new ReadAhead(reader);
+  static TreeReadAhead start(TreeReader reader) {
+    TreeReadAhead ahead = new TreeReadAhead(reader);
     ahead.thread.start();
     return ahead;
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Prefetches large windows for sequential reads of an object. Thread-safe. */
-public final class ReadAhead {
+public final class ObjectReadAhead {
   private static final int WINDOW = 8 << 20;
 
   /** Together with the window size, this bounds the heap use. */
@@ -29,7 +29,7 @@ public final class ReadAhead {
   private final List<Window> windows = new ArrayList<>();
   private final Deque<Run> runs = new ArrayDeque<>();
 
-  public ReadAhead(Source source) {
+  public ObjectReadAhead(Source source) {
     this.source = source;
   }
 

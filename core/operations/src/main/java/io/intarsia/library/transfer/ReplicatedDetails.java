@@ -9,18 +9,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the details that mirroring last applied to each image, so that later runs update their
- * own changes but preserve local ones.
+ * Remembers the details that replication last applied to each image, so that later runs update
+ * their own changes but preserve local ones.
  */
-record MirroredDetails(ServiceFiles files) {
+record ReplicatedDetails(ServiceFiles files) {
   private static final String NAME = "mirrored";
 
-  /** Whether an image's details are unchanged since they were last mirrored. */
+  /** Whether an image's details are unchanged since they were last replicated. */
   boolean isUntouched(MirroredImage now) throws IOException {
     return digest(now).equals(read(files.read(NAME)).get(digest(now.name())));
   }
 
-  /** Records the details that mirroring has applied. */
+  /** Records the details that replication has applied. */
   void note(MirroredImage now) throws IOException {
     files.change(
         NAME,

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Copies image details from one store to another. */
-record Mirroring(Workspace workspace, MirroredDetails notes) {
+record Replication(Workspace workspace, ReplicatedDetails notes) {
   /** All images with a version that the user may read, by name. */
   static List<MirroredImage> images(Workspace workspace) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
@@ -76,7 +76,7 @@ record Mirroring(Workspace workspace, MirroredDetails notes) {
    * Applies the differences unless the details were changed locally; each change is one record. An
    * image whose only detail so far is its owner keeps that owner.
    *
-   * @param isNew whether mirroring has just created the image
+   * @param isNew whether replication has just created the image
    * @return false if the local details were kept
    */
   boolean adopt(MirroredImage sent, boolean isNew) throws IOException {

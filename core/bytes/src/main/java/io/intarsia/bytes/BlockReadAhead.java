@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /** A block cache for slow sources, whose read-ahead grows on sequential reads. Thread-safe. */
-public final class ReadAhead {
+public final class BlockReadAhead {
   /** Bytes that one request asks for at most. */
   public static final int MAX_REQUEST = 1 << 20;
 
@@ -32,7 +32,7 @@ public final class ReadAhead {
     CompletableFuture<byte[]> ask(long offset, int length);
   }
 
-  public ReadAhead(long size, Requests requests) {
+  public BlockReadAhead(long size, Requests requests) {
     this.size = size;
     this.requests = requests;
   }
