@@ -1,5 +1,7 @@
 package io.intarsia.library.compare;
 
+import io.intarsia.library.guest.GuestFileSystems;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.reference.ImageReference;
@@ -8,7 +10,6 @@ import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.TreePath;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -97,11 +98,11 @@ public final class CompareVersions {
 
   private static Map<String, DirectoryEntry> roots(ObjectSource objects, Fingerprint manifest)
       throws IOException {
-    return roots(new StoredFileSystems(objects, StoredImage.of(objects, manifest)));
+    return roots(new GuestFileSystems(objects, StoredImage.of(objects, manifest)));
   }
 
   /** Root directories by path: {@code /} for the root file system, {@code p3:} for another. */
-  private static Map<String, DirectoryEntry> roots(StoredFileSystems fileSystems)
+  private static Map<String, DirectoryEntry> roots(GuestFileSystems fileSystems)
       throws IOException {
     StoredFileSystems.Named root = fileSystems.root();
     Map<String, DirectoryEntry> roots = new TreeMap<>();

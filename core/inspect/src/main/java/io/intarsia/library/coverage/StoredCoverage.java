@@ -2,6 +2,8 @@ package io.intarsia.library.coverage;
 
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.VersionCoverage;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.manifest.Texts;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -9,8 +11,6 @@ import io.intarsia.library.search.SearchedVersions;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
-import io.intarsia.library.view.VersionCoverage;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;

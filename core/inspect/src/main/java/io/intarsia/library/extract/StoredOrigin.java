@@ -2,12 +2,12 @@ package io.intarsia.library.extract;
 
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.error.DamagedVersionException;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;

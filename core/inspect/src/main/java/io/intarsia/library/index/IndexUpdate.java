@@ -1,5 +1,6 @@
 package io.intarsia.library.index;
 
+import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -51,7 +52,7 @@ final class IndexUpdate {
   void add(Fingerprint manifest, @Nullable IndexedVersion similar) throws IOException {
     List<IndexedVersion.Root> roots = new ArrayList<>();
     StoredImage image = StoredImage.of(objects, manifest);
-    for (StoredFileSystems.Named each : new StoredFileSystems(objects, image).all()) {
+    for (StoredFileSystems.Named each : new GuestFileSystems(objects, image).all()) {
       Fingerprint root = each.fileSystem().root().requireDirectory();
       walk(root, root(similar, each.partition()));
       roots.add(new IndexedVersion.Root(each.partition(), known.indexOf(root)));

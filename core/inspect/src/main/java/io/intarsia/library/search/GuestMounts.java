@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems;
+import io.intarsia.library.guest.MountedSystem;
 import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.MountedSystem;
-import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
@@ -68,9 +68,9 @@ record GuestMounts(List<Mount> mounts) {
   private static List<Mount> read(Workspace workspace, Fingerprint manifest) throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), manifest);
     ChunkReader reader = workspace.store().reader();
-    StoredFileSystems fileSystems = new StoredFileSystems(reader, image);
+    GuestFileSystems fileSystems = new GuestFileSystems(reader, image);
     MountedSystem system = MountedSystem.of(fileSystems.reader(), image, fileSystems, true);
-    StoredFileSystems.Root root = fileSystems.systemRoot();
+    GuestFileSystems.Root root = fileSystems.systemRoot();
     List<Mount> mounts = new ArrayList<>();
     if (system == null || root == null) {
       return mounts;

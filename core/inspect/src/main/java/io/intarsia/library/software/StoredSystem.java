@@ -2,16 +2,17 @@ package io.intarsia.library.software;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.guest.GuestFileSystems;
+import io.intarsia.library.guest.GuestFileSystems.Root;
+import io.intarsia.library.guest.MountedSystem;
+import io.intarsia.library.guest.SystemRoot;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.MountedSystem;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
-import io.intarsia.library.view.SystemRoot;
 import io.intarsia.library.view.TreePath;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
@@ -38,11 +39,11 @@ final class StoredSystem {
 
   private final ChunkReader reader;
   private final StoredImage image;
-  private final StoredFileSystems fileSystems;
+  private final GuestFileSystems fileSystems;
 
   StoredSystem(ChunkReader reader, Fingerprint imageManifest) throws IOException {
     this.image = StoredImage.of(reader::readObject, imageManifest);
-    this.fileSystems = new StoredFileSystems(reader, image);
+    this.fileSystems = new GuestFileSystems(reader, image);
     this.reader = fileSystems.reader();
   }
 

@@ -1,13 +1,13 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.ChunkReader;

@@ -1,11 +1,11 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.VersionCoverage;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.UnreadPlace;
-import io.intarsia.library.view.VersionCoverage;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.List;

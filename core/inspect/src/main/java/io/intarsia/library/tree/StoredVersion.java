@@ -1,6 +1,9 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.library.error.DamagedVersionException;
+import io.intarsia.library.guest.GuestFileSystems;
+import io.intarsia.library.guest.SystemRoot;
+import io.intarsia.library.guest.VersionTree;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.MountedPath;
@@ -8,9 +11,7 @@ import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
-import io.intarsia.library.view.SystemRoot;
 import io.intarsia.library.view.TreePath;
-import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredVersion {
   private final String name;
   private final StoredImage image;
-  private final StoredFileSystems fileSystems;
+  private final GuestFileSystems fileSystems;
   private final VersionTree paths;
   private final Fingerprint manifest;
   private final OpenTrees trees;
@@ -84,7 +85,7 @@ public final class StoredVersion {
    */
   public FileTree tree(@Nullable String partition) throws IOException {
     StoredFileSystems.Named named = fileSystems.require(partition);
-    StoredFileSystems.Root root = partition == null ? fileSystems.systemRoot() : null;
+    GuestFileSystems.Root root = partition == null ? fileSystems.systemRoot() : null;
     SystemRoot system = root == null ? null : root.system();
     return system == null || !system.isInside()
         ? new FileTree(this, named, TreePath.top(named.fileSystem()), Map.of())

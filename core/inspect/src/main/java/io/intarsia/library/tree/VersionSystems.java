@@ -1,8 +1,8 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.library.view.Fstab;
-import io.intarsia.library.view.FstabDevices;
-import io.intarsia.library.view.SystemChoice;
+import io.intarsia.library.guest.Fstab;
+import io.intarsia.library.guest.FstabDevices;
+import io.intarsia.library.guest.SystemChoice;
 import java.io.IOException;
 import java.util.List;
 

@@ -88,7 +88,8 @@ public final class ContentBytes {
   }
 
   /** Reads a small regular file as UTF-8, or throws {@link LibraryException}. */
-  static String text(ChunkReader reader, DirectoryEntry file, int maxBytes) throws IOException {
+  public static String text(ChunkReader reader, DirectoryEntry file, int maxBytes)
+      throws IOException {
     if (file.type() != FileType.FILE || file.size() > maxBytes) {
       throw new LibraryException("not a regular file, or larger than " + maxBytes + " bytes");
     }

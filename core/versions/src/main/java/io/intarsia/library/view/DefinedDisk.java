@@ -17,7 +17,7 @@ import javax.xml.stream.XMLStreamReader;
  * @param settings the texts and attributes of its child elements, with keys such as {@code serial}
  *     and {@code boot.order}
  */
-record DefinedDisk(Map<String, String> settings) {
+public record DefinedDisk(Map<String, String> settings) {
   private static final int VIRTIO_SERIAL_LENGTH = 20;
 
   /** Reads both {@code <disk target="vda"/>} and {@code <disk><target dev="vda"/></disk>}. */
@@ -54,18 +54,18 @@ record DefinedDisk(Map<String, String> settings) {
     return new DefinedDisk(settings);
   }
 
-  String target() {
+  public String target() {
     return settings.getOrDefault("disk.target", get("target.dev"));
   }
 
   /** A disk without a boot order comes last. */
-  int bootOrder() {
+  public int bootOrder() {
     String order = get("boot.order");
     return order.matches("\\d{1,9}") ? Integer.parseInt(order) : Integer.MAX_VALUE;
   }
 
   /** Whether udev gives it this link in {@code /dev/disk}, such as {@code by-id/virtio-data}. */
-  boolean hasLink(String link) {
+  public boolean hasLink(String link) {
     String serial = get("serial").replace(' ', '_');
     String wwn = get("wwn").replace("0x", "").toLowerCase(Locale.ROOT);
     String drive =

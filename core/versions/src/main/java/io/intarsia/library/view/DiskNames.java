@@ -39,7 +39,7 @@ public final class DiskNames {
   }
 
   /** Translates {@code vdb/p1} to the name in {@code show}, given the targets in disk order. */
-  static String partition(List<String> targets, String name) {
+  public static String partition(List<String> targets, String name) {
     int slash = name.indexOf('/');
     String disk = name.substring(0, Math.max(0, slash));
     int number = disk.equals("d0") ? 0 : targets.indexOf(disk);
@@ -47,7 +47,7 @@ public final class DiskNames {
   }
 
   /** The targets of the stored disks, in their order; empty if the version is not a VM backup. */
-  static List<String> stored(ChunkReader reader, StoredImage image) throws IOException {
+  public static List<String> stored(ChunkReader reader, StoredImage image) throws IOException {
     List<String> targets = parse(read(reader, image.attachments(), METADATA));
     boolean isValid =
         targets.size() == image.disks().size() && Set.copyOf(targets).size() == targets.size();
@@ -55,7 +55,8 @@ public final class DiskNames {
   }
 
   /** All disks of the VM, including those that were excluded from the backup. */
-  static List<DefinedDisk> defined(ChunkReader reader, StoredImage image) throws IOException {
+  public static List<DefinedDisk> defined(ChunkReader reader, StoredImage image)
+      throws IOException {
     return disks(read(reader, image.attachments(), DEFINITION));
   }
 

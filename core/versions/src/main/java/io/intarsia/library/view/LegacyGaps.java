@@ -67,7 +67,7 @@ public final class LegacyGaps {
    * Those releases did not look for a second signature, so this reads the stored disks. It finds
    * none in a thin volume, whose location the manifest omits.
    */
-  static @Nullable ListingGap secondSignature(
+  public static @Nullable ListingGap secondSignature(
       ChunkReader reader, StoredImage image, StoredPlace place) throws IOException {
     Long offset = place.offset();
     if (offset == null && place.segments().isEmpty()) {

@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
  * The mount points of a stored system. Each has either a source or a problem, which says why its
  * files are not shown. Keys are absolute paths with one character for each byte.
  */
-final class MountTable {
+public final class MountTable {
   private final NavigableMap<String, MountedPath> sources = new TreeMap<>();
   private final NavigableMap<String, String> problems = new TreeMap<>();
 
-  void mount(byte[] point, MountedPath source) {
+  public void mount(byte[] point, MountedPath source) {
     problems.remove(key(point));
     sources.put(key(point), source);
   }
 
-  void fail(byte[] point, String problem) {
+  public void fail(byte[] point, String problem) {
     sources.remove(key(point));
     problems.put(key(point), problem);
   }
 
-  @Nullable MountedPath source(byte[] point) {
+  public @Nullable MountedPath source(byte[] point) {
     return sources.isEmpty() ? null : sources.get(key(point));
   }
 
@@ -51,7 +51,7 @@ final class MountTable {
     return new String(path, StandardCharsets.ISO_8859_1);
   }
 
-  static byte[] path(String key) {
+  public static byte[] path(String key) {
     return key.getBytes(StandardCharsets.ISO_8859_1);
   }
 }

@@ -50,7 +50,7 @@ public record MountedPath(
   }
 
   /** Whether a file system type is one of those of Windows, whose names are case-insensitive. */
-  static boolean ignoresCase(FileSystemManifest fileSystem) {
+  public static boolean ignoresCase(FileSystemManifest fileSystem) {
     return Set.of("ntfs", "exfat", "vfat").contains(fileSystem.type());
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param start where paths begin
  * @param root where absolute targets of links begin, and paths too if it is {@code start}
  */
-record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
+public record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
   private static final int MAX_LINKS = 40;
   private static final int MAX_NAMES = 1 << 16;
 
@@ -33,12 +33,12 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
    * @return null if it does not exist
    * @throws LibraryException if the links form a loop
    */
-  @Nullable MountedPath find(byte[] path, boolean followLast) throws IOException {
+  public @Nullable MountedPath find(byte[] path, boolean followLast) throws IOException {
     return walk(path, followLast).found;
   }
 
   /** The mount problem that may explain why a path does not exist, or null. */
-  @Nullable String whyMissing(byte[] path) throws IOException {
+  public @Nullable String whyMissing(byte[] path) throws IOException {
     return walk(path, true).problem;
   }
 

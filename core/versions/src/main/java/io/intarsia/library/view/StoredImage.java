@@ -58,7 +58,7 @@ public record StoredImage(
   }
 
   /** A partition of a disk; number 0 is a disk without a partition table. */
-  @Nullable StoredPlace partition(int disk, int number) {
+  public @Nullable StoredPlace partition(int disk, int number) {
     return place((disk == 0 ? "p" : "d" + disk + "/p") + number);
   }
 

@@ -36,7 +36,7 @@ public record StoredPlace(
     @Nullable FileSystemManifest fileSystem) {
 
   /** Whether it is an LVM snapshot, which has the UUID and label of its origin. */
-  boolean isSnapshot() {
+  public boolean isSnapshot() {
     return type.startsWith("thin-snapshot") || type.startsWith("snapshot");
   }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the partitions, volumes and disks of a stored image that may hold files, but have no
  * listing. It uses only what all releases have stored, and reads no chunks.
  */
-record UnreadPlaces(ObjectSource objects, StoredImage image) {
+public record UnreadPlaces(ObjectSource objects, StoredImage image) {
   /** Unrecognized data in a place of up to this size is taken for boot code or settings. */
   private static final long SMALL_BYTES = 4 << 20;
 
@@ -31,7 +31,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
           "bc13c2ff-59e6-4262-a352-b275fd6f7172", "de94bba4-06d1-4d40-a16a-bfd50179d6ac", "0x27");
 
   /** Whether a place only serves to start or rescue a system. */
-  static boolean isBootPartition(StoredPlace place) {
+  public static boolean isBootPartition(StoredPlace place) {
     return EFI_TYPES.contains(place.type()) || HELPER_TYPES.contains(place.type());
   }
 
@@ -43,7 +43,7 @@ record UnreadPlaces(ObjectSource objects, StoredImage image) {
         .toList();
   }
 
-  List<UnreadPlace> find() throws IOException {
+  public List<UnreadPlace> find() throws IOException {
     List<UnreadPlace> found = new ArrayList<>();
     for (StoredDisk disk : image.disks()) {
       DiskManifest manifest = disk.manifest();

@@ -28,7 +28,8 @@ public record VersionDigest(Workspace workspace) {
   }
 
   /** The SHA-256 of a disk as far as it is known. */
-  static byte @Nullable [] remembered(Workspace workspace, StoredDisk disk) throws IOException {
+  public static byte @Nullable [] remembered(Workspace workspace, StoredDisk disk)
+      throws IOException {
     byte[] id = disk.id().toBytes();
     return workspace.read(catalog -> Optional.ofNullable(catalog.digest(id))).orElse(null);
   }

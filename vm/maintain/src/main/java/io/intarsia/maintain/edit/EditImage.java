@@ -5,12 +5,12 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.defaults.Succession;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.VersionSystems;
-import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
@@ -100,7 +100,7 @@ public final class EditImage {
     try (OpenTrees trees = library.openTrees()) {
       StoredVersion stored = trees.version(image);
       boolean isChosen = part != null && VersionSystems.of(stored).whyUncertain() != null;
-      StoredFileSystems.Root system = EditedSystem.select(stored, isChosen ? part : null);
+      GuestFileSystems.Root system = EditedSystem.select(stored, isChosen ? part : null);
       root = system != null ? system.partition() : isChosen ? part : null;
     }
     DiskGrowth growth = new DiskGrowth(disk, root, size.of(disk.virtualBytes()));

@@ -1,7 +1,7 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.host.HostProgram;
-import io.intarsia.library.view.Fstab;
 import io.intarsia.maintain.mount.SystemParts.Mount;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
+import io.intarsia.library.guest.SystemChoice;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.VersionSystems;
-import io.intarsia.library.view.StoredFileSystems.Root;
-import io.intarsia.library.view.SystemChoice;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

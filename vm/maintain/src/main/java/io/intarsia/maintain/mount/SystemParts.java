@@ -1,8 +1,8 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.view.Fstab;
-import io.intarsia.library.view.FstabDevices;
+import io.intarsia.library.guest.Fstab;
+import io.intarsia.library.guest.FstabDevices;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;

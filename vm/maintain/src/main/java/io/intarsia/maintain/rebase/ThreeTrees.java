@@ -2,11 +2,11 @@ package io.intarsia.maintain.rebase;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.compare.EntryDifference;
+import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.VersionSystems;
-import io.intarsia.library.view.Fstab;
 import io.intarsia.maintain.mount.EditedSystem;
 import io.intarsia.maintain.mount.SystemParts;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
+import io.intarsia.library.view.TreePath;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

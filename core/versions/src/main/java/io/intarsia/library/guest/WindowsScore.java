@@ -1,7 +1,8 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.TreePath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

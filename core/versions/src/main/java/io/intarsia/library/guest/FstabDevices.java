@@ -1,6 +1,9 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.DefinedDisk;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

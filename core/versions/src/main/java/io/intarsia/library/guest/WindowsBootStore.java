@@ -1,5 +1,6 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
+import io.intarsia.library.view.StoredPlace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

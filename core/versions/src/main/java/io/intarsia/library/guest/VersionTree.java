@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
@@ -6,6 +6,12 @@ import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.MountTable;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
+import io.intarsia.library.view.StoredFileSystems;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
@@ -20,7 +26,7 @@ public final class VersionTree {
   private final ChunkReader reader;
   private final VersionFinder.Found found;
   private final StoredImage image;
-  private final StoredFileSystems fileSystems;
+  private final GuestFileSystems fileSystems;
   private volatile @Nullable MountedSystem system;
 
   public VersionTree(Workspace workspace, VersionFinder.Found found) throws IOException {
@@ -31,11 +37,11 @@ public final class VersionTree {
   public VersionTree(ChunkReader reader, VersionFinder.Found found, StoredImage image) {
     this.found = found;
     this.image = image;
-    this.fileSystems = new StoredFileSystems(reader, image);
+    this.fileSystems = new GuestFileSystems(reader, image);
     this.reader = fileSystems.reader();
   }
 
-  public StoredFileSystems fileSystems() {
+  public GuestFileSystems fileSystems() {
     return fileSystems;
   }
 
@@ -113,7 +119,7 @@ public final class VersionTree {
   private List<PathWalk> walks(PathReference path) throws IOException {
     StoredFileSystems.Named named = fileSystems.require(path.partition());
     MountedPath top = MountedPath.top(named);
-    StoredFileSystems.Root root = fileSystems.systemRoot();
+    GuestFileSystems.Root root = fileSystems.systemRoot();
     if (root == null || !root.named().partition().equals(named.partition())) {
       return List.of(walk(top, top));
     }

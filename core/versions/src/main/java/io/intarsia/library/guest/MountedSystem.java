@@ -1,8 +1,15 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.MountTable;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
 import io.intarsia.library.view.StoredFileSystems.Named;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -27,7 +34,7 @@ public final class MountedSystem {
               .split(" "));
 
   private final ChunkReader reader;
-  private final StoredFileSystems fileSystems;
+  private final GuestFileSystems fileSystems;
   private final boolean lenient;
   private final MountTable mounts = new MountTable();
   private final Set<String> foreign = new HashSet<>();
@@ -43,8 +50,8 @@ public final class MountedSystem {
 
   private MountedSystem(
       ChunkReader reader,
-      StoredFileSystems fileSystems,
-      StoredFileSystems.Root found,
+      GuestFileSystems fileSystems,
+      GuestFileSystems.Root found,
       boolean lenient) {
     this.reader = reader;
     this.fileSystems = fileSystems;
@@ -59,9 +66,9 @@ public final class MountedSystem {
    * @return null if no file system is its root
    */
   public static @Nullable MountedSystem of(
-      ChunkReader reader, StoredImage image, StoredFileSystems fileSystems, boolean lenient)
+      ChunkReader reader, StoredImage image, GuestFileSystems fileSystems, boolean lenient)
       throws IOException {
-    StoredFileSystems.Root found = fileSystems.systemRoot();
+    GuestFileSystems.Root found = fileSystems.systemRoot();
     if (found == null) {
       return null;
     }
@@ -77,8 +84,8 @@ public final class MountedSystem {
    */
   public static MountedSystem of(
       StoredImage image,
-      StoredFileSystems fileSystems,
-      StoredFileSystems.Root root,
+      GuestFileSystems fileSystems,
+      GuestFileSystems.Root root,
       Set<String> foreign)
       throws IOException {
     MountedSystem system = new MountedSystem(fileSystems.reader(), fileSystems, root, true);
@@ -89,7 +96,7 @@ public final class MountedSystem {
   }
 
   /** The system's root directory, with only the mounts that come from the same file system. */
-  static MountedPath rootWithSubvolumes(StoredFileSystems.Root found, MountTable mounts) {
+  static MountedPath rootWithSubvolumes(GuestFileSystems.Root found, MountTable mounts) {
     Named named = found.named();
     SystemRoot system = found.system();
     if (system == null) {

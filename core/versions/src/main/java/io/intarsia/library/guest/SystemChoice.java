@@ -1,6 +1,6 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

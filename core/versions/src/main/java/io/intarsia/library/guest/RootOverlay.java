@@ -1,13 +1,17 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.squashfs.SquashfsOverlay;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;

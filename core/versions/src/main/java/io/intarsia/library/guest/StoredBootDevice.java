@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoSupplier;
@@ -8,6 +8,9 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.StoredDisk;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;

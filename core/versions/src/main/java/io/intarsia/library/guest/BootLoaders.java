@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootDevice;
 import io.intarsia.library.bootmenu.BootDevices;
@@ -10,7 +10,11 @@ import io.intarsia.library.bootmenu.LoaderEntry;
 import io.intarsia.library.bootmenu.SystemdBoot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems.Named;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.UnreadPlaces;
 import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.util.ArrayList;

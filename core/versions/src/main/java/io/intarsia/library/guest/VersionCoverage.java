@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.signature.Containers;
@@ -8,6 +8,13 @@ import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ListingGap;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.DiskNames;
+import io.intarsia.library.view.LegacyGaps;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.NoteText;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.UnreadPlace;
 import io.intarsia.library.view.UnreadPlace.Kind;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -60,7 +67,7 @@ public final class VersionCoverage {
     if (partition != null) {
       return ofPartition(partition, path);
     }
-    StoredFileSystems.Root root = tree.fileSystems().systemRoot();
+    GuestFileSystems.Root root = tree.fileSystems().systemRoot();
     if (root == null) {
       return all();
     }

@@ -1,11 +1,12 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootDevice;
 import io.intarsia.library.bootmenu.BootEntry;
 import io.intarsia.library.bootmenu.LoaderEntry;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.FileSystemManifest;
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;

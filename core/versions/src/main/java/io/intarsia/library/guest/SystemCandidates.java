@@ -1,9 +1,12 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootEntry;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

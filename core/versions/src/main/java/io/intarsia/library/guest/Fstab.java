@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,12 +1,22 @@
-package io.intarsia.library.view;
+package io.intarsia.library.inspection;
 
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.view.FileLister;
+import io.intarsia.library.view.ListedFile;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.NoteText;
+import io.intarsia.library.view.StoredDisk;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.VersionDetails;
+import io.intarsia.library.view.VersionDigest;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -21,8 +31,8 @@ public record ShowVersion(Workspace workspace) {
   public VersionDetails show(VersionFinder.Found found) throws IOException {
     Fingerprint manifest = found.manifest();
     StoredImage image = StoredImage.of(workspace.objects(), manifest);
-    StoredFileSystems fileSystems = new StoredFileSystems(workspace.store().reader(), image);
-    StoredFileSystems.Root root = fileSystems.systemRoot();
+    GuestFileSystems fileSystems = new GuestFileSystems(workspace.store().reader(), image);
+    GuestFileSystems.Root root = fileSystems.systemRoot();
     VersionRecord entry =
         VersionRecordCodec.decode(workspace.readRecord(found.version().recordNumber()));
     List<VersionDetails.DiskDetails> details = new ArrayList<>();
@@ -72,7 +82,7 @@ public record ShowVersion(Workspace workspace) {
       StoredDisk disk,
       @Nullable String target,
       byte @Nullable [] sha256,
-      StoredFileSystems.@Nullable Root root)
+      GuestFileSystems.@Nullable Root root)
       throws IOException {
     List<VersionDetails.PartitionDetails> partitions = new ArrayList<>();
     for (StoredPlace place : image.places()) {
@@ -93,7 +103,7 @@ public record ShowVersion(Workspace workspace) {
   }
 
   private static VersionDetails.PartitionDetails describe(
-      StoredPlace place, StoredFileSystems.@Nullable Root root) {
+      StoredPlace place, GuestFileSystems.@Nullable Root root) {
     return new VersionDetails.PartitionDetails(
         place.name(),
         place.kind(),

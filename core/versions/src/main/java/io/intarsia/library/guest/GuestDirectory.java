@@ -1,12 +1,14 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.DirectoryCursor;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;

@@ -1,10 +1,10 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootEntry;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.StoredFileSystems.Root;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;

@@ -1,11 +1,13 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.StoredFileSystems.Named;
+import io.intarsia.library.view.TreePath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;

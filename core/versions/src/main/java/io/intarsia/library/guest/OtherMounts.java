@@ -1,9 +1,14 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
+import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;

@@ -1,7 +1,11 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.library.view.DefinedDisk;
+import io.intarsia.library.view.DiskNames;
+import io.intarsia.library.view.StoredDisk;
+import io.intarsia.library.view.StoredImage;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;

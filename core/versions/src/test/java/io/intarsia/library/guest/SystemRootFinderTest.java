@@ -1,4 +1,4 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,12 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.Entries;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.MountTable;
+import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.PathWalk;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.TreePath;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +117,7 @@ class SystemRootFinderTest {
     SystemRoot subvolumes = new SystemRoot(shown, Map.of("/home", Objects.requireNonNull(mounted)));
     MountedPath inside =
         MountedSystem.rootWithSubvolumes(
-            new StoredFileSystems.Root(top.fileSystem(), subvolumes), new MountTable());
+            new GuestFileSystems.Root(top.fileSystem(), subvolumes), new MountTable());
     PathWalk walk = new PathWalk(objects, top, inside);
     TreePath found = Objects.requireNonNull(walk.find("/@/link".getBytes(UTF_8), true)).path();
     assertThat(new String(found.path(), UTF_8)).isEqualTo("/@home/file");
@@ -129,7 +135,7 @@ class SystemRootFinderTest {
 
   private String rootOf(StoredPlace... places) throws IOException {
     StoredImage image = new StoredImage(List.of(), List.of(places), null);
-    return new StoredFileSystems(objects, image).require(null).partition();
+    return new GuestFileSystems(objects, image).require(null).partition();
   }
 
   private static StoredPlace unread(String type, String signature) {

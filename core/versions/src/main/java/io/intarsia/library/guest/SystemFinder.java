@@ -1,9 +1,14 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.StoredFileSystems.Named;
-import io.intarsia.library.view.StoredFileSystems.Root;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.UnreadPlaces;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -31,7 +36,7 @@ final class SystemFinder {
   private final ObjectSource objects;
   private final @Nullable ChunkReader reader;
   private final StoredImage image;
-  private final StoredFileSystems fileSystems;
+  private final GuestFileSystems fileSystems;
 
   /** File systems of partitions and volumes, except overlays and the disks of nested VMs. */
   private final List<Named> onDisks = new ArrayList<>();
@@ -47,7 +52,7 @@ final class SystemFinder {
       ObjectSource objects,
       @Nullable ChunkReader reader,
       StoredImage image,
-      StoredFileSystems fileSystems) {
+      GuestFileSystems fileSystems) {
     this.objects = objects;
     this.reader = reader;
     this.image = image;

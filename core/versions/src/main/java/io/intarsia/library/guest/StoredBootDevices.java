@@ -1,8 +1,10 @@
-package io.intarsia.library.view;
+package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootDevice;
 import io.intarsia.library.bootmenu.BootDevices;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.StoredPlace;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
