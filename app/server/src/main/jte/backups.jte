@@ -10,7 +10,7 @@
 @template.layout(frame = frame, content = @`
 @template.nightly-progress(running = running)
 @if(vms.total() == 0)
-!{String server = io.intarsia.bytes.ShellQuoting.of(frame.server());}
+!{String server = io.intarsia.bytes.text.ShellQuoting.of(frame.server());}
 <p>No VM has been backed up directly to an image that you can read. Backups that were pushed from another store are listed under <a href="${PageUrl.of("images").toString()}">Images</a>.</p>
 @if(frame.invocation().directory() != null)
 <p>To back up all libvirt VMs of the store's host now, run:</p>

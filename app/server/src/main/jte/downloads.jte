@@ -1,7 +1,7 @@
-@import io.intarsia.bytes.Passwords
+@import io.intarsia.bytes.security.Passwords
 @import io.intarsia.remote.download.Origin
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Downloads
+@import io.intarsia.server.page.PageUrl
 @param Downloads downloads
 !{var version = downloads.details().summary();}
 !{var disks = downloads.details().disks();}

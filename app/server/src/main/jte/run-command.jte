@@ -1,4 +1,4 @@
-@import io.intarsia.bytes.ShellQuoting
+@import io.intarsia.bytes.text.ShellQuoting
 @import io.intarsia.server.page.Frame
 @param Frame frame
 @param String image

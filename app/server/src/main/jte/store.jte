@@ -1,7 +1,7 @@
-@import io.intarsia.bytes.SizeText
-@import io.intarsia.server.page.PageUrl
-@import io.intarsia.server.page.MaintenanceTask
+@import io.intarsia.bytes.text.SizeText
 @import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.MaintenanceTask
+@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.StoreState
 @import java.util.List
 @param Frame frame

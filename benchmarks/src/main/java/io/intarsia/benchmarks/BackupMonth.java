@@ -1,6 +1,6 @@
 package io.intarsia.benchmarks;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;

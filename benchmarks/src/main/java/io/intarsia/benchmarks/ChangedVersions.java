@@ -1,8 +1,8 @@
 package io.intarsia.benchmarks;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;

@@ -1,7 +1,7 @@
 package io.intarsia.benchmarks;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.filesystem.FileType;

@@ -2,9 +2,9 @@ package io.intarsia.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.HostFileSystem;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.HostFileSystem;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Sample;
 import io.intarsia.interop.Tool;

@@ -1,8 +1,8 @@
 package io.intarsia.acceptance;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;

@@ -3,10 +3,10 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.RangeList;
-import io.intarsia.bytes.WorkCounter;
+import io.intarsia.bytes.debug.WorkCounter;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;

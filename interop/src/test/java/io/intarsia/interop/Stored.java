@@ -2,7 +2,7 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;

@@ -1,6 +1,6 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.Intarsia;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.CacheWarnings;

@@ -1,7 +1,7 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.cli.command.HelpCommand;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;

@@ -1,8 +1,8 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.Passwords;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.MessageLine;

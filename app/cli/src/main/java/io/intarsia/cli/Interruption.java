@@ -1,6 +1,6 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cli.terminal.Signals;
 
 /**

@@ -1,7 +1,7 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.cli.command.DebugSetting;
 import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;

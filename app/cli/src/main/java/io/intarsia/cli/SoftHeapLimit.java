@@ -1,6 +1,6 @@
 package io.intarsia.cli;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.JvmProfile;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;

@@ -278,7 +278,7 @@ class ArchitectureTest {
                 .filter(each -> each.calls().contains("maxMemory"))
                 .map(CompiledClass::name))
         .as("caches must not grow with the host's memory")
-        .containsExactly(ROOT + "bytes.Budget");
+        .containsExactly(ROOT + "bytes.work.Budget");
   }
 
   @Test
@@ -296,7 +296,7 @@ class ArchitectureTest {
                 .filter(each -> !Collections.disjoint(each.calls(), sizedByProcessors))
                 .map(CompiledClass::name))
         .as("memory must not grow with the number of processors")
-        .containsExactly(ROOT + "bytes.Budget");
+        .containsExactly(ROOT + "bytes.work.Budget");
   }
 
   private static Stream<String> callersOf(String... members) {
@@ -313,7 +313,7 @@ class ArchitectureTest {
                 "java.lang.ProcessBuilder.startPipeline",
                 "java.lang.Runtime.exec"))
         .as("use Programs.start, which writes to the debug log")
-        .containsExactly(ROOT + "bytes.Programs");
+        .containsExactly(ROOT + "bytes.process.Programs");
     assertThat(callersOf("POSIX_SPAWNP", "EXECV"))
         .as("these need the C library, and write their own entries")
         .isNotEmpty()
@@ -338,7 +338,7 @@ class ArchitectureTest {
   @Test
   void onlyOneClassLooksUpNativeFunctions() {
     forbid(
-        name -> !name.equals(ROOT + "bytes.LibC"),
+        name -> !name.equals(ROOT + "bytes.linux.LibC"),
         name -> name.equals("java.lang.foreign.SymbolLookup"),
         "LibCTest checks each function against the oldest supported glibc");
   }

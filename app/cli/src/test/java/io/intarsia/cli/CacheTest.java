@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.file.CacheTag;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;

@@ -3,7 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.ThreadLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.intarsia.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.file.CacheTag;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

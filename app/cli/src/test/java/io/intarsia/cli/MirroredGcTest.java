@@ -3,7 +3,7 @@ package io.intarsia.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

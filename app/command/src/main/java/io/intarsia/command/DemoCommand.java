@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 

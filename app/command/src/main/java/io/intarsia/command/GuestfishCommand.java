@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.PartitionTypes;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;

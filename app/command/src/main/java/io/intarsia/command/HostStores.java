@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;

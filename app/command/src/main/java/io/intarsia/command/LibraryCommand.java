@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;

@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.report.VersionsReport;
 import io.intarsia.command.terminal.Argument;

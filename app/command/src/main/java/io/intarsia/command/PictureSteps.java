@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.AtomicFile;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoSupplier;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;

@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAccess;
 import io.intarsia.remote.client.ServerAddress;

@@ -1,7 +1,7 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;

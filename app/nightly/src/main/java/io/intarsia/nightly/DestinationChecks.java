@@ -1,6 +1,6 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Libraries;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;

@@ -1,8 +1,8 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.net.URLDecoder;

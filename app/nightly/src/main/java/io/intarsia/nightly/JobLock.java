@@ -1,7 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.OverlappingFileLockException;

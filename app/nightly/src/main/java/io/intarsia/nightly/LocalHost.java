@@ -7,7 +7,7 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.AccessChecks;
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.command.terminal.KeyInput;

@@ -2,7 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;

@@ -1,6 +1,6 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.Message;
 import io.intarsia.command.notify.Webhook;

@@ -1,8 +1,8 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.Times;

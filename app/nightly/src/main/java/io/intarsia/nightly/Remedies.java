@@ -1,6 +1,6 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.mirror.Remote;
 import io.intarsia.nightly.settings.Key;
 

@@ -2,7 +2,7 @@ package io.intarsia.nightly;
 
 import io.intarsia.backup.take.SharedDisk;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.nightly.settings.JobSettings;

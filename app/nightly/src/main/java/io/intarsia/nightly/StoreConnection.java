@@ -1,7 +1,7 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;

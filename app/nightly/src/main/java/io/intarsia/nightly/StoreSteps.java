@@ -1,7 +1,7 @@
 package io.intarsia.nightly;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.error.LibraryException;

@@ -5,7 +5,7 @@ import io.intarsia.backup.policy.BackupRecorder;
 import io.intarsia.backup.policy.BackupTask;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.backup.NightlyStep;

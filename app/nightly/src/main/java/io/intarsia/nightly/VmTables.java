@@ -1,7 +1,7 @@
 package io.intarsia.nightly;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;

@@ -14,10 +14,10 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every byte source, checked against a byte array as the model. */
-abstract class ByteSourceContract {
+public abstract class ByteSourceContract {
 
   /** Creates a source with the given content. */
-  abstract ByteSource create(byte[] model) throws IOException;
+  protected abstract ByteSource create(byte[] model) throws IOException;
 
   @Test
   void readsSameBytesAsModel() throws IOException {

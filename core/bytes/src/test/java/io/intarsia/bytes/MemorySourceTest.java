@@ -2,7 +2,7 @@ package io.intarsia.bytes;
 
 class MemorySourceTest extends ByteSourceContract {
   @Override
-  ByteSource create(byte[] model) {
+  protected ByteSource create(byte[] model) {
     return new MemorySource("memory", model);
   }
 }

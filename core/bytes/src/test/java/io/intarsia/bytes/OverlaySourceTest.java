@@ -1,5 +1,6 @@
 package io.intarsia.bytes;
 
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,7 +13,7 @@ class OverlaySourceTest extends ByteSourceContract {
   @TempDir Path directory = Path.of("");
 
   @Override
-  ByteSource create(byte[] model) throws IOException {
+  protected ByteSource create(byte[] model) throws IOException {
     byte[] base = model.clone();
     for (int start = BLOCK; start < base.length; start += 3 * BLOCK) {
       Arrays.fill(base, start, Math.min(base.length, start + BLOCK), (byte) 0);

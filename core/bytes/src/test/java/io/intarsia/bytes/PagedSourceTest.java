@@ -2,6 +2,7 @@ package io.intarsia.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +15,7 @@ class PagedSourceTest extends ByteSourceContract {
   @TempDir Path directory = Path.of("");
 
   @Override
-  ByteSource create(byte[] model) throws IOException {
+  protected ByteSource create(byte[] model) throws IOException {
     Path file = SparseFiles.write(directory.resolve("paged"), model);
     return new PagedSource(FileSource.open(file), 4 * PAGE);
   }

@@ -19,7 +19,7 @@ public final class SeededRandom {
   }
 
   /** Runs of random bytes and of zeros, most of them many sectors long. */
-  static byte[] sparseBytes(Random random, int size) {
+  public static byte[] sparseBytes(Random random, int size) {
     byte[] bytes = new byte[size];
     int at = 0;
     while (at < size) {

@@ -1,5 +1,6 @@
 package io.intarsia.bytes;
 
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ class SlicedSourceTest extends ByteSourceContract {
   @TempDir Path directory = Path.of("");
 
   @Override
-  ByteSource create(byte[] model) throws IOException {
+  protected ByteSource create(byte[] model) throws IOException {
     byte[] bytes = new byte[BEFORE + model.length + AFTER];
     Arrays.fill(bytes, (byte) 1);
     System.arraycopy(model, 0, bytes, BEFORE, model.length);

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** Writes files whose blocks of zeros are holes. */
-final class SparseFiles {
+public final class SparseFiles {
   private static final int BLOCK = 4096;
 
   private SparseFiles() {}
 
-  static Path write(Path file, byte[] bytes) throws IOException {
+  public static Path write(Path file, byte[] bytes) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
             file,

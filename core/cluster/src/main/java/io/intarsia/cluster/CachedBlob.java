@@ -1,6 +1,6 @@
 package io.intarsia.cluster;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.cluster.database.BlobRows.Row;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.range.RangeCache;

@@ -1,7 +1,7 @@
 package io.intarsia.cluster;
 
-import io.intarsia.bytes.SizeText;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.SizeText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.net.URI;

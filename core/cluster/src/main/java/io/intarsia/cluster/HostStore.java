@@ -1,6 +1,6 @@
 package io.intarsia.cluster;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.intarsia.cluster;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

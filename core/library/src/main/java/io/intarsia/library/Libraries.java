@@ -1,8 +1,8 @@
 package io.intarsia.library;
 
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.HostFileSystem;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.file.HostFileSystem;
+import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;

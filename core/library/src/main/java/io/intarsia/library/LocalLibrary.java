@@ -1,7 +1,7 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;

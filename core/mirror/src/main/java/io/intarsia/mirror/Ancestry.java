@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;

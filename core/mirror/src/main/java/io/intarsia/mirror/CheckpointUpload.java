@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.mirror.RemoteWriter.Mode;

@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.io.InputStream;

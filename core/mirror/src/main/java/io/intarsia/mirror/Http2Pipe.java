@@ -1,6 +1,6 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.object.BodyWriter;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DurationText;
-import io.intarsia.bytes.HostFileSystem;
-import io.intarsia.bytes.MountInfo;
+import io.intarsia.bytes.file.HostFileSystem;
+import io.intarsia.bytes.file.MountInfo;
+import io.intarsia.bytes.text.DurationText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.store.StoreFile;

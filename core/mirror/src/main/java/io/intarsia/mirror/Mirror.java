@@ -1,8 +1,8 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;

@@ -1,8 +1,8 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.FileTrees;
-import io.intarsia.bytes.HousekeepingFiles;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.bytes.file.HousekeepingFiles;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.Store;

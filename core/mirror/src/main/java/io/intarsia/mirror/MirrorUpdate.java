@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyResult;

@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.RateLimit;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;

@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.mirror.read.StalledException;

@@ -2,8 +2,8 @@ package io.intarsia.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileTrees;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;

@@ -2,7 +2,7 @@ package io.intarsia.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.MessageDigests;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.security.MessageDigests;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Files;

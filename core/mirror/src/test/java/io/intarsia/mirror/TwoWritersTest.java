@@ -3,7 +3,7 @@ package io.intarsia.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;

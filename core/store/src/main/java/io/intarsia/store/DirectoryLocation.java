@@ -1,9 +1,9 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.Errno;
-import io.intarsia.bytes.HousekeepingFiles;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.HousekeepingFiles;
+import io.intarsia.bytes.linux.Errno;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.cache.CacheDirectory;

@@ -1,6 +1,6 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.error.StoreFileLimitException;
 import io.intarsia.store.error.StoreFullException;

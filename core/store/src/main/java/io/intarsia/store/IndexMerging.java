@@ -1,6 +1,6 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.index.Compaction;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.cache.CacheDirectory;

@@ -1,6 +1,6 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.LostKeys;
 import io.intarsia.store.crypt.StoreKeys;

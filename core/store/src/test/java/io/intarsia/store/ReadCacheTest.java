@@ -3,9 +3,9 @@ package io.intarsia.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.CacheTag;
 import io.intarsia.bytes.DiskCopy;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.CacheTag;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.cache.CacheLimit;

@@ -2,9 +2,9 @@ package io.intarsia.text;
 
 import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoConsumer;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.search.TextIndex;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;

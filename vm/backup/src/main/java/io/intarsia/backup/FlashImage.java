@@ -1,7 +1,7 @@
 package io.intarsia.backup;
 
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.DiskImages;

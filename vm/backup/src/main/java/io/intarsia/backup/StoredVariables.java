@@ -3,7 +3,7 @@ package io.intarsia.backup;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;

@@ -1,6 +1,6 @@
 package io.intarsia.directory;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.kernel.DirectoryRequests;

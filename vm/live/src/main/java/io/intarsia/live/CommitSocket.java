@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import java.io.DataInputStream;

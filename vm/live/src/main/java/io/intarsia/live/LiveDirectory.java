@@ -1,7 +1,7 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;

@@ -1,6 +1,6 @@
 package io.intarsia.live;
 
-import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -2,9 +2,9 @@ package io.intarsia.live;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Library;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.intarsia.live;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;

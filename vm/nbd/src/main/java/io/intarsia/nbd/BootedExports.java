@@ -1,9 +1,9 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.ThreadPriority;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.linux.ThreadPriority;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.boot.BootRecorder;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.boot.RecordedDisk;

@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import java.io.DataInputStream;
 import java.io.IOException;

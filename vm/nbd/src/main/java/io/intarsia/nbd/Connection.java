@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;

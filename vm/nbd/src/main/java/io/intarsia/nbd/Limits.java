@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import java.time.Duration;
 
 /**

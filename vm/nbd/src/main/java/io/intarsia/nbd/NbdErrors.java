@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.Errno;
+import io.intarsia.bytes.linux.Errno;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
 

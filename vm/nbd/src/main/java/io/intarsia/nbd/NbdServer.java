@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;

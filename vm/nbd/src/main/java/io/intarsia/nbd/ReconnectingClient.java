@@ -1,8 +1,8 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoFunction;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ClientHandshake.ExportInfo;
 import java.io.Closeable;

@@ -6,7 +6,7 @@ import io.intarsia.bytes.PackedRanges;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.NearDisk;
 import io.intarsia.library.error.LibraryException;

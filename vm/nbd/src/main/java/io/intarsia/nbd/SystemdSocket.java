@@ -1,6 +1,6 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.linux.LibC;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

@@ -1,7 +1,7 @@
 package io.intarsia.nbd;
 
-import io.intarsia.bytes.TrustedCertificates;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.security.TrustedCertificates;
+import io.intarsia.bytes.text.WrittenText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

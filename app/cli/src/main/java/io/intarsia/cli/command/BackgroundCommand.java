@@ -1,6 +1,6 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.command.Intarsia;
 import io.intarsia.fuse.kernel.ServerProcess;
 import io.intarsia.nightly.process.Launcher;

@@ -12,7 +12,7 @@ import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmHost;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;

@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.ProgressTicks;

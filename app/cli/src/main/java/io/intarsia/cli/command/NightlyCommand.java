@@ -2,8 +2,8 @@ package io.intarsia.cli.command;
 
 import io.intarsia.backup.take.Leftovers;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;

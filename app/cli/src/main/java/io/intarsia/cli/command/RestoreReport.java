@@ -4,7 +4,7 @@ import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restored;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Identity;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;

@@ -1,6 +1,6 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.scan.ContentScanner;
 import io.intarsia.packages.files.TextFile;

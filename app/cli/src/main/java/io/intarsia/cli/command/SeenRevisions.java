@@ -1,7 +1,7 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.bytes.CacheTag;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.CacheTag;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.checkout.NewFile;
 import io.intarsia.remote.download.Checksum;

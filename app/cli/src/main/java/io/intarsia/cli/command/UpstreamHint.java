@@ -1,6 +1,6 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.CommandType;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.error.LibraryException;

@@ -2,7 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.boot.login.Run;
 import io.intarsia.boot.login.RunRequest;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;

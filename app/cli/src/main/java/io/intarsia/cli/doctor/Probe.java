@@ -1,7 +1,7 @@
 package io.intarsia.cli.doctor;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.remote.protocol.Failure;

@@ -1,8 +1,8 @@
 package io.intarsia.cli.doctor;
 
 import io.intarsia.backup.libvirt.Selinux;
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.sha256.Sha256Implementation;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.host.HostSystem;

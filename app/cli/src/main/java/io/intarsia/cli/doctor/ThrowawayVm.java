@@ -4,7 +4,7 @@ import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.intarsia.cli.terminal;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.command.terminal.Streams;
 import java.io.File;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.intarsia.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.live.MirrorDirectories;
 import io.intarsia.nightly.settings.NightlySettings;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;

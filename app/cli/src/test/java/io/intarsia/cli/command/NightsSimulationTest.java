@@ -2,7 +2,7 @@ package io.intarsia.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.cli.command.SimulatedHost.Guest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;

@@ -1,6 +1,6 @@
 package io.intarsia.command.inventory;
 
-import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.intarsia.command.lifecycle;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;

@@ -1,6 +1,6 @@
 package io.intarsia.command.report;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.search.SearchHit;

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;

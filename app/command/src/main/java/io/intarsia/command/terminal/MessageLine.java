@@ -1,7 +1,7 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.ControlCharacters;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
+import io.intarsia.bytes.text.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Sanitizes messages so that each is one line on standard error. */

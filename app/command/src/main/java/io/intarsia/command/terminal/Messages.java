@@ -1,7 +1,7 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.progress.Progress;
 import java.io.PrintStream;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Path;

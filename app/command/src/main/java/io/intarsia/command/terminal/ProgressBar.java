@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.progress.Progress;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.LongAdder;

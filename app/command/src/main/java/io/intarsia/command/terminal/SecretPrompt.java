@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;

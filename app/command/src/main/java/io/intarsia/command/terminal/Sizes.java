@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import picocli.CommandLine.TypeConversionException;
 
 /** Formats sizes in IEC units, and parses them. */

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.Errno;
+import io.intarsia.bytes.linux.Errno;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.bytes.text.ControlCharacters;
 import io.intarsia.library.reference.NameBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 

@@ -1,7 +1,7 @@
 package io.intarsia.nightly.process;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.nightly.process.SupervisedProcess.Kind;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.Wire;

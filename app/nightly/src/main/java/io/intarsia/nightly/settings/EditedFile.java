@@ -1,6 +1,6 @@
 package io.intarsia.nightly.settings;
 
-import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;

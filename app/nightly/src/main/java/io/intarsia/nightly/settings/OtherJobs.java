@@ -1,7 +1,7 @@
 package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.history.Retention;
 import java.util.ArrayList;

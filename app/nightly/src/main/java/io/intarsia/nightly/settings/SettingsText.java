@@ -1,6 +1,6 @@
 package io.intarsia.nightly.settings;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

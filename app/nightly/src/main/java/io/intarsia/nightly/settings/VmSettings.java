@@ -2,7 +2,7 @@ package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.checkin.plan.Junk;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;

@@ -1,6 +1,6 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.MailServer;
 import io.intarsia.command.terminal.PasswordInput;

@@ -1,7 +1,7 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.MirrorAddress;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;

@@ -1,8 +1,8 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.bytes.Programs;
-import io.intarsia.bytes.ShellQuoting;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.text.ShellQuoting;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.HostProgram.Outcome;

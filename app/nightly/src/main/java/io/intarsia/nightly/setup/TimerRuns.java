@@ -1,6 +1,6 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.intarsia.nightly.worker;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.HostMemory;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.HostMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.intarsia.nightly.worker;
 
 import io.intarsia.backup.policy.BackupOutcome;
 import io.intarsia.backup.policy.BackupTask;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.nightly.process.WorkerProcess;
 import io.intarsia.remote.protocol.Failure;

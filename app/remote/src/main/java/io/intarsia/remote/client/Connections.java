@@ -1,6 +1,6 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.RoundTrip;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Authenticator;

@@ -1,7 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;

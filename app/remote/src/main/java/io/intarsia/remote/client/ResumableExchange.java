@@ -2,7 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.BulkOutputStream;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.RoundTrip;
 import io.intarsia.remote.protocol.Wire;

@@ -1,8 +1,8 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.RetryPolicy;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RetryPolicy;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.CacheTag;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.CacheTag;
+import io.intarsia.bytes.file.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

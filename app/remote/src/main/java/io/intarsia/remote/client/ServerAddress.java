@@ -1,6 +1,6 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.ssh.SshAddress;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.DurationText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Protocol;

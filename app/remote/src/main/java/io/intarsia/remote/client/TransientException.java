@@ -1,6 +1,6 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.text.DurationText;
 import io.intarsia.library.error.LibraryException;
 import java.net.SocketException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.TrustedCertificates;
+import io.intarsia.bytes.security.TrustedCertificates;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Path;

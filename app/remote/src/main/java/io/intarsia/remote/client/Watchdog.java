@@ -2,7 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.BulkOutputStream;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.download;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;

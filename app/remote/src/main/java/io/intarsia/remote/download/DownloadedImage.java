@@ -1,10 +1,10 @@
 package io.intarsia.remote.download;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.FileTrees;
-import io.intarsia.bytes.SizeText;
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.bytes.text.SizeText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.download;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.download;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.error.LibraryException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.intarsia.remote.download;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.error.LibraryException;
 import java.net.URI;
 import java.net.URISyntaxException;

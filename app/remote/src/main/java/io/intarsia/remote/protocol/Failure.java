@@ -1,7 +1,7 @@
 package io.intarsia.remote.protocol;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;

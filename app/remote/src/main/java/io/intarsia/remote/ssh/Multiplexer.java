@@ -1,6 +1,6 @@
 package io.intarsia.remote.ssh;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

@@ -1,7 +1,7 @@
 package io.intarsia.remote.ssh;
 
-import io.intarsia.bytes.DurationText;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.text.DurationText;
 import io.intarsia.library.error.LibraryException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.intarsia.server.alert;
 
-import io.intarsia.bytes.ShellQuoting;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.ShellQuoting;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.notify.Alert;

@@ -1,6 +1,6 @@
 package io.intarsia.server.alert;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupStatus;

@@ -1,7 +1,7 @@
 package io.intarsia.server.glance;
 
 import io.intarsia.bytes.BulkInputStream;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.intarsia.server.http;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Activity;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import java.util.HashMap;

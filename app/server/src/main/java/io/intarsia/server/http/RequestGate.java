@@ -1,7 +1,7 @@
 package io.intarsia.server.http;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;

@@ -1,7 +1,7 @@
 package io.intarsia.server.job;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Workers;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;

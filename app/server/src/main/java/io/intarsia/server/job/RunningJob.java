@@ -1,6 +1,6 @@
 package io.intarsia.server.job;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.progress.Progress;

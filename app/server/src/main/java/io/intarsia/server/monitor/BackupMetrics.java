@@ -1,6 +1,6 @@
 package io.intarsia.server.monitor;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;

@@ -1,6 +1,6 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.notify.Channel;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.remote.protocol.JsonText;

@@ -1,7 +1,7 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.notify.Channel;
 import io.intarsia.command.notify.Mail;
 import io.intarsia.command.notify.Message;

@@ -1,7 +1,7 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.server.oidc;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

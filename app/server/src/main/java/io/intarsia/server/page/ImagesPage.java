@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.ImageSummary;

@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.server.job.Job;
 import io.intarsia.server.job.Scheduler;
 import java.time.Duration;

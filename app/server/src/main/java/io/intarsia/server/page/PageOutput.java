@@ -2,7 +2,7 @@ package io.intarsia.server.page;
 
 import gg.jte.TemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
-import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.bytes.text.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Escapes template values, and replaces control characters with numeric escapes. */

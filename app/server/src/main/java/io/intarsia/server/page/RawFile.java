@@ -1,7 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.bytes.text.ControlCharacters;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;

@@ -1,7 +1,7 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.ControlCharacters;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.ControlCharacters;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.command.report.FileReport;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.backup.BackupRun;

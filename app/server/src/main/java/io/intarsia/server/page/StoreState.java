@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;

@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.overview.DiskSpace;
 import io.intarsia.library.overview.Forecast;

@@ -1,6 +1,6 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;

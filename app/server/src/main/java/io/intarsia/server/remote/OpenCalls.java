@@ -1,6 +1,6 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Operation;

@@ -1,6 +1,6 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Operation;

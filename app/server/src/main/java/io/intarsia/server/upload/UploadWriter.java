@@ -1,6 +1,6 @@
 package io.intarsia.server.upload;
 
-import io.intarsia.bytes.FullWrites;
+import io.intarsia.bytes.file.FullWrites;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
 import java.io.InputStream;

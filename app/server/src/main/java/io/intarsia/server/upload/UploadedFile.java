@@ -1,7 +1,7 @@
 package io.intarsia.server.upload;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package io.intarsia.server.upload;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.rights.ImagePermissions;

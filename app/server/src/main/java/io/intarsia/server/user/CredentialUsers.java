@@ -1,6 +1,6 @@
 package io.intarsia.server.user;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;

@@ -1,7 +1,7 @@
 package io.intarsia.server.user;
 
-import io.intarsia.bytes.Programs;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.server.user;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.TryLaterException;

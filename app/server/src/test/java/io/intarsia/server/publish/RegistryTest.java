@@ -3,7 +3,7 @@ package io.intarsia.server.publish;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;

@@ -2,7 +2,7 @@ package io.intarsia.server.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.remote.protocol.Protocol;
 import io.intarsia.remote.protocol.Wire;
 import io.intarsia.store.blob.Blob;

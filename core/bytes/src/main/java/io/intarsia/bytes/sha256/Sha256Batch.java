@@ -1,6 +1,6 @@
 package io.intarsia.bytes.sha256;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.util.Arrays;

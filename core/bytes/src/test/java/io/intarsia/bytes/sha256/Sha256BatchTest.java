@@ -3,7 +3,7 @@ package io.intarsia.bytes.sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;

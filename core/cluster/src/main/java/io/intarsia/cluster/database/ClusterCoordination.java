@@ -1,6 +1,6 @@
 package io.intarsia.cluster.database;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.Session;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.intarsia.cluster.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;

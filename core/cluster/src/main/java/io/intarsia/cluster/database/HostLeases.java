@@ -1,6 +1,6 @@
 package io.intarsia.cluster.database;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
 import io.intarsia.store.session.StoreNode;

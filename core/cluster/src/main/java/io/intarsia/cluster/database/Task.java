@@ -1,6 +1,6 @@
 package io.intarsia.cluster.database;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 
 /** Work without a result, usually on the database. */

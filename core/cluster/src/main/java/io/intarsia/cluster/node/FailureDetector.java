@@ -1,6 +1,6 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.cluster.peer.net.PeerClient;

@@ -1,6 +1,6 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.peer.net.PeerClient.BusyException;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.error.StoreException;

@@ -1,7 +1,7 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoConsumer;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.database.Changes;
 import io.intarsia.cluster.database.Changes.Entry;
 import io.intarsia.cluster.database.Changes.Mark;

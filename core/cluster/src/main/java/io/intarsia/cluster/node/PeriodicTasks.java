@@ -1,8 +1,8 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoConsumer;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.database.Task;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.intarsia.cluster.node;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoSupplier;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.cluster.database.Task;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;

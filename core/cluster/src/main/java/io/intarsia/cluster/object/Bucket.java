@@ -1,8 +1,8 @@
 package io.intarsia.cluster.object;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.TrustedCertificates;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.security.TrustedCertificates;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.error.ClusterException;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package io.intarsia.cluster.object;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;

@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.base.UnchangedRanges;
 import io.intarsia.library.checkin.chunk.Batch;

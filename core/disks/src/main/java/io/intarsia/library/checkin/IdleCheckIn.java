@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.library.checkin.assemble.AttachmentTree;

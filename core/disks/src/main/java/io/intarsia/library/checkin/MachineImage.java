@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.error.LibraryException;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.chunk.Batch;
 import io.intarsia.library.checkin.chunk.ChunkedBatch;

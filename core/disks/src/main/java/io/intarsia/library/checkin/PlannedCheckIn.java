@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.WorkerPool;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.DiskImage;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Version;

@@ -1,9 +1,9 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.FileState;
-import io.intarsia.bytes.OpenForWriting;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.file.FileState;
+import io.intarsia.bytes.file.OpenForWriting;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.TemporaryFile;

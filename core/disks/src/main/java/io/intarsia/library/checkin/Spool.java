@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FullWrites;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FullWrites;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;

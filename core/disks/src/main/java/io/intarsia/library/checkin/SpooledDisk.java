@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.ForwardingSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.TemporaryFile;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.library.checkin.plan.DiskRegion;
 import io.intarsia.library.checkin.plan.RegionPlan;

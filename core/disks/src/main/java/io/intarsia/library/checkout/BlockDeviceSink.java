@@ -1,8 +1,8 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.DeviceHold;
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.FullWrites;
+import io.intarsia.bytes.file.DeviceHold;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.file.FullWrites;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

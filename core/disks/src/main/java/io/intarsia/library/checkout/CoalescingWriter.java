@@ -1,6 +1,6 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.DirectFile;
+import io.intarsia.bytes.file.DirectFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.workspace.OrderedWork;
 import java.io.IOException;
 

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.ChunkReader;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;

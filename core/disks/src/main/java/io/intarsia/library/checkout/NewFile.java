@@ -1,8 +1,8 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.DirectFile;
-import io.intarsia.bytes.EarlyWriteback;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.file.DirectFile;
+import io.intarsia.bytes.file.EarlyWriteback;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;

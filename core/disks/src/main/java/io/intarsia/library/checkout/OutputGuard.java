@@ -1,7 +1,7 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.DiskUse;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.DiskUse;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;

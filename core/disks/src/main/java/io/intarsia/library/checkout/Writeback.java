@@ -1,6 +1,6 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.HostMemory;
+import io.intarsia.bytes.work.HostMemory;
 
 /** How much dirty data the kernel accepts before it starts writeback. */
 final class Writeback {

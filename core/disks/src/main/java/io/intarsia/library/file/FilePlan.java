@@ -1,7 +1,7 @@
 package io.intarsia.library.file;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileRuns;
 import io.intarsia.library.manifest.FilePiece;

@@ -1,7 +1,7 @@
 package io.intarsia.library.file;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FilePiece;
 import io.intarsia.library.progress.Progress;

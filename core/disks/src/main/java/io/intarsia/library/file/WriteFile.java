@@ -1,9 +1,9 @@
 package io.intarsia.library.file;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FullWrites;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.FullWrites;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.checkout.NewFile;
 import io.intarsia.library.error.LibraryException;

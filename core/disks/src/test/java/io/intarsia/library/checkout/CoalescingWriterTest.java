@@ -2,7 +2,7 @@ package io.intarsia.library.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.DirectFile;
+import io.intarsia.bytes.file.DirectFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

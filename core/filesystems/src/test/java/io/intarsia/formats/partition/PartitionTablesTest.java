@@ -2,8 +2,8 @@ package io.intarsia.formats.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.SeededRandom;
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.intarsia.formats.image;
 
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.formats.image;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.intarsia.formats.image;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.file.FileSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.intarsia.formats.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.mapped.BlockWriter;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.formats.image.qcow2.Qcow2Writer;

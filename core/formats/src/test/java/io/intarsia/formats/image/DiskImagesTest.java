@@ -3,8 +3,8 @@ package io.intarsia.formats.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;

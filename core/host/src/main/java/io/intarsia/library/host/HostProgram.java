@@ -1,7 +1,7 @@
 package io.intarsia.library.host;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InputStream;

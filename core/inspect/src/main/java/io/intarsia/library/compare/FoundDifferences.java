@@ -1,6 +1,6 @@
 package io.intarsia.library.compare;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.compare.FileDifference.Kind;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ObjectSource;

@@ -1,6 +1,6 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.bytes.text.ControlCharacters;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

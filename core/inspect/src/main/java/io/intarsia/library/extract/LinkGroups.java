@@ -1,7 +1,7 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.bytes.ScratchBytes;
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchBytes;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.HardLinks;

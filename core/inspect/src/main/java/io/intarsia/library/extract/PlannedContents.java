@@ -1,6 +1,6 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;

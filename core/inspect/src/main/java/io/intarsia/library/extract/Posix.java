@@ -1,10 +1,10 @@
 package io.intarsia.library.extract;
 
-import static io.intarsia.bytes.LinuxAbi.O_DIRECTORY;
-import static io.intarsia.bytes.LinuxAbi.O_NOFOLLOW;
+import static io.intarsia.bytes.linux.LinuxAbi.O_DIRECTORY;
+import static io.intarsia.bytes.linux.LinuxAbi.O_NOFOLLOW;
 
-import io.intarsia.bytes.LibC;
-import io.intarsia.bytes.LinuxAbi;
+import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.linux.LinuxAbi;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

@@ -1,7 +1,7 @@
 package io.intarsia.library.index;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.work.Budget;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.intarsia.library.index;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Root;
 import io.intarsia.library.software.VersionSoftware;

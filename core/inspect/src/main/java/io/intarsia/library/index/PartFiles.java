@@ -1,8 +1,8 @@
 package io.intarsia.library.index;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.ScratchBytes;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.table.ScratchBytes;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;

@@ -1,6 +1,6 @@
 package io.intarsia.library.patch;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.ByteArrayOutputStream;

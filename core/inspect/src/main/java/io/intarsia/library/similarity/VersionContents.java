@@ -1,6 +1,6 @@
 package io.intarsia.library.similarity;
 
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexedVersion;

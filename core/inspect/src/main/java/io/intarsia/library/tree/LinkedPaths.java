@@ -1,6 +1,6 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;

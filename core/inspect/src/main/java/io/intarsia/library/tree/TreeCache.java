@@ -1,7 +1,7 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;

@@ -1,7 +1,7 @@
 package io.intarsia.library.layers;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.AllowedBackingFiles;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingNotAllowedException;

@@ -1,6 +1,6 @@
 package io.intarsia.library.layers;
 
-import io.intarsia.bytes.FileState;
+import io.intarsia.bytes.file.FileState;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;

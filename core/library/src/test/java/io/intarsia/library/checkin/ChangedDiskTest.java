@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;

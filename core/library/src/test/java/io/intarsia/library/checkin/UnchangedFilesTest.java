@@ -3,7 +3,7 @@ package io.intarsia.library.checkin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.fixture.Seeded;

@@ -2,8 +2,8 @@ package io.intarsia.library.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.DiskImages;

@@ -2,7 +2,7 @@ package io.intarsia.library.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreFile;
 

@@ -1,8 +1,8 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.Checkpoint.Part;

@@ -1,8 +1,8 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoFunction;
-import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.record.Checkpoint;

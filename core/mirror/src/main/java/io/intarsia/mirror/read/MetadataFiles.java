@@ -1,7 +1,7 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.error.UnreadableException;

@@ -1,7 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.mirror.read.MirrorSource.Listed;
 import io.intarsia.mirror.read.MirrorSource.Range;

@@ -1,6 +1,6 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.Activity;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.UnreadableException;

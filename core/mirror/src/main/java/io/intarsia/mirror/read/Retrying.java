@@ -1,9 +1,9 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DurationText;
-import io.intarsia.bytes.RetryPolicy;
-import io.intarsia.bytes.RetryPolicy.Attempt;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.DurationText;
+import io.intarsia.bytes.work.RetryPolicy;
+import io.intarsia.bytes.work.RetryPolicy.Attempt;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.error.UnreadableException;
 import java.io.EOFException;

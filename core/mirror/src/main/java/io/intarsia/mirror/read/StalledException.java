@@ -1,6 +1,6 @@
 package io.intarsia.mirror.read;
 
-import io.intarsia.bytes.DurationText;
+import io.intarsia.bytes.text.DurationText;
 import java.io.IOException;
 import java.time.Duration;
 

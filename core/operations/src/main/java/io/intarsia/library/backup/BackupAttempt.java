@@ -1,6 +1,6 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

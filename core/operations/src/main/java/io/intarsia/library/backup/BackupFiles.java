@@ -1,6 +1,6 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;

@@ -1,6 +1,6 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.service.EntryList;

@@ -1,6 +1,6 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import java.time.Duration;
 import java.time.Instant;

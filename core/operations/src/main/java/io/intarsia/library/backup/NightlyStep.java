@@ -1,6 +1,6 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Passwords;
+import io.intarsia.bytes.security.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /**

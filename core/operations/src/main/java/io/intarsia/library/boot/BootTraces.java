@@ -1,6 +1,6 @@
 package io.intarsia.library.boot;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.Root;

@@ -1,6 +1,6 @@
 package io.intarsia.library.boot;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.view.DiskSession;

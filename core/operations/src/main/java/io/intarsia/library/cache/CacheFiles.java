@@ -1,8 +1,8 @@
 package io.intarsia.library.cache;
 
-import io.intarsia.bytes.CacheTag;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.CacheTag;
+import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.TransferBatch;
 import io.intarsia.store.blob.Blob;

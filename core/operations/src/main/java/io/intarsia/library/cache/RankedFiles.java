@@ -1,6 +1,6 @@
 package io.intarsia.library.cache;
 
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.TransferBatch;

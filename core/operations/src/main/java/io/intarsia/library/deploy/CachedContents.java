@@ -1,6 +1,6 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.cache.CacheFiles;
 import io.intarsia.library.cache.TransferBatches;
 import io.intarsia.library.progress.Progress;

@@ -1,7 +1,7 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.manifest.MapDifference;
 import java.io.Closeable;
 import java.io.IOException;

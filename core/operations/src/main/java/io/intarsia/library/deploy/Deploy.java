@@ -1,8 +1,8 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.DeviceHold;
-import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.DeviceHold;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.library.checkout.BlockDeviceSink;
 import io.intarsia.library.checkout.NewFile;

@@ -1,6 +1,6 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.FileState;
+import io.intarsia.bytes.file.FileState;
 import io.intarsia.library.checkout.NewFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;

@@ -1,7 +1,7 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.SparseFile;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.library.checkout.DiskSink;
 import java.io.IOException;
 import java.util.Arrays;

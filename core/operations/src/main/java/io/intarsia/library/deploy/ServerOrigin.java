@@ -1,8 +1,8 @@
 package io.intarsia.library.deploy;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.cache.TransferBatches;
 import io.intarsia.library.checkout.GuestSectors;
 import io.intarsia.library.error.LibraryException;

@@ -1,8 +1,8 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreLocation;

@@ -1,6 +1,6 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootTraces;

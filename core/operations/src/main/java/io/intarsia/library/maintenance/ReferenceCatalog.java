@@ -1,9 +1,9 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Catalogs;
 import io.intarsia.library.workspace.CatchUp;

@@ -1,6 +1,6 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.LowSpace;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 

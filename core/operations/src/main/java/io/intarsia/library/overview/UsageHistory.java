@@ -1,6 +1,6 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;

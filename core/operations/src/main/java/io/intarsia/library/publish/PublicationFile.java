@@ -1,6 +1,6 @@
 package io.intarsia.library.publish;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.CatalogChange.DefaultSet;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.VersionId;

@@ -1,6 +1,6 @@
 package io.intarsia.library.publish;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;

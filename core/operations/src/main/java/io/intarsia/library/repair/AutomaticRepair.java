@@ -1,7 +1,7 @@
 package io.intarsia.library.repair;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;

@@ -1,6 +1,6 @@
 package io.intarsia.library.repair;
 
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.AllowedBackingFiles;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.DiskImages;

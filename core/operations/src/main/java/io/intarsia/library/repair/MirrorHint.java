@@ -1,6 +1,6 @@
 package io.intarsia.library.repair;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.workspace.Workspace;

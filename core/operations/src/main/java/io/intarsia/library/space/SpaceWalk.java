@@ -1,6 +1,6 @@
 package io.intarsia.library.space;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;

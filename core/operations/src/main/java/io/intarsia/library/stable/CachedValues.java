@@ -1,7 +1,7 @@
 package io.intarsia.library.stable;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;

@@ -1,8 +1,8 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.bytes.sha256.Sha256Batch;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.Kinds;

@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;

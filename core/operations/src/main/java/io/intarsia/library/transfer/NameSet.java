@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.store.chunk.Fingerprint;
 
 /**

@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.manifest.ContentId;

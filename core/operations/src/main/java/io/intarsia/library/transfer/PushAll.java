@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;

@@ -1,7 +1,7 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.chunk.Fingerprint;

@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.store.Inserter;

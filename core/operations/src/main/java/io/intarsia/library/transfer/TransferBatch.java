@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;

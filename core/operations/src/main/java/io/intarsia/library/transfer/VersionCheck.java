@@ -1,6 +1,6 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;

@@ -1,6 +1,6 @@
 package io.intarsia.packages.advisory;
 
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.file.HousekeepingFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.intarsia.packages.reader;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.WorkerPool;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.packages.files.SystemFile;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.intarsia.packages.rpm;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.files.InvalidFileException;
 import java.util.HexFormat;

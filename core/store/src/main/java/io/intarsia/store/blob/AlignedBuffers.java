@@ -1,6 +1,6 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.DirectFile;
+import io.intarsia.bytes.file.DirectFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

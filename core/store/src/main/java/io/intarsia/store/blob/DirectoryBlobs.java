@@ -1,9 +1,9 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.Errno;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.HousekeepingFiles;
+import io.intarsia.bytes.linux.Errno;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.StoreFileLimitException;
 import io.intarsia.store.error.StoreFullException;

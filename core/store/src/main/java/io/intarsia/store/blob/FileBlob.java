@@ -1,8 +1,8 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.KernelReadAhead;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.file.KernelReadAhead;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.error.UnreadableException;
 import java.io.EOFException;
 import java.io.IOException;

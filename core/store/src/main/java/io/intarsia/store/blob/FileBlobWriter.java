@@ -1,8 +1,8 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.DirectFile;
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectFile;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.work.Activity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.intarsia.store.blob;
 
 import io.intarsia.bytes.IoAction;
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,8 +1,8 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.CacheTag;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.CacheTag;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.store.FrameId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.cache.CacheProblem.Kind;
 import java.io.IOException;
 import java.nio.file.AccessMode;

@@ -1,7 +1,7 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.file.LowSpace;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.Errno;
+import io.intarsia.bytes.linux.Errno;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.intarsia.store.cache;
 
-import io.intarsia.bytes.KernelReadAhead;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.file.KernelReadAhead;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.crypt.KeyRing;
 import io.intarsia.store.crypt.StoreKeys;

@@ -1,7 +1,7 @@
 package io.intarsia.store.chunk;
 
 import io.intarsia.bytes.BinarySearch;
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 
 /** A list of fingerprints that takes a bounded amount of heap. Not thread-safe. */
 public final class FingerprintList {

@@ -1,6 +1,6 @@
 package io.intarsia.store.chunk;
 
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 
 /**
  * A set of fingerprints, numbered from 0 in the order of their addition. Each takes 44 to 56 bytes

@@ -1,7 +1,7 @@
 package io.intarsia.store.crypt;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.Replacement;

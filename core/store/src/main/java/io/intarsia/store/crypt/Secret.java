@@ -1,6 +1,6 @@
 package io.intarsia.store.crypt;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.store.error.KeyException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

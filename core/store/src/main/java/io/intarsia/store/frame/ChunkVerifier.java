@@ -1,7 +1,7 @@
 package io.intarsia.store.frame;
 
-import io.intarsia.bytes.ThreadBuffer;
 import io.intarsia.bytes.sha256.Sha256Batch;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.intarsia.store.gc;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;

@@ -1,6 +1,6 @@
 package io.intarsia.store.gc;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.Store;

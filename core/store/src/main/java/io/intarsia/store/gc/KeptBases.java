@@ -1,6 +1,6 @@
 package io.intarsia.store.gc;
 
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import java.util.function.ObjIntConsumer;
 
 /**

@@ -1,7 +1,7 @@
 package io.intarsia.store.gc;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;

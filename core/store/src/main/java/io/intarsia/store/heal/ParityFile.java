@@ -1,7 +1,7 @@
 package io.intarsia.store.heal;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;

@@ -1,6 +1,6 @@
 package io.intarsia.store.index;
 
-import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.BlobStore;

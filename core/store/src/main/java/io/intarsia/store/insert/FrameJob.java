@@ -1,7 +1,7 @@
 package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.Bases;

@@ -1,8 +1,8 @@
 package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Workers;
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;

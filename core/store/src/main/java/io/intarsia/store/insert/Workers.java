@@ -1,6 +1,6 @@
 package io.intarsia.store.insert;
 
-import io.intarsia.bytes.WorkerPool;
+import io.intarsia.bytes.work.WorkerPool;
 import java.util.concurrent.Executor;
 
 /**

@@ -1,6 +1,6 @@
 package io.intarsia.store.match;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.StoreException;

@@ -1,7 +1,7 @@
 package io.intarsia.store.range;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.HousekeepingFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package io.intarsia.store.range;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.cache.SpaceWatch;
 import java.io.IOException;
 import java.util.function.LongSupplier;

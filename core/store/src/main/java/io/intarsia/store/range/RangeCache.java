@@ -1,8 +1,8 @@
 package io.intarsia.store.range;
 
-import io.intarsia.bytes.AtomicFile;
-import io.intarsia.bytes.CacheTag;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.AtomicFile;
+import io.intarsia.bytes.file.CacheTag;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.cache.CacheProblem;
 import io.intarsia.store.cache.CacheWarnings;

@@ -1,8 +1,8 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.IoAction;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.cache.CacheCounter;
 import io.intarsia.store.cache.FrameFiles;

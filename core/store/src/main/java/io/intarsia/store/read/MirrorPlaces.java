@@ -1,8 +1,8 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.Blob;

@@ -1,7 +1,7 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoSupplier;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;

@@ -1,6 +1,6 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.BlobStore;

@@ -1,8 +1,8 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;

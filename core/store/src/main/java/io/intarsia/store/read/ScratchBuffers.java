@@ -1,6 +1,6 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.intarsia.store.read;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.WorkCounter;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.debug.WorkCounter;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;

@@ -1,8 +1,8 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.Activity;
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.HousekeepingFiles;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.HousekeepingFiles;
+import io.intarsia.bytes.work.Activity;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
 import java.nio.ByteBuffer;

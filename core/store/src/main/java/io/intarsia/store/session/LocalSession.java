@@ -1,7 +1,7 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.store.error.StoreFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

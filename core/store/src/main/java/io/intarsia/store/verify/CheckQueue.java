@@ -1,8 +1,8 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.WorkerPool;
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.WorkerPool;
+import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.Callable;

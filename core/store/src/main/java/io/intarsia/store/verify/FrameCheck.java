@@ -1,6 +1,6 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;

@@ -1,6 +1,6 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;

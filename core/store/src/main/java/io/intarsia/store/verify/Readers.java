@@ -1,6 +1,6 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

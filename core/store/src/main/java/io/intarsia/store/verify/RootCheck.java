@@ -1,7 +1,7 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;

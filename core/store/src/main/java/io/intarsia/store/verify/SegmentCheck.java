@@ -1,7 +1,7 @@
 package io.intarsia.store.verify;
 
-import io.intarsia.bytes.RetryPolicy;
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.RetryPolicy;
+import io.intarsia.bytes.work.Workers;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;

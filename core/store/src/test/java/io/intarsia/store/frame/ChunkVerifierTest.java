@@ -2,7 +2,7 @@ package io.intarsia.store.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;

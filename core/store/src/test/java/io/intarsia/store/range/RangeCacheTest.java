@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.intarsia.bytes.CacheTag;
+import io.intarsia.bytes.file.CacheTag;
 import io.intarsia.store.cache.SpaceWatch;
 import java.io.IOException;
 import java.nio.file.Files;

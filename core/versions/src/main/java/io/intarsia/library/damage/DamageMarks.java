@@ -1,7 +1,7 @@
 package io.intarsia.library.damage;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreLocation;

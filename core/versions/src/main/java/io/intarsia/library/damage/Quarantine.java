@@ -1,6 +1,6 @@
 package io.intarsia.library.damage;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;

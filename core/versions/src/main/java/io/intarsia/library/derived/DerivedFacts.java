@@ -1,6 +1,6 @@
 package io.intarsia.library.derived;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Store;
 import io.intarsia.store.blob.BlobStore;

@@ -1,7 +1,7 @@
 package io.intarsia.library.derived;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.ScratchLongs;
+import io.intarsia.bytes.table.ScratchLongs;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;

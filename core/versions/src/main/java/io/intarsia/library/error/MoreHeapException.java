@@ -1,6 +1,6 @@
 package io.intarsia.library.error;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 
 /**
  * Never thrown; it remains for programs that catch it. A file system with too many files for the

@@ -1,6 +1,6 @@
 package io.intarsia.library.error;
 
-import io.intarsia.bytes.Errno;
+import io.intarsia.bytes.linux.Errno;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

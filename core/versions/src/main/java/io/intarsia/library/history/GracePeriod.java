@@ -1,6 +1,6 @@
 package io.intarsia.library.history;
 
-import io.intarsia.bytes.LowSpace;
+import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;

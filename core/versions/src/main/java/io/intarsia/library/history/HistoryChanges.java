@@ -1,7 +1,7 @@
 package io.intarsia.library.history;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;

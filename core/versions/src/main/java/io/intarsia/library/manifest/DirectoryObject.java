@@ -1,6 +1,6 @@
 package io.intarsia.library.manifest;
 
-import io.intarsia.bytes.WorkCounter;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.StoredObject;

@@ -1,6 +1,6 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.workspace.Workspace;

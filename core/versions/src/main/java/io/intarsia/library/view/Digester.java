@@ -1,7 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.security.MessageDigest;

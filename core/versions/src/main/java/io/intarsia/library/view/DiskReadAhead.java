@@ -1,8 +1,8 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.DiskCopy;
-import io.intarsia.bytes.WorkerPool;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.store.read.ReadPlanner;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;

@@ -1,7 +1,7 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;

@@ -1,10 +1,10 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.AbstractSource;
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.manifest.FilePiece;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.store.ChunkReader;

@@ -1,8 +1,8 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.ForwardingSource;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.workspace.ManifestHistory;

@@ -1,6 +1,6 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.manifest.BlockMap;
 import java.io.IOException;
 import java.lang.ref.SoftReference;

@@ -1,7 +1,7 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.WorkerPool;
+import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.WorkerPool;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.Callable;

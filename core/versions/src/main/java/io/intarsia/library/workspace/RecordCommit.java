@@ -1,6 +1,6 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogFullException;
 import io.intarsia.catalog.RecordAuthor;

@@ -1,7 +1,7 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.IoSupplier;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;

@@ -1,6 +1,6 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;

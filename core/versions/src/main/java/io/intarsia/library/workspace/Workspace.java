@@ -1,7 +1,7 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;

@@ -1,6 +1,6 @@
 package io.intarsia.backup.libvirt;
 
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.host.HostProgram;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.intarsia.backup.libvirt;
 
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Workers;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;

@@ -1,6 +1,6 @@
 package io.intarsia.backup.libvirt;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;

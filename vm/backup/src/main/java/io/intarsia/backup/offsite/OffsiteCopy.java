@@ -1,7 +1,7 @@
 package io.intarsia.backup.offsite;
 
 import io.intarsia.backup.policy.JobRetention;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Kind;

@@ -1,8 +1,8 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.libvirt.OwnScope;
-import io.intarsia.bytes.Programs;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.intarsia.backup.restore;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.DiskSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;

@@ -8,7 +8,7 @@ import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Platform;
 import io.intarsia.backup.take.Vm;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.File;

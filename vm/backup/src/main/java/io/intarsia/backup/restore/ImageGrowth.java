@@ -1,7 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.bytes.RangeList;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.nbd.RemoteDisk;

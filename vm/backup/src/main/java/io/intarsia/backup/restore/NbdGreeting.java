@@ -1,6 +1,6 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.bytes.Waits;
+import io.intarsia.bytes.work.Waits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;

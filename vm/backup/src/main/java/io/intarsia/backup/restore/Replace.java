@@ -10,7 +10,7 @@ import io.intarsia.backup.take.DiskFiles;
 import io.intarsia.backup.take.SafetyBackup;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.LibraryException;

@@ -13,7 +13,7 @@ import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.restore.host.DomainDefiner;
 import io.intarsia.backup.restore.host.Findings;
 import io.intarsia.backup.restore.host.Networks;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;

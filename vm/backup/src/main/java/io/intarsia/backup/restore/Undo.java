@@ -1,7 +1,7 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoAction;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.intarsia.backup.libvirt.Selinux;
 import io.intarsia.backup.libvirt.Uninterrupted;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.nbd.NbdAddress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.checkin.plan.Junk;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.BackupRequest.Tracking;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

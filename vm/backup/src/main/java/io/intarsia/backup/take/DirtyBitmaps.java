@@ -3,7 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.VersionSummary;

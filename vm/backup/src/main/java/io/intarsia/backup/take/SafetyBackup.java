@@ -3,7 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.RateLimit;
+import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.error.LibraryException;

@@ -2,7 +2,7 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;

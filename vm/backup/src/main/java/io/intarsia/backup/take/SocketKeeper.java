@@ -4,8 +4,8 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.intarsia.backup.libvirt.OwnScope;
-import io.intarsia.bytes.LibC;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.process.Programs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;

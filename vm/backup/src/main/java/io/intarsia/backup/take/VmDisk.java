@@ -3,7 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.intarsia.boot.login;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;

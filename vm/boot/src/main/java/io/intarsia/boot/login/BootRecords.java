@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.ConsoleLog;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

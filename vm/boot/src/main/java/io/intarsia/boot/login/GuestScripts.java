@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 
 /** Scripts that run in the guest after the login. They need only a POSIX shell and BusyBox. */
 final class GuestScripts {

@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -8,7 +8,7 @@ import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
 import io.intarsia.boot.qemu.VmOptions;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.live.VmOptionsFile;

@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Console;
 import io.intarsia.boot.qemu.Qemu;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.ScratchDirectory;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;

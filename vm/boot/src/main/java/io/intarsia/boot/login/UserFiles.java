@@ -2,7 +2,7 @@ package io.intarsia.boot.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.Library;
 import io.intarsia.live.VmMarker;
 import java.io.IOException;

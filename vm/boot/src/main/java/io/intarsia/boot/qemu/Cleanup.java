@@ -1,6 +1,6 @@
 package io.intarsia.boot.qemu;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

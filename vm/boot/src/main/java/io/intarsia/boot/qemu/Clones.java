@@ -4,8 +4,8 @@ import static java.util.function.UnaryOperator.identity;
 
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Errno;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.linux.Errno;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;

@@ -1,6 +1,6 @@
 package io.intarsia.boot.qemu;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

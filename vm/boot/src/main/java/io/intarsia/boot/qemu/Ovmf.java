@@ -5,7 +5,7 @@ import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.StoredVariables;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.Json;

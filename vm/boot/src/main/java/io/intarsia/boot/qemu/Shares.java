@@ -1,6 +1,6 @@
 package io.intarsia.boot.qemu;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;

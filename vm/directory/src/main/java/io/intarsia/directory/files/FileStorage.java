@@ -1,8 +1,8 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.live.overlay.LayeredDisk;

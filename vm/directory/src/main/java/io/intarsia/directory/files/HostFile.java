@@ -1,6 +1,6 @@
 package io.intarsia.directory.files;
 
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.SparseFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

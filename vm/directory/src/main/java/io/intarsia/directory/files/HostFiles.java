@@ -1,7 +1,7 @@
 package io.intarsia.directory.files;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.directory.names.Names;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.store.blob.DirectoryBlobs;

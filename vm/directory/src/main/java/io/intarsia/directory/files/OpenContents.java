@@ -2,8 +2,8 @@ package io.intarsia.directory.files;
 
 import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.StoredContent;
 import java.io.IOException;

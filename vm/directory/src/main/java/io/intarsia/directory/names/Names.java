@@ -1,6 +1,6 @@
 package io.intarsia.directory.names;
 
-import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.sqlite.InUseException;
 import io.intarsia.sqlite.Sql;

@@ -1,8 +1,8 @@
 package io.intarsia.directory.storing;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.IoAction;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.OpenFiles.Waiting;

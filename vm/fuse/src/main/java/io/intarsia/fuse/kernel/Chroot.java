@@ -1,7 +1,7 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.LibC;
-import io.intarsia.bytes.LinuxAbi;
+import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.linux.LinuxAbi;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.Errno;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.linux.Errno;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;

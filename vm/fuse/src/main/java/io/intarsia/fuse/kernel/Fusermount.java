@@ -2,9 +2,9 @@ package io.intarsia.fuse.kernel;
 
 import static java.util.stream.Collectors.joining;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.LibC;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.host.HostPackage;
 import java.io.IOException;
 import java.io.InterruptedIOException;

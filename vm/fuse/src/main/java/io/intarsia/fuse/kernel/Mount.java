@@ -1,6 +1,6 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.linux.LibC;
 import io.intarsia.fuse.node.Node;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;

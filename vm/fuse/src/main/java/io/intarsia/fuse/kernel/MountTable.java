@@ -1,6 +1,6 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.MountInfo;
+import io.intarsia.bytes.file.MountInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.LibC;
+import io.intarsia.bytes.linux.LibC;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;

@@ -1,8 +1,8 @@
 package io.intarsia.fuse.kernel;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.LibC;
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.process.Programs;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

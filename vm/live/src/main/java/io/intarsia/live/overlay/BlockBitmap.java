@@ -1,6 +1,6 @@
 package io.intarsia.live.overlay;
 
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.SparseFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;

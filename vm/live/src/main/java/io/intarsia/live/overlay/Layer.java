@@ -1,8 +1,8 @@
 package io.intarsia.live.overlay;
 
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.intarsia.live.overlay;
 
-import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.bytes.FileTrees;
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -3,8 +3,8 @@ package io.intarsia.live.overlay;
 import static io.intarsia.live.overlay.Layer.BLOCK;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.SparseFile;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.Closeable;
 import java.io.IOException;

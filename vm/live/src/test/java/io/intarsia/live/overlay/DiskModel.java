@@ -3,8 +3,8 @@ package io.intarsia.live.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.checkin.ChangedRanges;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.bytes.SparseFile;
+import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.edit;
 
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
 
 /** The size to which a disk grows, or by which it grows if {@code isRelative}. */

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.edit;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.text.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.maintain.mount.HostTool;

@@ -1,7 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.IoConsumer;
-import io.intarsia.bytes.SizeText;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.bytes.MountInfo;
+import io.intarsia.bytes.file.MountInfo;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.bytes.RetryPolicy;
+import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;

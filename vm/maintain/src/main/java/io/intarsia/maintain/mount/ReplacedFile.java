@@ -1,6 +1,6 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.bytes.AtomicFile;
+import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.bytes.Programs;
+import io.intarsia.bytes.process.Programs;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.bytes.FileTrees;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.intarsia.maintain.rebase;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.MessageDigests;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.manifest.ContentId;

@@ -1,9 +1,9 @@
 package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.BinarySearch;
-import io.intarsia.bytes.Budget;
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.LongColumn;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.table.LongColumn;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.manifest.ContentId;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.MessageDigests;
-import io.intarsia.bytes.ThreadBuffer;
+import io.intarsia.bytes.security.MessageDigests;
+import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.plan.Contents;
 import io.intarsia.library.manifest.ContentId;

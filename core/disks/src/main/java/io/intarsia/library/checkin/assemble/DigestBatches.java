@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.sha256.Sha256Batch;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;

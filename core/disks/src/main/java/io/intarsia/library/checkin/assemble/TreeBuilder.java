@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.OutOfRangeException;
-import io.intarsia.bytes.WorkCounter;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;

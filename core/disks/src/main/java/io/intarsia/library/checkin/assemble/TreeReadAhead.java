@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

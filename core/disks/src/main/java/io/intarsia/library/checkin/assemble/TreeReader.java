@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;

@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin.base;
 
 import io.intarsia.bytes.RangeList;
-import io.intarsia.bytes.WorkerPool;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.library.checkin.guide.FileGuide;
 import io.intarsia.library.checkin.plan.Contents;
 import io.intarsia.library.checkin.plan.ImagePlan;

@@ -2,8 +2,8 @@ package io.intarsia.library.checkin.chunk;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OutOfRangeException;
-import io.intarsia.bytes.WorkCounter;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;

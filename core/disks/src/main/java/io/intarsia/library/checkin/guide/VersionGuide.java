@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.guide;
 
-import io.intarsia.bytes.DebugLog;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongColumn;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.table.LongColumn;
 
 /**
  * The disk ranges that contents claim, stored in columns at up to 28 bytes per claim. Until they

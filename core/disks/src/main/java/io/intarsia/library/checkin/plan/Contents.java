@@ -2,10 +2,10 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.LongColumn;
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.table.LongColumn;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongColumn;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.table.LongColumn;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.Inode;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongColumn;
+import io.intarsia.bytes.table.LongColumn;
 import java.util.Arrays;
 
 /**

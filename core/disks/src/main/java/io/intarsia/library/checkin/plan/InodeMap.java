@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.LongColumn;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongColumn;
+import io.intarsia.bytes.table.LongIntMap;
 
 /**
  * A map from inode numbers to ints. Neighboring numbers share a hash table entry, so the dense

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 
 /**
  * Limits on the memory used to plan one image; {@link Allowances} limits the work. A file or file

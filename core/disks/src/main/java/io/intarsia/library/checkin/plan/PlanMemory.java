@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

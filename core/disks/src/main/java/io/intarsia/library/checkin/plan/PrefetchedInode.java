@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.Workers;
+import io.intarsia.bytes.work.Workers;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;

@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;

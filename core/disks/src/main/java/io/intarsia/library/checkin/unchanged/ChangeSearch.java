@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin.unchanged;
 
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import io.intarsia.formats.filesystem.InodeTable;

@@ -1,11 +1,11 @@
 package io.intarsia.library.checkin.unchanged;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.DebugLog;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Extent;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.unchanged;
 
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;

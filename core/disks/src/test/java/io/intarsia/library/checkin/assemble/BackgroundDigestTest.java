@@ -3,7 +3,7 @@ package io.intarsia.library.checkin.assemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.ArrayDeque;

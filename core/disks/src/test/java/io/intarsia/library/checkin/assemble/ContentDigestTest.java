@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.checkin.chunk.FileHashing;
 import io.intarsia.library.checkin.plan.TestPlans;
 import io.intarsia.library.fixture.FakeFileSystem;

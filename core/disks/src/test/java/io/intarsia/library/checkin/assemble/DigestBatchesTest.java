@@ -2,7 +2,7 @@ package io.intarsia.library.checkin.assemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

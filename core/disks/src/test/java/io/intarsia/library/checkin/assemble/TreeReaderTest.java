@@ -2,8 +2,8 @@ package io.intarsia.library.checkin.assemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.checkin.plan.Problems;
 import io.intarsia.library.checkin.plan.SubvolumePlan;
 import io.intarsia.library.fixture.FakeFileSystem;

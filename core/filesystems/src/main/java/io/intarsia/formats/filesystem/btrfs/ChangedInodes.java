@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.filesystem.InodeTable;
 import io.intarsia.formats.filesystem.Snapshots;
 import java.io.IOException;

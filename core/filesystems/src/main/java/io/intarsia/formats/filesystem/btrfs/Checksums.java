@@ -4,7 +4,7 @@ import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.CSUM_SIZE;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.formats.UnsupportedException;
 import java.security.MessageDigest;
 import java.util.Arrays;

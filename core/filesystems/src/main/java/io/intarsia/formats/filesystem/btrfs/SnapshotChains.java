@@ -1,9 +1,9 @@
 package io.intarsia.formats.filesystem.btrfs;
 
-import io.intarsia.bytes.DebugLog;
-import io.intarsia.bytes.LongColumn;
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.table.LongColumn;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.Snapshots;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;

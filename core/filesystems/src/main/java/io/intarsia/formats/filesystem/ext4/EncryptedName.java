@@ -1,6 +1,6 @@
 package io.intarsia.formats.filesystem.ext4;
 
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;

@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.ntfs;
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystemChanges.InodeVisitor;
 import java.io.IOException;

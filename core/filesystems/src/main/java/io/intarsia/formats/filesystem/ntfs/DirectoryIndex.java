@@ -4,7 +4,7 @@ import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -2,12 +2,12 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.work.Budget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.xfs;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.BigEndian;
-import io.intarsia.bytes.LongIntMap;
+import io.intarsia.bytes.table.LongIntMap;
 import java.io.IOException;
 
 /** The AGF, AGI and AGFL of an allocation group, verified. */

@@ -3,8 +3,8 @@ package io.intarsia.formats.filesystem.fat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.filesystem.DiskTool;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;

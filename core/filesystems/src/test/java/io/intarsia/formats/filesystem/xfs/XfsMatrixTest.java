@@ -2,7 +2,7 @@ package io.intarsia.formats.filesystem.xfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.Inode;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.formats.image.mapped;
 
-import io.intarsia.bytes.FullWrites;
+import io.intarsia.bytes.file.FullWrites;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

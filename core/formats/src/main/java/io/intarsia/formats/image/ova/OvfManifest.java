@@ -1,7 +1,7 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.MessageDigests;
+import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;

@@ -1,8 +1,8 @@
 package io.intarsia.formats.image.qcow2;
 
 import io.intarsia.bytes.BigEndian;
-import io.intarsia.bytes.FullWrites;
 import io.intarsia.bytes.Zeros;
+import io.intarsia.bytes.file.FullWrites;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

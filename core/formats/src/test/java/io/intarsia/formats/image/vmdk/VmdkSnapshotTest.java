@@ -3,9 +3,9 @@ package io.intarsia.formats.image.vmdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.AllowedBackingFiles;
 import io.intarsia.formats.image.BackingFiles;

@@ -3,7 +3,7 @@ package io.intarsia.backup.restore.host;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.bytes.ShellQuoting;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.intarsia.formats.filesystem.xfs.log;
 
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OverlaySource;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.intarsia.formats.filesystem.xfs.log;
 
 import io.intarsia.bytes.BinarySearch;
-import io.intarsia.bytes.Budget;
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.LongColumn;
-import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OverlaySource;
-import io.intarsia.bytes.ScratchBytes;
+import io.intarsia.bytes.table.LongColumn;
+import io.intarsia.bytes.table.LongIntMap;
+import io.intarsia.bytes.table.ScratchBytes;
+import io.intarsia.bytes.work.Budget;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;

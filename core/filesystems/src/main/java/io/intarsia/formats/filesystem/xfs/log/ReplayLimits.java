@@ -1,6 +1,6 @@
 package io.intarsia.formats.filesystem.xfs.log;
 
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.UnsupportedException;
 
 /**

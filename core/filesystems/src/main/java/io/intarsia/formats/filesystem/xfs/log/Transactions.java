@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.xfs.log;
 import static io.intarsia.formats.filesystem.xfs.log.LogLayout.*;
 
 import io.intarsia.bytes.BigEndian;
-import io.intarsia.bytes.Budget;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;

@@ -1,0 +1,31 @@
+package io.intarsia.bytes.debug;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The work that this process has done. Unlike times, these counts do not depend on the machine or
+ * its load. Counting takes no lock.
+ */
+public enum WorkCounter {
+  /** Directory entries that were written to new listings. */
+  LISTED_FILES,
+  /** Bytes that were split into chunks and hashed. */
+  HASHED_BYTES,
+  /** Bytes of compressed or inline files that were read through a guest's file system. */
+  UNPACKED_BYTES,
+  /** Bytes that were taken from decompressed chunks of a store. */
+  STORE_BYTES,
+  /** Entries that were read from stored listings. */
+  STORED_ENTRIES;
+
+  @SuppressWarnings("ImmutableEnumChecker") // the totals belong to the process
+  private final LongAdder total = new LongAdder();
+
+  public void add(long amount) {
+    total.add(amount);
+  }
+
+  public long total() {
+    return total.sum();
+  }
+}

@@ -1,0 +1,5 @@
+/** Starts and logs child processes. */
+@NullMarked
+package io.intarsia.bytes.process;
+
+import org.jspecify.annotations.NullMarked;
