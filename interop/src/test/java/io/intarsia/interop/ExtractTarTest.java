@@ -28,7 +28,7 @@ class ExtractTarTest {
         printf x > "$(printf 'caf\\351')"
         truncate -s 9M usr/sparse; printf end >> usr/sparse
         mkfifo fifo; mkdir empty; chmod 4711 etc/os-release
-        setfattr -n user.note -v "$(printf 'a=b\\nc')" etc/os-release
+        setfattr -n user.a=b%25 -v "$(printf 'a=b\\nc')" etc/os-release
         touch -d '1969-12-31 23:59:58.75 UTC' usr/share/text-3
         touch -d '2345-06-07 08:09:10.5 UTC' usr/share/text-4
         touch -d '2020-01-02 03:04:05.123456789 UTC' usr/share/text-5
@@ -55,7 +55,7 @@ class ExtractTarTest {
         directory,
         """
         test "$(stat -c %i out/etc/same)" = "$(stat -c %i out/usr/share/random-1)"
-        test "$(getfattr -n user.note --only-values out/etc/os-release)" = "$(printf 'a=b\\nc')"
+        test "$(getfattr -n user.a=b%25 --only-values out/etc/os-release)" = "$(printf 'a=b\\nc')"
         """);
   }
 

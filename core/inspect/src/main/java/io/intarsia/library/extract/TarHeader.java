@@ -121,9 +121,9 @@ final class TarHeader {
 
   private void attribute(Xattr xattr) {
     String name = new String(xattr.name(), StandardCharsets.ISO_8859_1);
-    if (!name.isEmpty() && name.indexOf('=') < 0 && name.indexOf(0) < 0) {
+    if (!name.isEmpty() && name.indexOf(0) < 0) {
       byte[] value = PosixAcl.isAcl(name) ? PosixAcl.forKernel(xattr.value()) : xattr.value();
-      record("SCHILY.xattr." + name, value);
+      record("SCHILY.xattr." + name.replace("%", "%25").replace("=", "%3D"), value);
     }
   }
 
