@@ -17,7 +17,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
 
   /** Compares the settings with the host's VMs. */
   VmTables run(List<Vm> vms) {
-    VmTables tables = new VmTables(settings, vms, listed());
+    VmTables tables = new VmTables(settings, vms, listed(), store);
     tables.check();
     for (Vm vm : vms) {
       if (!settings.of(vm).skip() && !settings.of(vm).excludedDisks().isEmpty()) {

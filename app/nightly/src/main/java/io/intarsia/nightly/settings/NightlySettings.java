@@ -169,8 +169,9 @@ public final class NightlySettings {
   }
 
   private String stale(String name, String message, @Nullable Vm renamed) {
-    staleTables.add(
-        new StaleTable(name, table(name).stream().map(Assignment::key).toList(), message, renamed));
+    List<Key> keys = table(name).stream().map(Assignment::key).toList();
+    boolean skips = renamed != null && isOn(Key.SKIP, new Vm(renamed.uuid(), name));
+    staleTables.add(new StaleTable(name, keys, message, renamed, skips));
     return message;
   }
 
@@ -178,7 +179,7 @@ public final class NightlySettings {
   public void follow(String former, Vm vm) {
     boolean hasOwn = vmTables().stream().anyMatch(vm::is);
     String text =
-        "the VM '%s' is now named '%s'; update its settings, or they will pass to any new VM with the old name"
+        "the VM '%s' is now named '%s'; update its settings before another VM takes the old name"
             .formatted(former, vm.name());
     warnings.add(stale(former, text, hasOwn ? null : vm));
     requiredVms.putIfAbsent(vm.name(), Objects.requireNonNull(requiredVms.remove(former)));
@@ -186,6 +187,44 @@ public final class NightlySettings {
         former.equals(each.vm())
             ? new Assignment(vm.name(), each.key(), each.values(), each.source())
             : each);
+    byVm.clear();
+  }
+
+  /**
+   * Applies a table that may mean either of two VMs, so that neither loses anything.
+   *
+   * @param owner the VM that had the name; the holder if that one is gone
+   * @param holder the VM that has the name now
+   */
+  public void distrust(String name, Vm owner, Vm holder) {
+    String text =
+        ("the name '%s' has passed to another VM, so its settings skip and exclude nothing, and all"
+                + " backups of %s are kept; to apply them to the VM now named '%s', rename their"
+                + " table to [vm.%s]")
+            .formatted(
+                name, owner.equals(holder) ? "that VM" : "both VMs", owner.name(), owner.uuid());
+    // A click must not make a VM inherit the skip of a deleted one.
+    boolean isLeftover = owner.equals(holder) && isOn(Key.SKIP, new Vm("", name));
+    warnings.add(stale(name, text, isLeftover ? null : owner));
+    String source = Objects.requireNonNull(requiredVms.remove(name));
+    List<Assignment> table = table(name);
+    all.removeAll(table);
+    for (Vm vm : List.of(owner, holder)) {
+      for (Assignment each : table) {
+        boolean applies =
+            switch (each.key()) {
+              case SKIP -> each.values().contains(Values.NO);
+              case EXCLUDE_DISKS -> false;
+              case DROP -> each.values().isEmpty();
+              default -> vm.equals(owner);
+            };
+        if (applies) {
+          all.add(new Assignment(vm.uuid(), each.key(), each.values(), each.source()));
+        }
+      }
+      // The run records these, so that other jobs and a recovered host keep everything too.
+      Key.KEEP.forEach(key -> all.add(new Assignment(vm.uuid(), key, List.of("0"), source)));
+    }
     byVm.clear();
   }
 

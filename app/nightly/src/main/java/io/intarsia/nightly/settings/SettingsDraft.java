@@ -123,12 +123,14 @@ public final class SettingsDraft {
     return checked.valid.getFirst().values();
   }
 
-  /** Gives the table of a VM's former name its current one, unless it has such a table. */
-  public void renameTable(String former, Vm vm) throws LibraryException {
-    if (!hasTable(vm) && hasTable(new Vm("", former))) {
-      editor.renameTable(former, vm);
-      changed.add("vm." + vm.name());
+  /** Gives a VM the table of its former name, unless it has one. Returns whether it did. */
+  public boolean renameTable(String former, Vm vm) throws LibraryException {
+    if (hasTable(vm) || !hasTable(new Vm("", former))) {
+      return false;
     }
+    editor.renameTable(former, vm);
+    changed.add("vm." + vm.name());
+    return true;
   }
 
   /** Whether the file mentions a VM. */

@@ -77,7 +77,7 @@ record Actions(NightlySettings settings, String libvirtUri) {
       return new Action(
           "rename-settings",
           "Update settings",
-          nightly(List.of(setSkip(vm.uuid(), settings.of(vm).skip()))));
+          nightly(List.of(setSkip(vm.uuid(), table.skips()))));
     }
     List<Key> keys = table.keys().isEmpty() ? List.of(Key.SKIP) : table.keys();
     var words =

@@ -102,7 +102,7 @@ public final class JobStatus {
     try (StoreConnection store =
         new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
       attempt(() -> readStore(store));
-      checkTables();
+      checkTables(store);
       attempt(() -> schedule = Schedule.of(settings));
       readRuns();
       DueTimes due = new DueTimes(latest, name -> store.call(it -> it.backups().runsOn(name)));
@@ -166,13 +166,13 @@ public final class JobStatus {
   }
 
   /** A table that seems to match no VM may be for one that could not be listed. */
-  private void checkTables() {
+  private void checkTables(StoreConnection store) {
     VmTables tables =
-        new VmTables(settings, libvirt == null ? List.of() : libvirt.defined(), backups);
+        new VmTables(settings, libvirt == null ? List.of() : libvirt.defined(), backups, store);
     if (problems.isEmpty()) {
       tables.check();
     } else {
-      tables.renamed().forEach(settings::follow);
+      tables.follow();
     }
   }
 

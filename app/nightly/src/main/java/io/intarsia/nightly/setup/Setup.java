@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out {@code nightly --set}. The whole request is checked before anything is written. */
 public record Setup(
@@ -43,7 +44,7 @@ public record Setup(
     StoreSetup store = new StoreSetup(draft, request, warnings);
     RecoverySetup recovery = new RecoverySetup(draft, request, hosts, warnings);
     boolean createsStore = !recovery.prepare() && store.prepare() && !recovery.replacesNewStore();
-    setForVms();
+    VmTables tables = setForVms();
     draft.check();
     NightlySettings settings = draft.settings();
     List<String> timerChanges = Schedule.of(settings).changes(request);
@@ -69,6 +70,10 @@ public record Setup(
       recovery.saveKey();
       draft.save();
       isSaved = true;
+      if (tables != null) {
+        tables.update(settings);
+        tables.remember(_ -> {}); // the job warns if it cannot either
+      }
       changed.addAll(0, draft.changed());
       Optional.ofNullable(settings.environmentWarning()).ifPresent(warnings);
       logins = destinations.stream().map(Login::prepare).toList();
@@ -87,17 +92,16 @@ public record Setup(
   }
 
   /** Settings can be removed for any name, but a table for an unknown VM would fail the job. */
-  private void setForVms() throws IOException {
+  private @Nullable VmTables setForVms() throws IOException {
     List<Setting> wanted = request.settings().stream().filter(each -> each.vm() != null).toList();
     if (wanted.isEmpty()) {
-      return;
+      return null;
     }
     VmTables tables = tables(draft.settings());
-    for (Map.Entry<String, Vm> table : tables.renamed().entrySet()) {
-      if (wanted.stream().anyMatch(each -> table.getValue().is(String.valueOf(each.vm())))) {
-        draft.renameTable(table.getKey(), table.getValue());
-      }
-    }
+    tables.rename(
+        draft,
+        wanted.stream().map(each -> String.valueOf(each.vm())).toList(),
+        wanted.stream().allMatch(each -> each.values().isEmpty()));
     List<Vm> known = tables.known();
     List<String> names = known.stream().map(Vm::name).toList();
     for (Setting each : wanted) {
@@ -111,7 +115,7 @@ public record Setup(
             "there is no VM '" + word + "'" + NearestName.question(word, names));
       }
     }
-    tables.with(draft.settings()).remember(_ -> {}); // the job warns if it cannot either
+    return tables;
   }
 
   private VmTables tables(NightlySettings settings) {
@@ -124,9 +128,11 @@ public record Setup(
     }
     try (StoreConnection store =
         new StoreConnection(host, settings.store().location(), JobStatus.STORE_TIMEOUT)) {
-      return new VmTables(settings, own, store.call(library -> library.backups().list()));
-    } catch (IOException e) {
-      return new VmTables(settings, own, List.of()); // the store may be new
+      try {
+        return new VmTables(settings, own, store.call(library -> library.backups().list()), store);
+      } catch (IOException e) {
+        return new VmTables(settings, own, List.of(), store); // the store may be new
+      }
     }
   }
 
