@@ -141,7 +141,9 @@ class StoredBackupsTest {
       library.remove(new ImageReference("web", 2), false);
       assertThat(onlyStatus(library).consistency()).isEqualTo("frozen");
       library.backups().forget(WEB);
-      assertThat(files("service")).noneMatch(file -> file.toString().contains("service/backup"));
+      assertThat(files("service")).noneMatch(file -> file.toString().contains("service/backup-"));
+      assertThat(files("service/backups")).as("replaces the copy in a mirror").hasSize(1);
+      assertThat(library.backups().list()).isEmpty();
     }
   }
 

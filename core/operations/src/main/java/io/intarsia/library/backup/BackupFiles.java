@@ -158,7 +158,10 @@ record BackupFiles(Workspace workspace) {
           List<T> contents = list.decode(name, before);
           change.apply(contents);
           prune.apply(contents);
-          return list.encode(contents);
+          // A mirror would take a deleted file of entries for lost, and keep its old copy.
+          return name.startsWith(ENTRIES)
+              ? list.encodeEvenIfEmpty(contents)
+              : list.encode(contents);
         });
   }
 
