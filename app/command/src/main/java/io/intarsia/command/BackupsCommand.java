@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.lifecycle.DueTimes;
+import io.intarsia.command.lifecycle.RememberedRuns;
 import io.intarsia.command.report.BackupsReport;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Argument;
@@ -103,11 +104,13 @@ final class BackupsCommand extends LibraryCommand {
   }
 
   private int printRuns(BackupRecords backups) throws IOException {
-    List<NightlyRun> latest = backups.latestRuns();
+    List<NightlyRun> latest = withLocalFailures(backups.latestRuns());
     List<NightlyRun> all = new ArrayList<>();
     for (String host : latest.stream().map(NightlyRun::host).distinct().toList()) {
       backups.runsOn(host).forEach(each -> all.add(each.checkedOnThisHost()));
     }
+    List<String> stored = all.stream().map(NightlyRun::id).toList();
+    all.addAll(0, latest.stream().filter(each -> !stored.contains(each.id())).toList());
     if (runs.get()) {
       printList(all, NightlyRunReport::json, text -> NightlyRunReport.list(text, all));
       return ExitStatus.DONE;
@@ -135,7 +138,8 @@ final class BackupsCommand extends LibraryCommand {
     latest.forEach(each -> vms.replaceAll(each::applyTo));
     Function<BackupStatus, BackupStatus.State> states =
         maxAge.isAbsent() ? new DueTimes(latest, backups::runsOn)::state : vm -> vm.state(limit);
-    BackupsReport report = new BackupsReport(vms, latest, mirrors(backups), limit, states);
+    BackupsReport report =
+        new BackupsReport(vms, withLocalFailures(latest), mirrors(backups), limit, states);
     MirrorBaseGuard.warn(library, program);
     printResult(report::json, report::text);
     long unhealthy = vms.stream().filter(vm -> states.apply(vm) != BackupStatus.State.GOOD).count();
@@ -169,6 +173,17 @@ final class BackupsCommand extends LibraryCommand {
       program.hint("cannot read the runs of the nightly job: " + e.getMessage());
       return List.of();
     }
+  }
+
+  /** A run that could not reach the store is known only to its host. */
+  private List<NightlyRun> withLocalFailures(List<NightlyRun> latest) {
+    if (program.isRunByServer() || program.stores().mirror() != null) {
+      return latest;
+    }
+    return latest.stream()
+        .map(each -> RememberedRuns.latest(program.streams().environment(), each))
+        .distinct()
+        .toList();
   }
 
   /** Examines only the first images, because each may cost a request. */

@@ -3,6 +3,7 @@ package io.intarsia.nightly;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.bytes.security.Passwords;
+import io.intarsia.command.lifecycle.RememberedRuns;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +32,8 @@ public final class HostState {
   private final String name;
 
   public HostState(NightlySettings settings) {
-    String home = settings.environment().getOrDefault("HOME", System.getProperty("user.home"));
-    byte[] store = settings.store().location().getBytes(StandardCharsets.UTF_8);
-    this.directory = Path.of(home, ".local/state/intarsia/nightly");
-    this.name = UUID.nameUUIDFromBytes(store).toString();
+    this.directory = RememberedRuns.directory(settings.environment());
+    this.name = RememberedRuns.id(settings.store().location());
   }
 
   /** The ID of the store that the job last used at this location; empty if there was none. */

@@ -79,7 +79,8 @@ class NightlyOutcomeTest {
 
   private int run(String... words) {
     printed.clear();
-    Map<String, String> environment = Map.of("INTARSIA_STORE", home.resolve("store").toString());
+    Map<String, String> environment =
+        Map.of("INTARSIA_STORE", home.resolve("store").toString(), "HOME", home.toString());
     return host.run(List.of(words), environment, printed::add, printed::add);
   }
 
@@ -103,6 +104,21 @@ class NightlyOutcomeTest {
     assertThat(runJob("[vm.web]\nmax-age = '8d'").status()).isZero();
     assertThat(run("backups", "--forget", "web")).isZero();
     assertThat(runJob("").status()).isZero();
+  }
+
+  @Test
+  void backupsReportsARunThatDidNotReachTheStore() throws IOException {
+    now = Instant.now().minus(Duration.ofDays(2)); // the failed run is dated by the host's clock
+    runJob("");
+    Files.move(home.resolve("store"), home.resolve("away"));
+    String id = runJob("").run().id();
+    Files.move(home.resolve("away"), home.resolve("store"));
+
+    assertThat(run("backups")).isOne();
+    assertThat(printed).anyMatch(line -> line.contains("backups --run " + id));
+    assertThat(run("backups", "--run", id)).isZero();
+    runJob("");
+    assertThat(run("backups")).isZero();
   }
 
   @Test

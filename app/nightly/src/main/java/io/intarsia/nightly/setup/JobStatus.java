@@ -182,7 +182,7 @@ public final class JobStatus {
             .filter(run -> run.host().equals(host.name()) && run.job().equals(settings.job()))
             .findFirst()
             .orElse(null);
-    runs.addAll(new HostRuns(settings).with(stored));
+    runs.addAll(new HostRuns(settings).remembered().with(stored));
     lastRun = runs.isEmpty() ? null : runs.getFirst();
   }
 
