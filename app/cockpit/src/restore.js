@@ -26,6 +26,7 @@ const retry = find('button', '#restore-retry');
 /** @type {{ plan: RestorePlan, title: string, words: string[] } | null} */
 let ready = null;
 let latestRequest = 0;
+let vmUuid = '';
 
 /** @param {HostStatus} status */
 function readsMirror(status) {
@@ -35,7 +36,7 @@ function readsMirror(status) {
 /** @param {HostStatus} status */
 function chosenOptions(status) {
   if (replace.checked) {
-    return ['--replace'];
+    return ['--replace', `--name=${vmUuid}`];
   }
   return [
     // A VM need not wait for a slow download of its disks.
@@ -131,6 +132,7 @@ function pointOption({ version, time, damaged, safety, comment }) {
  */
 export function openRestore(status, vm, selected) {
   form.reset();
+  vmUuid = vm.uuid;
   directory.placeholder = LIBVIRT_DIRECTORY;
   find('h2', '#restore-title').textContent = `Restore ${vm.vm}`;
   point.replaceChildren(...vm.points.map(pointOption));

@@ -141,6 +141,29 @@ class RestoreCommandTest {
   }
 
   @Test
+  void replaceOverwritesARenamedVmOnlyOnRequestOnceItsNameIsReused() throws IOException {
+    String data = "x".repeat(512);
+    Path old = Files.writeString(home.resolve("old.raw"), data);
+    Path other = Files.writeString(home.resolve("new.raw"), data);
+    String[] words = replace(home, "", "--allow-different-disk", "--yes");
+    Files.writeString(
+        home.resolve("host.xml"),
+        "<node>" + stoppedVm("archive", 1, old) + stoppedVm("web", 2, other) + "</node>");
+    for (String backup : List.of("web", "web@2999-01-01", "web@1")) {
+      words[1] = backup;
+      assertThat(Run.at(home, words).err()).contains("'web' is another VM", "--name " + uuid(1));
+    }
+    words[words.length - 1] = "--name=web";
+    assertThat(Run.at(home, words).err()).contains("cannot replace 'web'");
+    assertThat(old).hasContent(data);
+
+    words[words.length - 1] = "--name=" + uuid(1);
+    assertThat(Run.at(home, words).status()).isZero();
+    assertThat(old).hasBinaryContent(new byte[1 << 20]);
+    assertThat(other).hasContent(data);
+  }
+
+  @Test
   void replaceOverwritesADifferentDiskOnlyOnRequest() throws IOException {
     Path disk = Files.writeString(home.resolve("web.raw"), "x".repeat(512));
     List<String> words = new ArrayList<>(List.of(replace(home, "")));

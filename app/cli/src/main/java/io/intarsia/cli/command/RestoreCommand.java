@@ -81,7 +81,7 @@ final class RestoreCommand extends LibraryCommand {
           "--name",
           "VM",
           "The name of the restored VM. Default: the original name, or ORIGINAL-restored if the original VM still"
-              + " exists.");
+              + " exists. With --replace, the name or UUID of the VM to overwrite, which must be the one that was backed up.");
   private final Argument<List<String>> network =
       options(
           "--network",
@@ -129,10 +129,10 @@ final class RestoreCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    boolean isNew = !Stream.of(copy, moveTo, name, definition).allMatch(Argument::isAbsent);
+    boolean isNew = !Stream.of(copy, moveTo, definition).allMatch(Argument::isAbsent);
     refuseIf(
         replace.get() && (isNew || !network.get().isEmpty() || trust.get()),
-        "--replace cannot be combined with options for a new VM, such as --copy, --name or --network");
+        "--replace cannot be combined with options for a new VM, such as --copy or --network");
     refuseIf(
         !replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get()),
         "--disk, --no-safety-backup and --yes require --replace");
@@ -227,7 +227,11 @@ final class RestoreCommand extends LibraryCommand {
   private Replace rollback(LibraryServices library, Virsh virsh) {
     Replace.Options options =
         new Replace.Options(
-            disk.get(), !noSafetyBackup.get(), allowDifferentDisk.get(), !noSpaceCheck.get());
+            name.orNull(),
+            disk.get(),
+            !noSafetyBackup.get(),
+            allowDifferentDisk.get(),
+            !noSpaceCheck.get());
     return new Replace(
         library,
         virsh,

@@ -30,14 +30,18 @@ record BackupFinder(LibraryServices library, Consumer<String> warnings) {
   VersionDetails find(String text) throws IOException {
     int at = text.lastIndexOf('@');
     ImageReference suffix = at < 0 ? null : parse("vm" + text.substring(at));
-    String name = suffix == null ? text : text.substring(0, at);
+    String name = nameIn(text);
     Integer number = suffix == null ? null : suffix.version();
     LocalDate lastDay = suffix == null || suffix.selectsDefault() ? null : suffix.lastDay();
 
-    List<KnownVm> known = new KnownVms(library, name, lastDay, warnings).search();
+    List<KnownVm> known =
+        new KnownVms(library, name, lastDay, warnings).search(/* everywhere= */ false);
     List<KnownVm> matches = known.stream().filter(vm -> vm.matches(name)).toList();
     if (number != null && matches.stream().anyMatch(vm -> vm.image().equals(name))) {
       return library.show(new ImageReference(name, number));
+    }
+    if (matches.isEmpty() && lastDay != null) {
+      matches = underEarlierNames(name, lastDay);
     }
     if (matches.isEmpty()) {
       if (suffix == null && at > 0) {
@@ -67,6 +71,25 @@ record BackupFinder(LibraryServices library, Consumer<String> warnings) {
       }
     }
     return version;
+  }
+
+  /** The text without its version. A VM's name may itself contain {@code @}. */
+  static String nameIn(String text) {
+    int at = text.lastIndexOf('@');
+    return at < 0 || parse("vm" + text.substring(at)) == null ? text : text.substring(0, at);
+  }
+
+  /** A renamed VM has its earlier backups in other images. */
+  private List<KnownVm> underEarlierNames(String name, LocalDate lastDay) throws IOException {
+    List<KnownVm> current =
+        new KnownVms(library, name, null, warnings)
+            .search(/* everywhere= */ false).stream().filter(vm -> vm.matches(name)).toList();
+    if (current.isEmpty()) {
+      return current;
+    }
+    String uuid = choose(name, current).uuid();
+    return new KnownVms(library, uuid, lastDay, warnings)
+        .search(/* everywhere= */ true).stream().filter(vm -> vm.uuid().equals(uuid)).toList();
   }
 
   private void warnOfNewer(VersionSummary chosen, KnownVm vm) throws IOException {

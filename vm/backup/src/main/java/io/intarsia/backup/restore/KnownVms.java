@@ -35,8 +35,12 @@ record KnownVms(
   /** How far back to look in an image that probably holds the VM. */
   private static final int MAX_VERSIONS = 30;
 
-  /** All matching VMs, and possibly others. */
-  List<KnownVm> search() throws IOException {
+  /**
+   * All matching VMs, and possibly others.
+   *
+   * @param everywhere whether to read all images even if the backup list names the VM's
+   */
+  List<KnownVm> search(boolean everywhere) throws IOException {
     List<BackupStatus> list = StoredBackups.listBriefly(library.backups());
     List<String> uuids =
         list.stream()
@@ -50,7 +54,7 @@ record KnownVms(
       if (ImageName.isDefaultFor(word, image.name())
           || listed.stream().anyMatch(vm -> uuids.contains(vm.uuid()))) {
         found.addAll(read(image, listed, true));
-      } else if (uuids.isEmpty()) {
+      } else if (everywhere || uuids.isEmpty()) {
         found.addAll(read(image, listed, false));
       }
     }

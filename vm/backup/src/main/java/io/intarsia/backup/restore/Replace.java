@@ -49,9 +49,16 @@ public record Replace(
     Progress progress) {
   private static final int BUSY_SECONDS = 30;
 
-  /** {@code disks} are the targets to write; empty for the whole VM. */
+  /**
+   * @param vm the name or UUID of the VM that the user means to overwrite, if given
+   * @param disks the targets to write; empty for the whole VM
+   */
   public record Options(
-      List<String> disks, boolean safetyBackup, boolean allowsDifferentDisk, boolean checksSpace) {}
+      @Nullable String vm,
+      List<String> disks,
+      boolean safetyBackup,
+      boolean allowsDifferentDisk,
+      boolean checksSpace) {}
 
   /**
    * @param safetyBackup the version that undoes the rollback, or empty
@@ -85,7 +92,7 @@ public record Replace(
   public Plan plan(String backup, Map<String, String> environment) throws IOException {
     Directories directories = new Hypervisor(virsh, environment).directories();
     VersionDetails target = new BackupFinder(library, progress::note).find(backup);
-    Vm vm = vmOf(target);
+    Vm vm = vmOf(backup, target);
     Path lockFile = workDirectory(directories, vm).resolve("lock");
     if (Files.exists(lockFile)) {
       try (RandomAccessFile file = new RandomAccessFile(lockFile.toFile(), "r")) {
@@ -120,7 +127,7 @@ public record Replace(
   public Result run(String backup, Map<String, String> environment) throws IOException {
     Directories directories = new Hypervisor(virsh, environment).directories();
     VersionDetails target = new BackupFinder(library, progress::note).find(backup);
-    Vm vm = vmOf(target);
+    Vm vm = vmOf(backup, target);
     Path work = Files.createDirectories(workDirectory(directories, vm));
     Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwx------"));
     try (RandomAccessFile file = new RandomAccessFile(work.resolve("lock").toFile(), "rw")) {
@@ -142,8 +149,23 @@ public record Replace(
     }
   }
 
-  private Vm vmOf(VersionDetails backup) throws IOException {
-    return Vm.find(virsh, Xml.parse(Restore.machine(library, backup).definition()).text("uuid"));
+  /** The VM that a backup was taken of, unless the user may have meant another one. */
+  private Vm vmOf(String argument, VersionDetails backup) throws IOException {
+    Vm vm = Vm.find(virsh, Xml.parse(Restore.machine(library, backup).definition()).text("uuid"));
+    String origin =
+        "%s@%d is a backup of the VM that is now named '%s'"
+            .formatted(backup.summary().image(), backup.summary().version(), vm.name());
+    String meant = options.vm();
+    String typed = BackupFinder.nameIn(argument);
+    if (meant != null && !vm.is(meant)) {
+      throw new LibraryException(origin + ", so it cannot replace '" + meant + "'");
+    }
+    if (meant == null && !vm.is(typed) && Vm.all(virsh).stream().anyMatch(it -> it.is(typed))) {
+      throw new LibraryException(
+          "%s, and '%s' is another VM; to overwrite '%s', add --name %s, or else run 'intarsia backups' to find the other VM's image"
+              .formatted(origin, typed, vm.name(), vm.uuid()));
+    }
+    return vm;
   }
 
   private static Path workDirectory(Directories directories, Vm vm) {
@@ -291,6 +313,7 @@ public record Replace(
     return rollback.vm().name()
         + " is partly restored and cannot start; finish the rollback with: "
         + command.apply(version, isWhole(record) ? List.of() : disks(record))
+        + (rollback.vm().is(record.get("image")) ? "" : " --name " + rollback.vm().uuid())
         + (options.safetyBackup() ? "" : " --no-safety-backup")
         + (options.allowsDifferentDisk() ? " --allow-different-disk" : "")
         + (options.checksSpace() ? "" : " --no-space-check");
