@@ -11,14 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Runs the {@code console} blocks of a page in order, and compares what they show with what the
  * commands print. {@code intarsia} runs in this process, and its standard error follows its
  * standard output. Other commands run in a shell in the home directory. A command must succeed
- * unless {@code echo $?} follows it.
+ * unless {@code echo $?} follows it. A line of three dots stands for omitted lines of output.
  */
-final class Transcript {
+public final class Transcript {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```console\n(.*?)```");
   private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
   private static final String SHOW_STATUS = "$ echo $?";
@@ -30,7 +31,7 @@ final class Transcript {
   private final Map<String, String> masks = new LinkedHashMap<>();
 
   /** Reads a page, named from the repository's root. The store is {@code home/.intarsia}. */
-  Transcript(String page, Path home) throws IOException {
+  public Transcript(String page, Path home) throws IOException {
     this.home = home;
     BLOCK
         .matcher(Files.readString(Path.of("../..", page)))
@@ -48,7 +49,7 @@ final class Transcript {
   }
 
   /** Replaces text that varies between runs, both on the page and in the output. */
-  Transcript mask(String regex, String replacement) {
+  public Transcript mask(String regex, String replacement) {
     masks.put(regex, replacement);
     return this;
   }
@@ -60,7 +61,7 @@ final class Transcript {
   }
 
   /** Checks the remaining blocks, of which there must be at least one. */
-  void checkRest() throws IOException, InterruptedException {
+  public void checkRest() throws IOException, InterruptedException {
     do {
       checkNext();
     } while (!blocks.isEmpty());
@@ -82,7 +83,14 @@ final class Transcript {
         assertThat(run.status()).as("the exit status after%n%s", printed).isZero();
       }
     }
-    assertThat(masked(printed.toString())).as("%n%s", printed).isEqualTo(masked(block));
+    assertThat(masked(printed.toString())).as("%n%s", printed).matches(pattern(masked(block)));
+  }
+
+  private static String pattern(String block) {
+    return block
+        .lines()
+        .map(line -> line.equals("...") ? "(?:(?!\\$ ).*\n)+" : Pattern.quote(line) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** Runs a shell command that must succeed, to prepare what a page assumes. */
