@@ -1,5 +1,5 @@
 #!/bin/bash
-# mirror-recovery.sh: loses a host that mirrors its backups, and runs the sh blocks of docs/guides/disaster-recovery.md on a new one.
+# mirror-recovery.sh: loses a host that mirrors its backups, and runs the sh and console blocks of docs/guides/disaster-recovery.md on a new one.
 # On a third host, the disk cannot be moved, and the VM runs from the mirror through two weeks of nightly jobs.
 # The guests are boot sectors, and the provider is rclone's WebDAV server. apt and systemctl are simulated.
 # Needs root, libvirt, QEMU, and the packages binutils, faketime, iproute2 and rclone.
@@ -18,7 +18,8 @@ has_disk() { qemu-img compare -q -U -f qcow2 -F raw "$(virsh -q domblklist "$1" 
 # follow HEADING: runs the commands of the guide's section whose heading starts with these words.
 follow() {
   local commands
-  commands=$(awk -v heading="## $1" '/^## / { inside = index($0, heading) == 1 } /^```/ { code = $0 == "```sh"; next } inside && code' \
+  commands=$(awk -v heading="## $1" '/^## / { inside = index($0, heading) == 1 } /^```/ { block = substr($0, 4); next }
+    inside && (block == "sh" || (block == "console" && sub(/^[$] /, "")))' \
     "$here/../../docs/guides/disaster-recovery.md")
   echo "== ${commands:?the guide has no commands under $1}"
   eval "$commands"

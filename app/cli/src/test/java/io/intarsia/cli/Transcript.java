@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the {@code console} blocks of a page in order, and compares what they show with what the
@@ -28,6 +29,7 @@ public final class Transcript {
   private final Queue<String> blocks = new ArrayDeque<>();
   private final Map<String, String> environment = new HashMap<>();
   private final Map<String, String> paths = new LinkedHashMap<>();
+  private final Map<String, String> options = new HashMap<>();
   private final Map<String, String> masks = new LinkedHashMap<>();
 
   /** Reads a page, named from the repository's root. The store is {@code home/.intarsia}. */
@@ -57,6 +59,12 @@ public final class Transcript {
   /** Sets an environment variable for {@code intarsia}. */
   Transcript variable(String name, String value) {
     environment.put(name, value);
+    return this;
+  }
+
+  /** Adds an option that the page does not show to each use of a subcommand. */
+  Transcript option(String subcommand, String option) {
+    options.put(subcommand, option);
     return this;
   }
 
@@ -108,6 +116,7 @@ public final class Transcript {
             .results()
             .skip(1)
             .map(word -> withActualPaths(word.group().replace("'", "")))
+            .flatMap(word -> Stream.concat(Stream.of(word), Stream.ofNullable(options.get(word))))
             .toArray(String[]::new);
     return Run.in(environment, false, arguments);
   }
