@@ -8,5 +8,17 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The fixtures come from test jars, which are not built when tests are skipped. -->
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
