@@ -44,13 +44,18 @@ final class UnreliableStores implements Function<Path, StoreLocation> {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
+  /** An idle session polls for gc on a timer, so counting these would measure time, not work. */
+  private static boolean isPoll(Method method, Object[] arguments) {
+    return method.getName().equals("stamp") && arguments[0].equals("condemned");
+  }
+
   private @Nullable Object invoke(Object real, Method method, Object[] arguments) throws Throwable {
     if (real instanceof Coordination && method.getName().equals("now")) {
       return now;
     }
     if (real instanceof BlobStore
         && List.of(method.getExceptionTypes()).contains(IOException.class)
-        && accessesLeft.decrementAndGet() < 0) {
+        && accessesLeft.addAndGet(isPoll(method, arguments) ? 0 : -1) < 0) {
       throw new IOException("the job is dead");
     }
     try {
