@@ -136,6 +136,11 @@ class NightlyRecoveryTest {
         assertRefused(Map.of(name, text), "looks like the key");
       }
     }
+    for (String name : List.of("store", "recover-from", "key-file", "mirror", "mail", "time")) {
+      assertRefused(Map.of(name, mirror + digits), "looks like the key");
+      assertRefused(Map.of(name, digits + mirror), "looks like the key");
+    }
+    json(set(lost, Map.of("webhook", "https://example.org/?token=" + "5a".repeat(32))));
     assertThat(set(home, Map.of("key-file", "sesame")).err())
         .contains("absolute path")
         .doesNotContain("sesame");

@@ -66,6 +66,19 @@ class NightlySetupTest {
   }
 
   @Test
+  void aMissingStoreIsNotShownAsEmpty() throws IOException {
+    json(set(Map.of("store", store().toString(), "vm.test.skip", true)));
+    nightly(""); // the host remembers the store
+    Files.move(store(), home.resolve("unmounted"));
+    Files.createDirectory(store());
+
+    Run status = Run.in(environment, false, "nightly", "--config=" + config(), "--status");
+    assertThat(status.text()).containsPattern("test +unknown +\\? +\\?");
+    assertThat(Run.at(home, "--store=" + store(), "backups").err())
+        .contains("check that its disk is mounted");
+  }
+
+  @Test
   void oneRequestSetsUpANewHost() throws IOException {
     assertThat(status().at("/store/state").asString()).isEqualTo("new");
     JsonNode done =

@@ -130,20 +130,24 @@ final class HostStores {
     return configured == null ? root.resolve(DEFAULT_DIRECTORY) : configured.location();
   }
 
-  /** The directory that the nightly job uses, even without its timer; null if it has no store. */
-  @Nullable DefaultStore existingJobStore() {
+  /**
+   * The directory that the nightly job uses, even if its disk is not mounted. Null if the job is
+   * not set up and has no store.
+   */
+  @Nullable DefaultStore expectedJobStore() {
     Path location = jobStore();
+    boolean isSetUp = location != null;
     if (location == null && Files.isReadable(root.resolve(JOB_SETTINGS))) {
       location = configured == null ? root.resolve(DEFAULT_DIRECTORY) : configured.location();
     }
-    return location != null && location.isAbsolute() && Store.exists(location)
+    return location != null && location.isAbsolute() && (isSetUp || Store.exists(location))
         ? new DefaultStore(location, root.resolve(JOB_SETTINGS).toString())
         : null;
   }
 
   /** The nightly job's key file, if the job uses this store and this user can read the file. */
   @Nullable Path jobKeyFile(Path store) {
-    DefaultStore job = existingJobStore();
+    DefaultStore job = expectedJobStore();
     Path file = setting(JOB_SETTINGS, "key-file");
     boolean isJobStore = job != null && realPath(job.location()).equals(realPath(store));
     return isJobStore && file != null && file.isAbsolute() && Files.isReadable(file) ? file : null;

@@ -38,7 +38,7 @@ final class ListCommand extends LibraryCommand {
         program,
         "List the images in the store.",
         "SIZE is the disk size of an image's default version. EXCLUSIVE is the space used only by that image. SHARED"
-            + " is the space used jointly with other images, divided by the number of images that use it. Only"
+            + " is the space used jointly with other images, divided among the files and disks that contain it. Only"
             + " administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update the"
             + " figures.",
         "The list also shows any damaged versions found by 'verify' or 'repair'.");

@@ -27,7 +27,7 @@ final class StatsCommand extends LibraryCommand {
         "Show the size of the store and what uses the space.",
         "For each image, EXCLUSIVE is the space used only by that image. You can free about that much by removing the"
             + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"
-            + " divided by the number of images that use it. The row '(other)' covers metadata and unused data that"
+            + " divided among the files and disks that contain it. The row '(other)' covers metadata and unused data that"
             + " 'gc' has not yet freed. All rows add up to the size of the store.",
         "The output also shows the space saved, compared with storing every version as a separate sparse file. The read cache, which speeds up running VMs, does not count as stored data.");
     withoutOtherStoreWarning();

@@ -135,7 +135,7 @@ public final class StoreAccess {
     }
     HostStores host = HostStores.of(streams.environment());
     if (storeSource() == null && Files.notExists(configuredPath(), LinkOption.NOFOLLOW_LINKS)) {
-      chosen = Objects.requireNonNullElse(host.existingJobStore(), chosen());
+      chosen = Objects.requireNonNullElse(host.expectedJobStore(), chosen());
     }
     if (!keys().isConfigured()) {
       jobKeyFile = host.jobKeyFile(configuredPath());
@@ -226,7 +226,10 @@ public final class StoreAccess {
     try {
       return LocalServices.of(Libraries.open(place, keys(), Principal.ofProcess()));
     } catch (NoSuchStoreException e) {
-      throw new NoSuchStoreException(place.name(), store.isAbsent() ? null : storeDirectory());
+      throw new NoSuchStoreException(
+          place.name(),
+          store.isAbsent() ? null : storeDirectory(),
+          storeSource() != null && mirror() == null && !isCluster());
     }
   }
 

@@ -88,16 +88,24 @@ class HostStoresTest {
   }
 
   @Test
+  void expectsTheStoreOfTheNightlyJobWhileItsDiskIsMissing() throws IOException {
+    write("etc/intarsia/nightly.toml", "store = '%s/unmounted'".formatted(root));
+    assertThat(new HostStores(root, null).expectedJobStore())
+        .extracting(DefaultStore::location)
+        .isEqualTo(root.resolve("unmounted"));
+  }
+
+  @Test
   void offersTheKeyOfTheNightlyJobOnlyForItsStore() throws IOException {
     HostStores host = new HostStores(root, null);
     Path store = root.resolve("var/lib/intarsia");
     write("key", "secret");
     write("etc/intarsia/nightly.toml", "key-file = '%s/key'".formatted(root));
-    assertThat(host.existingJobStore()).isNull();
+    assertThat(host.expectedJobStore()).isNull();
 
     write("var/lib/intarsia/store", "");
 
-    assertThat(host.existingJobStore()).extracting(DefaultStore::location).isEqualTo(store);
+    assertThat(host.expectedJobStore()).extracting(DefaultStore::location).isEqualTo(store);
     assertThat(host.jobKeyFile(store)).isEqualTo(root.resolve("key"));
     assertThat(host.jobKeyFile(USER_STORE)).isNull();
   }

@@ -35,6 +35,9 @@ public final class VmTables {
   /** The tables whose name has passed to another VM, each with that VM. */
   private final Map<String, Vm> reused = new LinkedHashMap<>();
 
+  /** The tables of deleted VMs, each with the new VM that has its name and no backups to lose. */
+  private final Map<String, Vm> inherited = new LinkedHashMap<>();
+
   public VmTables(
       NightlySettings settings,
       List<Vm> defined,
@@ -99,7 +102,10 @@ public final class VmTables {
     } else if (renamed.containsKey(table) || backedUp.contains(holder.uuid())) {
       reused.put(table, holder);
     } else {
-      uuids.put(table, holder.uuid()); // a rebuilt VM, which has no backups to lose
+      inherited.put(table, holder);
+      if (!settings.tableSkips(table)) { // a skip is reported until the user confirms it
+        uuids.put(table, holder.uuid());
+      }
     }
   }
 
@@ -119,7 +125,8 @@ public final class VmTables {
   }
 
   /**
-   * Corrects the names of the tables that may mean the VMs with these names or UUIDs.
+   * Corrects the names of the tables that may mean the VMs with these names or UUIDs, and confirms
+   * the tables that they inherited.
    *
    * @param onlyRemoves whether settings are only removed, which leaves a deleted VM's table its
    *     name
@@ -137,6 +144,11 @@ public final class VmTables {
                 .formatted(table.getKey(), owner.uuid(), draft.path(), owner.name()));
       }
     }
+    inherited.forEach((table, vm) -> {
+      if (words.stream().anyMatch(vm::is)) {
+        uuids.put(table, vm.uuid());
+      }
+    });
     update(draft.settings());
     for (Map.Entry<String, Vm> table : renamed.entrySet()) {
       if (!reused.containsKey(table.getKey()) && words.stream().anyMatch(table.getValue()::is)) {
@@ -156,8 +168,9 @@ public final class VmTables {
     });
   }
 
-  /** Applies the tables of renamed VMs, and reports those that match no VM. */
+  /** Applies the tables of renamed VMs, and reports those that are inherited or match no VM. */
   public void check() {
+    inherited.keySet().forEach(settings::warnOfInheritance);
     follow();
     settings.checkSkipped(defined);
     settings.checkVms(known, uuids.keySet());

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The name of a table in the nightly job's settings passes to another VM. */
@@ -74,6 +76,26 @@ class ReusedVmNameTest {
     host.libvirt.guests.clear();
     name(SECOND, "db");
     assertKeeps("skipped", "30 last");
+    assertThat(host.libvirt.log).anyMatch(line -> line.contains("'db' inherits"));
+    assertKeeps("skipped", "30 last");
+    assertThat(host.libvirt.log).noneMatch(line -> line.contains("'db' inherits"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInheritedSkipIsReportedUntilItIsRemovedOrConfirmed(boolean confirms) throws IOException {
+    host.set(List.of("vm.db.skip=true"));
+    host.libvirt.guests.clear();
+    name(SECOND, "db");
+    for (int night = 0; night < 2; night++) {
+      assertKeeps("skipped", "skipped");
+      assertThat(host.libvirt.log).anyMatch(line -> line.contains("so it is not backed up"));
+    }
+    if (confirms) {
+      host.set(List.of("vm.db.skip=true"));
+    }
+    remedy(confirms ? 0 : 1);
+    assertKeeps("skipped", confirms ? "skipped" : "1 last");
   }
 
   @Test

@@ -175,6 +175,26 @@ public final class NightlySettings {
     return message;
   }
 
+  /** Whether the table itself sets {@code skip = true}. */
+  public boolean tableSkips(String name) {
+    return table(name).stream()
+        .anyMatch(each -> each.key() == Key.SKIP && each.values().contains(Values.YES));
+  }
+
+  /** Reports that the table of a deleted VM now applies to a new VM of the same name. */
+  public void warnOfInheritance(String name) {
+    String text =
+        "the new VM '%s' inherits the settings of an earlier VM of that name".formatted(name);
+    if (tableSkips(name)) {
+      String remedy =
+          "remove the settings, or confirm them with 'nightly --set vm.%s.skip=true'"
+              .formatted(name);
+      warnings.add(stale(name, text + ", so it is not backed up; " + remedy, null));
+    } else {
+      warnings.add(text + "; check them in " + requiredVms.get(name));
+    }
+  }
+
   /** Applies the table of a VM's former name to the VM. */
   public void follow(String former, Vm vm) {
     boolean hasOwn = vmTables().stream().anyMatch(vm::is);

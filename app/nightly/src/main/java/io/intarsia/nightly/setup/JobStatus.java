@@ -286,7 +286,7 @@ public final class JobStatus {
       text.line(NightlyRunReport.headline(lastRun));
     }
     if (!rows.isEmpty()) {
-      VmRow.text(text.line(), rows);
+      VmRow.text(text.line(), rows, !storeState.equals("unavailable"));
     }
     for (VmRow row : rows) {
       if (!selection.isEmpty() && !row.points().isEmpty()) {

@@ -38,6 +38,22 @@ public final class SetupRequest {
   private static final Pattern KEY =
       Pattern.compile("(\\p{XDigit}{8}[-\\s]){3}\\p{XDigit}{8}|^[-\\s\\p{XDigit}]{48,}$");
 
+  /** Most of a key without hyphens, pasted before or after other text. */
+  private static final Pattern ATTACHED_KEY = Pattern.compile("^\\p{XDigit}{48}|\\p{XDigit}{48}$");
+
+  /** These may end in another service's token, which cannot be told from such a key. */
+  private static final List<String> WITH_TOKENS =
+      Stream.of(
+              Key.WEBHOOK,
+              Key.PING,
+              Key.PING_FAILURE,
+              Key.BEFORE_JOB,
+              Key.AFTER_JOB,
+              Key.PRE_COMMAND,
+              Key.POST_COMMAND)
+          .map(Key::text)
+          .toList();
+
   /**
    * A setting of nightly.toml.
    *
@@ -110,7 +126,9 @@ public final class SetupRequest {
 
   /** In any other setting, a key would be quoted in messages, or passed to other programs. */
   private static void requireNoKey(String name, String text) throws LibraryException {
-    if (KEY.matcher(text.strip()).find()) {
+    boolean mayHaveToken = WITH_TOKENS.contains(name.substring(name.lastIndexOf('.') + 1));
+    if (KEY.matcher(text.strip()).find()
+        || (!mayHaveToken && ATTACHED_KEY.matcher(text.strip()).find())) {
       throw new LibraryException(
           "%s: this looks like the key of a store, which belongs only in a key file, or in the field 'Recovery key' of 'Restore from a mirror'"
               .formatted(name));

@@ -24,14 +24,16 @@ import java.util.Optional;
  * @param points empty in a brief status, as is {@code deleted}
  */
 record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<VersionSummary> deleted) {
-  static void text(TextOutput text, List<VmRow> rows) throws IOException {
+  /**
+   * @param hasStore false if the store cannot be read, so that nothing is known about the backups
+   */
+  static void text(TextOutput text, List<VmRow> rows, boolean hasStore) throws IOException {
     new Columns<VmRow>()
         .left("VM", row -> MessageLine.of(row.vm.name()))
+        .left("STATE", row -> hasStore ? row.state() : "unknown")
+        .left("BACKUPS", row -> hasStore ? "" + row.pointCount : "?")
         .left(
-            "STATE",
-            row -> row.vm.stage() == VmLife.Stage.RETIRED ? "-" : BackupCheck.text(row.vm.state()))
-        .left("BACKUPS", row -> "" + row.pointCount)
-        .left("LAST GOOD (UTC)", row -> row.goodTime().map(Times::text).orElse("-"))
+            "LAST GOOD (UTC)", row -> row.goodTime().map(Times::text).orElse(hasStore ? "-" : "?"))
         .left("NOTE", VmRow::note)
         .print(text, rows);
   }
@@ -48,6 +50,10 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
     return Optional.ofNullable(vm.status())
         .map(BackupStatus::lastGood)
         .map(BackupStatus.GoodBackup::time);
+  }
+
+  private String state() {
+    return vm.stage() == VmLife.Stage.RETIRED ? "-" : BackupCheck.text(vm.state());
   }
 
   private String note() {

@@ -74,6 +74,16 @@ class StoredSpaceTest {
   }
 
   @Test
+  void sharedDataIsDividedAmongDisksNotImages() throws IOException {
+    checkIn("b", 1, 2, 6);
+
+    SpaceReport report = measure();
+
+    assertSpace(report, "a", MIB, 2 * MIB / 3);
+    assertSpace(report, "b", 3 * MIB, 4 * MIB / 3);
+  }
+
+  @Test
   void imageSizesAddUpToTheStoreSize() throws IOException {
     checkIn("c", 6);
     checkIn("c", 6);
