@@ -17,14 +17,14 @@ const RUN_STATES = {
 };
 
 /** @param {HostStatus['store']} store */
-function freeSpace({ freeBytes, totalBytes, full, low }) {
+function freeSpace({ freeBytes, totalBytes, fullDate, low }) {
   if (freeBytes === null || totalBytes === null) {
     return ['Unknown'];
   }
   return [
     `${cockpit.format_bytes(freeBytes)} of ${cockpit.format_bytes(totalBytes)}  `,
     low ? label('warning', 'Low') : '',
-    full ? hint(`Full in about ${formatTimeUntil(full)}`) : '',
+    fullDate ? hint(`Full in about ${formatTimeUntil(fullDate)}`) : '',
     low ? hint('Enlarge the disk, or keep fewer backups.') : '',
   ];
 }

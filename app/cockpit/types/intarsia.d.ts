@@ -15,7 +15,7 @@ interface HostStatus {
     freeBytes: number | null;
     totalBytes: number | null;
     /** The estimated date. */
-    full: string | null;
+    fullDate: string | null;
     low: boolean;
   };
   recovery?: Recovery;

@@ -311,7 +311,7 @@ public final class JobStatus {
         .put("encrypted", isEncrypted)
         .putOptional("freeBytes", space == null ? null : space.freeBytes())
         .putOptional("totalBytes", space == null ? null : space.totalBytes())
-        .put("full", space == null ? null : Objects.toString(space.full(), null))
+        .put("fullDate", space == null ? null : Objects.toString(space.full(), null))
         .put("low", space != null && (space.isLow() || space.isFullSoon()))
         .endObject();
     RecoveryStatus.json(json, settings);
