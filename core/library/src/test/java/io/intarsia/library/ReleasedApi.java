@@ -1,5 +1,6 @@
 package io.intarsia.library;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.store.error.DamagedException;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
 /**
  * Lists the stable API, one fact per line: the public members of this package and of all Intarsia
  * types that are reachable through their signatures. The list stops at the engine: a member that
- * takes a workspace is left out, because no program can obtain one through the API.
+ * takes a workspace is left out, because no program can obtain one through the API. So is anything
+ * marked {@link Internal}.
  */
 final class ReleasedApi {
   /** The prefix for methods that other programs must implement. */
@@ -105,7 +107,7 @@ final class ReleasedApi {
   }
 
   private void member(Class<?> type, String name, Type result, Executable executable) {
-    if (needsEngine(executable)) {
+    if (needsEngine(executable) || executable.isAnnotationPresent(Internal.class)) {
       return;
     }
     enqueue(result);
@@ -152,6 +154,8 @@ final class ReleasedApi {
   }
 
   private static boolean isOurs(Class<?> type) {
-    return type.getName().startsWith("io.intarsia.") && Modifier.isPublic(type.getModifiers());
+    return type.getName().startsWith("io.intarsia.")
+        && Modifier.isPublic(type.getModifiers())
+        && !type.isAnnotationPresent(Internal.class);
   }
 }

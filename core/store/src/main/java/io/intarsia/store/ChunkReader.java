@@ -1,5 +1,6 @@
 package io.intarsia.store;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
@@ -77,12 +78,13 @@ public interface ChunkReader {
   /**
    * Has no effect.
    *
-   * @deprecated use {@link #plan}
+   * @deprecated bulk reads fetch their own data ahead
    */
   @Deprecated
   default void expectFrames(Collection<FrameId> frames) {}
 
   /** Starts to fetch the data of a bulk read in pack order, ahead of its reader. */
+  @Internal
   default ReadPlan plan(ReadPlan.Script script) {
     return ReadPlan.none();
   }
@@ -92,6 +94,7 @@ public interface ChunkReader {
    *
    * @param proceed asked before each request; it may wait, and cancels the rest by returning false
    */
+  @Internal
   default void preload(Collection<Fingerprint> chunks, BooleanSupplier proceed)
       throws IOException {}
 

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import java.time.Duration;
@@ -197,6 +198,7 @@ public record NightlyRun(
   }
 
   /** Whether this run backs up only other VMs. One that has not listed the VMs may concern any. */
+  @Internal
   public boolean leavesOut(BackupStatus vm) {
     return stepOf(vm.uuid()) == null && steps.stream().anyMatch(step -> step.vm() != null);
   }

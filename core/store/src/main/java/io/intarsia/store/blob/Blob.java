@@ -1,5 +1,6 @@
 package io.intarsia.store.blob;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RangeList;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,11 +32,13 @@ public interface Blob extends Closeable {
   default void prefetch(long position, long length) {}
 
   /** Whether {@link #willNeed} has an effect. */
+  @Internal
   default boolean usesPageCache() {
     return false;
   }
 
   /** Starts to read ranges of a local file into the kernel's page cache, also after close. */
+  @Internal
   default void willNeed(RangeList ranges) {}
 
   /** Whether {@link #map} can return large ranges without allocating memory. */

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.StoredFileSystems.Named;
@@ -50,6 +51,7 @@ public record MountedPath(
   }
 
   /** Whether a file system type is one of those of Windows, whose names are case-insensitive. */
+  @Internal
   public static boolean ignoresCase(FileSystemManifest fileSystem) {
     return Set.of("ntfs", "exfat", "vfat").contains(fileSystem.type());
   }
