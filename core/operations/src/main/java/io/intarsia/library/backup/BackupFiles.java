@@ -158,10 +158,7 @@ record BackupFiles(Workspace workspace) {
           List<T> contents = list.decode(name, before);
           change.apply(contents);
           prune.apply(contents);
-          // A mirror would take a deleted file of entries for lost, and keep its old copy.
-          return name.startsWith(ENTRIES)
-              ? list.encodeEvenIfEmpty(contents)
-              : list.encode(contents);
+          return list.encode(contents);
         });
   }
 

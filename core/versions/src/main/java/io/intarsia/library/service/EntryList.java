@@ -28,13 +28,17 @@ public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Readin
 
   /** The text of a file; null without entries. */
   public @Nullable String encode(List<T> entries) {
-    return entries.isEmpty() ? null : encodeEvenIfEmpty(entries);
-  }
-
-  /** The text of a file that must not be deleted. */
-  public String encodeEvenIfEmpty(List<T> entries) {
     BodyWriter body = new BodyWriter().u8(FORMAT_VERSION);
     entries.forEach(entry -> writer.accept(entry, body));
+    return entries.isEmpty() ? null : text(body);
+  }
+
+  /** The text of a file that is kept without entries. */
+  static String empty() {
+    return text(new BodyWriter().u8(FORMAT_VERSION));
+  }
+
+  private static String text(BodyWriter body) {
     return '"' + Base64.getEncoder().encodeToString(body.toByteArray()) + '"';
   }
 

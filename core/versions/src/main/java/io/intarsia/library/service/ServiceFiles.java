@@ -35,8 +35,11 @@ public final class ServiceFiles {
 
   static final String COPIES = "copies/";
 
+  /** Matches the lists that are emptied, because a mirror would take a deleted one for lost. */
+  private static final String PERMANENT_LISTS = "backups/..";
+
   /** Matches the names of the files that no command deletes. */
-  static final String PERMANENT = "(" + COPIES + ")?(accounts|tokens)|backups/..";
+  static final String PERMANENT = "(" + COPIES + ")?(accounts|tokens)|" + PERMANENT_LISTS;
 
   private static final String FOLDER = "service/";
   private static final String SUFFIX = ".json";
@@ -58,7 +61,7 @@ public final class ServiceFiles {
      * Computes the new text. May be called more than once.
      *
      * @param before null if the file does not exist
-     * @return null to delete the file
+     * @return null to delete the file, or to empty a list of backups
      */
     @Nullable String apply(@Nullable String before) throws IOException;
   }
@@ -157,6 +160,9 @@ public final class ServiceFiles {
           throw e;
         }
         after = change.apply(null);
+      }
+      if (after == null && name.matches(PERMANENT_LISTS)) {
+        after = EntryList.empty();
       }
       byte[] bytes = after == null ? null : encode(name, after);
       if (hasCopy(store, name)) {

@@ -99,7 +99,7 @@ public final class SmallFiles {
   }
 
   /**
-   * Restores essential service files from their copies, and deletes other damaged ones. Returns a
+   * Restores essential service files from their copies, and discards other damaged ones. Returns a
    * note for each file that it has dealt with, by the file's name.
    */
   public static Map<String, String> repair(Workspace workspace) throws IOException {
