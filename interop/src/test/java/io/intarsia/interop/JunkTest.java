@@ -113,6 +113,29 @@ class JunkTest {
     assertThat(Images.differingBytesThatAreNotZero(disk, out)).isZero();
   }
 
+  /** Neither the name, the mode nor the size of "extra" is typical of a swap file. */
+  @Test
+  void keepsSwapOfSystemHibernatedInUntypicalFile() {
+    Tool.script(
+        directory,
+        """
+        mkdir tree; seq 100000 | tee tree/swap.img > tree/extra; chmod 644 tree/extra
+        truncate -s 1M tree/swap.img; mkswap -q tree/swap.img
+        truncate -s 20MB tree/extra; mkswap -q tree/extra
+        mke2fs -q -t ext4 -b 4096 -d tree awake 48M
+        printf 'S1SUSPEND\\0' | dd of=tree/extra bs=1 seek=4086 conv=notrunc
+        mke2fs -q -t ext4 -b 4096 -d tree asleep 48M
+        """);
+    Cli cli = Cli.create(directory.resolve("store"));
+
+    JsonNode awake = cli.json("checkin", directory.resolve("awake"), "awake", "--drop", "swap");
+    JsonNode asleep = cli.json("checkin", directory.resolve("asleep"), "asleep", "--drop", "swap");
+
+    assertThat(droppedLocations(awake)).containsExactly("p0:/swap.img");
+    assertThat(droppedLocations(asleep)).isEmpty();
+    assertThat(asleep.toString()).contains("hibernated in p0:/extra");
+  }
+
   private static List<String> droppedLocations(JsonNode result) {
     List<String> locations = new ArrayList<>();
     result.get("dropped").forEach(each -> locations.add(each.get("where").asString()));

@@ -12,12 +12,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks out squashfs files and droppable files during a walk. It checks names first, so that almost
- * no file has to be opened.
+ * Picks out squashfs files and droppable files during a walk. It checks names and sizes first, so
+ * that almost no file has to be opened.
  */
 final class SpecialFiles {
   /** The minimum size that swapon accepts: ten pages. */
   private static final int MIN_SWAP_BYTES = 40_960;
+
+  /**
+   * Every file of this size is checked for a hibernation image, since swapon accepts any name, mode
+   * and length. Missing a swap file only costs space, but missing an image loses data.
+   */
+  private static final int MIN_HIBERNATION_BYTES = 16 << 20;
 
   private final DiskRegion region;
   private final Set<Junk> wanted;
@@ -68,10 +74,12 @@ final class SpecialFiles {
     SwapSpace swap = null;
     if (fs.type().equals("ntfs")) {
       kind = directory.isRoot() ? windows(name) : null;
-    } else if (mayBeSwap(name, inode)) {
+    } else if (mayBeSwap(name, inode) || inode.size() >= MIN_HIBERNATION_BYTES) {
       try (ByteSource file = fs.open(inode)) {
         swap = SwapSpace.find(file);
-        kind = swap == null ? null : swap.kind();
+      }
+      if (swap != null && (swap.kind() == Junk.HIBERNATION || mayBeSwap(name, inode))) {
+        kind = swap.kind();
       }
     }
     if (kind != null && wanted.contains(kind)) {
