@@ -10,7 +10,8 @@
 #
 # Cold rows start with a new store, a new server and an empty page cache. The second clone gets a new server and an empty page cache too,
 # but finds the read cache that the first has left. Warm rows follow three reads of the whole disk. Each figure is the median of RUNS (3).
-# CACHE_SIZE sets read-cache.size. DISK.raw should have 4 GiB, and its first GiB should be full. Needs root.
+# CACHE_SIZE sets read-cache.size, and ONLY selects the rows that start with its text.
+# DISK.raw should have 4 GiB, and its first GiB should be full. Needs root.
 # Targets, relative to qemu-nbd: 5 when cold, 1.5 for the second clone, and 1.1 for warm reads and writes (1.5 in the live directory).
 set -euo pipefail
 intarsia=${INTARSIA_COMMAND:-$(dirname -- "$0")/../intarsia}
@@ -81,7 +82,7 @@ for name in sys.stdin.buffer.read().split(b"\0")[:-1]:
 }
 
 bench() { qemu-img bench -t writeback "$@" "${disk[@]}" | sed -n 's/^Run completed in \(.*\) seconds.*/\1/p'; }
-row() { echo "$1|$way|$(bench "${@:2}")" >>"$work/times"; }
+row() { [[ $1 != "${ONLY-}"* ]] || echo "$1|$way|$(bench "${@:2}")" >>"$work/times"; }
 
 stride=$((4096 * 104729)) # a prime number of blocks, so the offsets wrap around the disk and do not repeat
 in_order=(-c 1024 -s 1M -d 4) one=(-c 10000 -s 4k -S "$stride" -d 1) many=(-c 30000 -s 4k -S "$stride" -d 32) write=(-w --pattern 7)

@@ -6,7 +6,7 @@
 #   btrfs  btrfs-zstd          with $SNAPSHOTS (5) snapshots, a day apart
 #   ubuntu                     ext4 with six snaps that hold $SNAP_MB (300) MB, and get a new access time each day
 #   luks                       ext4 inside LUKS
-# The nights: "idle" has no write, "night" changes 1 % of the files, "quiet" appends one line to a log.
+# The nights: "idle" has no write, "night" changes 1 % of the files and runs $NIGHTS (1) times, "quiet" appends one line to a log.
 # The kernel changes a raw file, and QEMU repeats the writes on a paused VM, which both tools back up. "Read" is what QEMU read for a tool.
 # Optional: SIZE of the disk; SETUP, a command that runs once in the guest's tree; DAY, one that replaces the 1 %; PEER=no.
 # Needs root, a running libvirtd, virtnbdbackup, qemu-utils, GNU time, xfsprogs, lvm2, fdisk, btrfs-progs, ntfs-3g and squashfs-tools.
@@ -152,8 +152,10 @@ echo '| guest, files | backup | changed MiB | seconds | CPU seconds | peak MiB |
 echo '|---|---|--:|--:|--:|--:|--:|--:|'
 back_up full - full
 back_up idle 0 inc
-attach && if [ -n "${DAY:-}" ]; then (cd "$tree" && eval "$DAY"); else day 2; fi && detach
-back_up night "$(replay)" inc
+for n in $(seq "${NIGHTS:-1}"); do
+  attach && if [ -n "${DAY:-}" ]; then (cd "$tree" && eval "$DAY"); else day $((n + 1)); fi && detach
+  back_up night "$(replay)" inc
+done
 attach && echo 'one more line' >>"$tree/changed" && cp "$tree/changed" "$work" && find "$tree" -name 'file-*' -printf '%f\n' | sort >"$work/names" && detach
 back_up quiet "$(replay)" inc
 status=0

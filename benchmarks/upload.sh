@@ -51,6 +51,7 @@ done | awk -v keep="$keep" -v new=10.25 '
   { printf "night %d: upload %.0f MiB, mirror %.0f MiB\n", $1, $2, $3; fflush() }
   $1 > keep + 7 { sum += $2; n++; if ($2 > worst) worst = $2; size = $3 }
   END {
+    if (n) printf "mean upload %.2f MiB, for %.2f MiB of new data\n", sum / n, new
     if (n) printf "once retention has run for a week, upload / new data: mean %.1f, worst night %.1f; size / kept data: %.2f\n",
       sum / n / new, worst / new, size / (1024 + new * (keep - 1))
   }'

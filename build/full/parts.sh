@@ -126,8 +126,8 @@ many_files() {
 }
 
 lint_many_files() {
-  flake8 --max-line-length 150 benchmarks/median.py benchmarks/server interop/many-files
-  mypy --strict --cache-dir /dev/null benchmarks/median.py benchmarks/server interop/many-files
+  flake8 --max-line-length 150 benchmarks/{median,readme}.py benchmarks/server interop/many-files
+  mypy --strict --cache-dir /dev/null benchmarks/{median,readme}.py benchmarks/server interop/many-files
   shellcheck -x benchmarks/{server-*,paused-vms}.sh interop/many-files/*.sh
 }
 
