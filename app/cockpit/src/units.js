@@ -108,7 +108,8 @@ export async function startTask(kind, title, words) {
     `StandardOutput=append:${logOf(unit)}`,
     'StandardError=inherit',
     'ExecStartPre=/usr/bin/printenv TASK_HEADER',
-    'ExecStopPost=/bin/sh -c "echo; env | grep ^EXIT_STATUS= || echo EXIT_STATUS=unknown"',
+    // No semicolon or variable: a daemon-reload of systemd 252 would put a backslash before it.
+    'ExecStopPost=/bin/sh -c "echo && env | grep ^EXIT_STATUS= || echo EXIT_STATUS=unknown"',
   ];
   await systemdRun([`--unit=${unit}`, `--setenv=TASK_HEADER=${JSON.stringify(header)}`], properties, ['--progress=json', ...words]);
   return unit;
