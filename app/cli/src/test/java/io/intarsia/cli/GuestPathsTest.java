@@ -150,13 +150,13 @@ class GuestPathsTest {
     assertThat(run(remote, "ls", "--url-encoded", "web:/%f").err()).contains("invalid path");
   }
 
-  /** curl exits with 18 after a partial transfer. */
+  /** curl exits with 56 if the connection is reset. */
   @ParameterizedTest
   @CsvSource({
     "false, /my%20data/www/index, 0, one",
     "true, /boot, 0, boot/efi/Loader",
-    "false, /excluded, 18, excluded/",
-    "true, /lost, 18, ''"
+    "false, /excluded, 56, excluded/",
+    "true, /lost, 56, ''"
   })
   void completesDownloadOnlyIfNothingIsMissing(
       boolean remote, String path, int curlStatus, String content) throws Exception {

@@ -24,7 +24,8 @@ import java.time.Duration;
 final class SocketDownload extends BulkOutputStream {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int END_OF_HEADER = 0x0d0a0d0a;
+  private static final String BEFORE_LAST_BYTE = "\r\n\r";
+  private static final String INVALID_REQUEST = "the request for the download is invalid";
   private static final String HEADER =
       """
       HTTP/1.1 200 OK\r
@@ -75,16 +76,28 @@ final class SocketDownload extends BulkOutputStream {
     }
   }
 
-  /** Closing a socket with unread data would reset the connection. */
+  /**
+   * Leaves the last byte to {@link #complete}. The kernel resets a connection that is closed with
+   * unread data, and Cockpit 287 notices a truncated response only then.
+   */
   private void skipRequest() throws IOException {
-    ByteBuffer request = ByteBuffer.allocate(BUFFER_BYTES);
-    while (request.position() < Integer.BYTES
-        || request.getInt(request.position() - Integer.BYTES) != END_OF_HEADER) {
-      await(client, SelectionKey.OP_READ);
-      if (!request.hasRemaining() || client.read(request) < 0) {
-        throw new LibraryException("the request for the download is invalid");
+    StringBuilder request = new StringBuilder();
+    while (request.indexOf(BEFORE_LAST_BYTE, request.length() - BEFORE_LAST_BYTE.length()) < 0) {
+      if (request.append(receive()).length() > BUFFER_BYTES) {
+        throw new LibraryException(INVALID_REQUEST);
       }
     }
+  }
+
+  private char receive() throws IOException {
+    ByteBuffer one = ByteBuffer.allocate(1);
+    while (client.read(one) == 0) {
+      await(client, SelectionKey.OP_READ);
+    }
+    if (one.hasRemaining()) {
+      throw new LibraryException(INVALID_REQUEST);
+    }
+    return (char) one.get(0);
   }
 
   @Override
@@ -96,6 +109,7 @@ final class SocketDownload extends BulkOutputStream {
   }
 
   void complete() throws IOException {
+    receive();
     sendChunk(ByteBuffer.allocate(0));
     progress.end();
   }
