@@ -23,8 +23,9 @@ export INTARSIA_STORE=$work/store
 server='' holder=''
 
 stop() {
+  # After SIGTERM, a holder that has only just forked would run the EXIT trap.
   # shellcheck disable=SC2086
-  [ -z "$server" ] || { kill $holder $server && wait $holder $server || true; } 2>/dev/null
+  [ -z "$server" ] || { kill -KILL $holder || true; kill $server && wait $holder $server || true; } 2>/dev/null
   server='' holder=''
   rm -f "$work/socket"
   ! mountpoint -q "$work/mount" || "$intarsia" -q umount "$work/mount"
