@@ -11,7 +11,7 @@ import { openRestore } from './restore.js';
 const STATES = {
   good: ['good', 'Backed up'],
   failed: ['bad', 'Failed'],
-  missing: ['warning', 'No backup'],
+  missing: ['warning', 'No good backup'],
   old: ['warning', 'Overdue'],
   unbootable: ['bad', 'Boot test failed'],
   damaged: ['bad', 'Damaged'],

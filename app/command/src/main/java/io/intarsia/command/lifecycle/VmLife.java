@@ -1,5 +1,6 @@
 package io.intarsia.command.lifecycle;
 
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,18 @@ public record VmLife(
 
   public BackupStatus.State state() {
     return status == null ? BackupStatus.State.MISSING : status.state(maxAge);
+  }
+
+  /** Whether its newest backup is damaged. If all of them are, the state is {@code MISSING}. */
+  public boolean isDamaged() {
+    if (status == null) {
+      return false;
+    }
+    BackupCheck verified = status.check(BackupCheck.Kind.VERIFIED);
+    BackupStatus.GoodBackup good = status.lastGood();
+    return verified != null
+        && verified.outcome() == BackupCheck.Outcome.FAILED
+        && (good == null || verified.version() >= good.version());
   }
 
   /** Whether it has gone without a good backup for too long, whatever its attempts say. */

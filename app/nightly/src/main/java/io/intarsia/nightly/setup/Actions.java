@@ -49,9 +49,11 @@ record Actions(NightlySettings settings, String libvirtUri) {
       case ACTIVE ->
           switch (vm.state()) {
             case FAILED -> "Correct the cause of the error, and back up the VM again.";
-            case DAMAGED -> "Back up the VM again, and check the store's disk.";
             case UNBOOTABLE -> "Restore the backup as a new VM to see why it does not boot.";
-            case MISSING, OLD, GOOD -> "Back up the VM now, or skip it if it needs no backups.";
+            case DAMAGED, MISSING, OLD, GOOD ->
+                vm.isDamaged()
+                    ? "Back up the VM again, and check the store's disk."
+                    : "Back up the VM now, or skip it if it needs no backups.";
           };
       case SKIPPED, RETIRED, UNKNOWN -> null;
     };
