@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 public abstract class LibraryCommand extends Subcommand {
   private static final String MIRROR_REPAIR_ADVICE =
-      "a mirror cannot be repaired in place. If its store still exists, run 'intarsia mirror --verify 100%' there;"
-          + " otherwise download it with 'intarsia --store DIR mirror --restore', and repair that copy";
+      "a mirror cannot be repaired in place. If its store still exists, run 'intarsia mirror REMOTE --verify 100%' there;"
+          + " otherwise download it with 'intarsia --store DIR mirror --restore REMOTE', and repair that copy";
 
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable LibraryServices opened;

@@ -50,9 +50,9 @@ public record MirrorAddress(String text) {
   /** Why something that writes, such as a command, cannot be used. */
   public String refusal(String what) {
     return isDirectory()
-        ? "%s is a mirror, which is read-only; to use %s, download it with 'intarsia --store DIR mirror --restore'"
+        ? "%s is a mirror, which is read-only; to use %s, download it with 'intarsia --store DIR mirror --restore REMOTE'"
             .formatted(this, what)
-        : "'%s' looks like a remote address, so it is taken for a mirror, which is read-only; to use %s, download it with 'intarsia --store DIR mirror --restore'. For a local directory of that name, use './%1$s'"
+        : "'%s' looks like a remote address, so it is taken for a mirror, which is read-only; to use %s, download it with 'intarsia --store DIR mirror --restore REMOTE'. For a local directory of that name, use './%1$s'"
             .formatted(this, what);
   }
 

@@ -237,7 +237,8 @@ public final class Libraries {
     }
     if (Files.exists(store.resolve("restoring/lock"))) {
       return new LibraryException(
-          "the restore of " + store + " is unfinished; run 'intarsia mirror --restore' again");
+          "the restore of %s is unfinished; run 'intarsia mirror --restore REMOTE' again"
+              .formatted(store));
     }
     if (hasEntries(store.resolve("packs")) || hasEntries(store.resolve("records"))) {
       return new LibraryException(

@@ -125,7 +125,7 @@ public final class MirrorRestore {
       finish(pending);
       if (!unreadable.isEmpty()) {
         progress.note(
-            "check the storage of %s. Run 'intarsia repair --from REMOTE' on the restored store, which retries the downloads; 'intarsia mirror --verify 100%%' then replaces the unreadable files"
+            "check the storage of %s. Run 'intarsia repair --from REMOTE' on the restored store, which retries the downloads; 'intarsia mirror REMOTE --verify 100%%' then replaces the unreadable files"
                 .formatted(remote));
       }
       boolean isDamaged = result.isDamaged() || !hasBothHeaders || !unreadable.isEmpty();

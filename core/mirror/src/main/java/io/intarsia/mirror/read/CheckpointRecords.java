@@ -107,7 +107,7 @@ final class CheckpointRecords {
   private void warn() {
     if (!hasWarned.getAndSet(true)) {
       warnings.accept(
-          "cannot use the checkpoint of %s, so its records are read one by one; 'intarsia mirror --verify 1%%' replaces a damaged checkpoint"
+          "cannot use the checkpoint of %s, so its records are read one by one; to replace a damaged checkpoint, run 'intarsia mirror REMOTE --verify 1%%' on the store that updates this mirror"
               .formatted(client.source()));
     }
   }

@@ -18,6 +18,6 @@ public final class ReadOnlyStoreException extends StoreException {
   public static ReadOnlyStoreException ofMirror(String name) {
     return new ReadOnlyStoreException(
         name
-            + " is a mirror, which is read-only; to make changes, download it with 'intarsia --store DIR mirror --restore'");
+            + " is a mirror, which is read-only; to make changes, download it with 'intarsia --store DIR mirror --restore REMOTE'");
   }
 }
