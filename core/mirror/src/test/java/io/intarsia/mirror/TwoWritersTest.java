@@ -1,6 +1,7 @@
 package io.intarsia.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.file.FileTrees;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -47,8 +51,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TwoWritersTest {
   private static final long SEED =
       Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
-  private static final int ROUNDS =
-      Integer.getInteger("intarsia.rounds", Boolean.getBoolean("intarsia.long") ? 200 : 10);
+
+  /** Each step restores the whole mirror, so many short histories are cheaper than a long one. */
+  private static final int HISTORIES = Boolean.getBoolean("intarsia.long") ? 20 : 1;
+
+  private static final int ROUNDS = 10;
+
   private static final String LOST = "another store began to update";
   private static final String DELETING = "another store began to delete";
 
@@ -66,7 +74,7 @@ class TwoWritersTest {
 
   @TempDir private Path directory;
   private final NavigableMap<String, byte[]> files = new TreeMap<>();
-  private final SplittableRandom random = new SplittableRandom(SEED);
+  private SplittableRandom random = new SplittableRandom(SEED);
   private final Map<Path, SteppedUpdate> running = new HashMap<>();
   private final Set<String> reported = new TreeSet<>();
   private Map<String, byte[]> checked = Map.of();
@@ -91,12 +99,21 @@ class TwoWritersTest {
     running.values().forEach(SteppedUpdate::kill);
   }
 
+  static Stream<Arguments> histories() {
+    return IntStream.range(0, HISTORIES)
+        .boxed()
+        .flatMap(history -> Stream.of(arguments(history, true), arguments(history, false)));
+  }
+
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void noInterleavingLosesABackup(boolean bucket) throws IOException {
-    System.out.println("seed " + SEED);
+  @MethodSource("histories")
+  void noInterleavingLosesABackup(int history, boolean bucket) throws IOException {
+    System.out.println("seed " + SEED + ", history " + history);
+    random = new SplittableRandom(SEED + history);
     isBucket = bucket;
-    MirrorCheckpointTest.addRecords(old, KeySource.NONE, "vm1", CheckpointUpload.MIN_RECORDS);
+    // In the second history, the checkpoint's head overflows into a part at 512 records.
+    int records = history == 1 ? 505 : CheckpointUpload.MIN_RECORDS;
+    MirrorCheckpointTest.addRecords(old, KeySource.NONE, "vm1", records);
     assertThat(finish(old)).isEqualTo("done"); // so that a restored store has these records too
     for (int round = 0; round < ROUNDS; round++) {
       interleave(round % 3 == 0);
