@@ -90,9 +90,12 @@ class CockpitVmIT {
     assertThat(page.texts("#points .offsite")).containsExactly("No", "Yes");
     page.click(OLD_POINT + ".restore");
     assertThat(page.find("#restore-point").getDomProperty("value")).isEqualTo("web@1");
+    // A dialog's buttons move when its content arrives, so an earlier click could miss.
+    awaitNone("#restore .spinner");
     page.click("#restore-close");
     page.click(OLD_POINT + ".files");
     page.awaitText("#files-point", "web@1");
+    page.awaitText("#files-notes", "no file listing");
     page.click("#files-close");
   }
 
