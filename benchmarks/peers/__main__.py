@@ -19,13 +19,13 @@ def arguments():
         prog="compare.sh",
         description="Runs Intarsia and the peers that are installed, interleaved, page cache warm, checks every restored image, and prints a table of medians.",
     )
-    parser.add_argument("--corpus", metavar="DIR", help="a directory whose raw/*.raw are measured (truth/layout.tsv says which hold ext4)")
+    parser.add_argument("--corpus", metavar="DIR", type=os.path.abspath, help="a directory whose raw/*.raw are measured (truth/layout.tsv says which hold ext4)")
     parser.add_argument("--builder", metavar="SCRIPT", help="makes the corpus first, where it is not there: SCRIPT DIR small")
     parser.add_argument("--runs", type=int, default=5, metavar="N", help="rounds (default 5)")
     parser.add_argument("--large", action="store_true", help="images of more than 4 GB of data, made in --corpus or the work directory (about 40 GB of disk)")
     parser.add_argument("--tools", metavar="A,B", help="only programs whose name contains one of these; intarsia always runs")
     parser.add_argument("--only", metavar="A,B", help="only these of first, second, again, restore, qcow2, space, sparse")
-    parser.add_argument("--work", metavar="DIR", help="scratch directory (default: a new one under $TMPDIR)")
+    parser.add_argument("--work", metavar="DIR", type=os.path.abspath, help="scratch directory (default: a new one under $TMPDIR)")
     return parser.parse_args()
 
 
