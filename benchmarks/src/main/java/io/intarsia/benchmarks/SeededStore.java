@@ -4,7 +4,7 @@ import io.intarsia.bytes.file.FileSource;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -63,7 +63,11 @@ final class SeededStore implements AutoCloseable {
     try (FileSource bytes = FileSource.open(disk)) {
       return library.checkIn(
           new GivenMachine(List.of(new GivenMachine.Disk(bytes, 512, null)), files, null),
-          request(null, vm, base, BackupRun.MESSAGE + vm + ", with frozen file systems"),
+          request(
+              null,
+              vm,
+              base,
+              new BackupDescription(vm, BackupDescription.Consistency.FROZEN, false, "").message()),
           Progress.none());
     }
   }

@@ -11,7 +11,6 @@ import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
@@ -47,7 +46,7 @@ class BackupPagesTest {
   @BeforeEach
   void backUp() throws IOException {
     Path disk = Files.write(home.resolve("disk.raw"), new byte[4096]);
-    Run.good(home, "checkin", disk.toString(), "web", "--message", BackupRun.MESSAGE + "web");
+    Run.good(home, "checkin", disk.toString(), "web", "--message", "backup of the VM web");
     library = Libraries.open(home.resolve(".intarsia"));
     library.changeAccess("web", List.of(new AccessGrant("anna.test", AccessRight.READ)));
     library.backups().report(new BackupAttempt("web", WEB, "kvm1", "web", 1, null));

@@ -70,6 +70,7 @@ class LivePagesTest {
     assertThat(anna.ended(job)).contains("is backed by mine@1");
     assertThat(anna.post("/live/vm/commit", form)).isEqualTo(job);
     assertThat(annasLibrary.versions("mine")).extracting("message").containsExactly("--a note");
+    assertThat(anna.text("/activity")).contains("from vm: --a note").doesNotContain("on mine@1");
   }
 
   @Test

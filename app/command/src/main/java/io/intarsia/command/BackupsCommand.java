@@ -10,8 +10,8 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupRecords;
-import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BootRotation;
 import io.intarsia.library.backup.NightlyRun;
@@ -190,7 +190,7 @@ final class BackupsCommand extends LibraryCommand {
   private static boolean hasBackups(LibraryServices library) throws IOException {
     for (ImageSummary image : library.list().stream().limit(100).toList()) {
       if (library.versions(image.name()).stream()
-          .anyMatch(version -> String.valueOf(version.message()).startsWith(BackupRun.MESSAGE))) {
+          .anyMatch(version -> BackupDescription.isBackup(version.message()))) {
         return true;
       }
     }

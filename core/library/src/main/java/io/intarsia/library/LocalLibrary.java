@@ -671,6 +671,12 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public List<LogEntry> activity(@Nullable Instant since) throws IOException {
+    return workspaces.call(
+        workspace -> workspace.read(catalog -> ChangeLog.activity(workspace, catalog, since)));
+  }
+
+  @Override
   public CheckInResult reindex(ImageReference image, Progress progress) throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();

@@ -4,6 +4,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.progress.Progress;
@@ -17,8 +18,10 @@ import io.intarsia.store.StoreLocation;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A library with the services that need direct access to its store, which may also be a cluster or
@@ -66,6 +69,9 @@ public interface LocalServices extends LibraryServices {
   StoredFindings findings();
 
   Overview overview() throws IOException;
+
+  /** The {@link #log} of all images, with one entry for a commit and the check-in that it made. */
+  List<LogEntry> activity(@Nullable Instant since) throws IOException;
 
   Map<String, Image> images() throws IOException;
 

@@ -21,6 +21,7 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -315,7 +316,7 @@ public final class SimulatedHost implements VmHost {
       return null;
     }
     var consistency =
-        guest.isRunning() ? BackupResult.Consistency.CRASH : BackupResult.Consistency.OFF;
+        guest.isRunning() ? BackupDescription.Consistency.CRASH : BackupDescription.Consistency.OFF;
     StoredMachine machine =
         new StoredMachine(
             "<domain><name>%s</name><uuid>%s</uuid></domain>".formatted(vm.name(), vm.uuid()),

@@ -90,15 +90,9 @@ public final class DueTimes {
     return latest.stream().filter(run -> run.isOnHostOf(vm) && !run.leavesOut(vm)).toList();
   }
 
-  /** A run records the general settings before those of single VMs. */
   private static @Nullable Duration configuredAge(NightlyRun job, BackupStatus vm) {
-    var names = List.of("max-age", "vm." + vm.vm() + ".max-age", "vm." + vm.uuid() + ".max-age");
-    for (NightlyRun.Setting each : job.settings().reversed()) {
-      if (names.contains(each.name()) && !each.source().equals("default")) {
-        return Durations.parseOrNull(each.value());
-      }
-    }
-    return null;
+    String age = job.configured("max-age", vm);
+    return age == null ? null : Durations.parseOrNull(age);
   }
 
   /** The first backup of a VM that was scheduled after a time; null if that is unknown. */

@@ -1,6 +1,7 @@
 package io.intarsia.command.lifecycle;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupImages;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.error.NotFoundException;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -79,7 +79,9 @@ public final class RestorePoints {
   }
 
   private static String name(VersionSummary version) {
-    return Objects.requireNonNullElse(BackupMessage.of(version).vm(), version.image());
+    return BackupDescription.parse(version.message())
+        .map(BackupDescription::vm)
+        .orElse(version.image());
   }
 
   /**
@@ -143,7 +145,7 @@ public final class RestorePoints {
   }
 
   private static boolean isBackup(VersionSummary version) {
-    return BackupMessage.of(version).vm() != null;
+    return BackupDescription.isBackup(version.message());
   }
 
   private String storedVm(String image, int version) throws IOException {

@@ -369,7 +369,7 @@ public final class NightlySettings {
 
   /** The file and line, or the variable, of a general setting. */
   public String source(Key key) {
-    return isSet(key) ? find(key, null).getLast().source() : "default";
+    return isSet(key) ? find(key, null).getLast().source() : Setting.DEFAULT;
   }
 
   public String get(Key key) {
@@ -489,7 +489,7 @@ public final class NightlySettings {
   /** The settings in force. Commands and the URLs of monitoring services may hold credentials. */
   public List<Setting> inForce(boolean withCommands) {
     Map<String, Setting> shown = new LinkedHashMap<>();
-    String source = job.equals(NightlyRun.DEFAULT_JOB) ? "default" : "command line";
+    String source = job.equals(NightlyRun.DEFAULT_JOB) ? Setting.DEFAULT : "command line";
     shown.put(NightlyRun.JOB_SETTING, new Setting(NightlyRun.JOB_SETTING, job, source));
     for (Key key : Key.values()) {
       if (key.hasDestinations() && !destinations(key).isEmpty()) {
@@ -526,7 +526,7 @@ public final class NightlySettings {
   }
 
   private static String name(Assignment each) {
-    return (each.vm() == null ? "" : "vm." + each.vm() + ".") + each.key().text();
+    return Setting.nameOf(each.vm(), each.key().text());
   }
 
   private String shown(Key key, String value, boolean withCommands) {

@@ -1,7 +1,5 @@
 package io.intarsia.nightly.setup;
 
-import io.intarsia.backup.take.ManualMark;
-import io.intarsia.command.lifecycle.BackupMessage;
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
@@ -9,6 +7,7 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.SafetyImage;
 import io.intarsia.library.history.VersionSummary;
@@ -94,13 +93,15 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
   }
 
   private void point(JsonOutput json, VersionSummary version, List<Destination> copies) {
-    BackupMessage message = BackupMessage.of(version);
+    String message = Objects.requireNonNullElse(version.message(), "");
     json.object()
         .put("version", version.image() + "@" + version.version())
         .put("time", version.created())
-        .put("message", Objects.requireNonNullElse(version.message(), ""))
-        .put("comment", message.comment())
-        .put("consistency", message.consistency())
+        .put("message", message)
+        .put(
+            "comment",
+            BackupDescription.parse(message).map(BackupDescription::comment).orElse(message))
+        .put("consistency", BackupDescription.consistencyKey(version))
         .put("virtualBytes", version.virtualBytes())
         .put("storedBytes", version.storedBytes())
         .put("protected", version.isProtected())
@@ -112,7 +113,7 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
                 .toList())
         .put("removed", version.removed())
         .put("damaged", version.lost() > 0)
-        .put("manual", ManualMark.isOn(version))
+        .put("manual", BackupDescription.isManualBackup(version))
         .put("safety", SafetyImage.isNamed(version.image()))
         .endObject();
   }

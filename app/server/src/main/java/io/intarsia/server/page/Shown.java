@@ -4,7 +4,7 @@ import io.intarsia.bytes.text.ControlCharacters;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.command.report.FileReport;
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.history.LogEntry;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -115,8 +115,7 @@ public final class Shown {
 
   /** The action of a log entry. The log records a backup as a check-in. */
   public static String action(LogEntry entry) {
-    String detail = entry.detail();
-    boolean isBackup = detail != null && detail.startsWith(BackupRun.MESSAGE);
+    boolean isBackup = BackupDescription.isBackup(entry.detail());
     return isBackup && entry.action().equals("checkin") ? "backup" : entry.action();
   }
 

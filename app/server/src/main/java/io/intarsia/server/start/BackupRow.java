@@ -1,6 +1,6 @@
 package io.intarsia.server.start;
 
-import io.intarsia.command.lifecycle.BackupMessage;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.history.VersionSummary;
 import java.time.Instant;
@@ -38,7 +38,7 @@ public record BackupRow(BackupRun run, @Nullable VersionSummary point) {
     }
     for (VersionSummary point : others) {
       Instant time = Instant.parse(point.created()).truncatedTo(ChronoUnit.SECONDS);
-      String consistency = BackupMessage.of(point).consistency();
+      String consistency = BackupDescription.consistencyKey(point);
       rows.add(
           new BackupRow(
               new BackupRun(time, point.version(), null, List.of(), consistency, 0, 0), point));

@@ -93,6 +93,6 @@ public final class BackupImages {
   }
 
   private static boolean isBackup(Version version) {
-    return String.valueOf(version.message()).startsWith(BackupRun.MESSAGE);
+    return BackupDescription.isBackup(version.message());
   }
 }

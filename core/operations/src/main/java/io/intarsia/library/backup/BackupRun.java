@@ -23,9 +23,6 @@ public record BackupRun(
     long millis,
     long readBytes) {
 
-  /** The start of a backup's message. The VM's name and a comma follow. */
-  public static final String MESSAGE = "backup of the VM ";
-
   static BackupRun of(Instant time, BackupAttempt attempt) {
     int version = attempt.version() == null ? 0 : attempt.version();
     return new BackupRun(

@@ -117,13 +117,14 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
   List<BackupRun> runs(BackupEntry entry, List<BackupRun> recorded, CatalogSnapshot snapshot) {
     List<BackupRun> runs = new ArrayList<>(recorded);
     List<Integer> known = recorded.stream().map(BackupRun::version).toList();
-    String start = BackupRun.MESSAGE + entry.vm() + ", ";
     for (Version each : snapshot.versions(entry.imageId())) {
       int number = (int) each.id().number();
       // A failed backup removes its version at once.
       boolean wasKept =
           each.removedAt() == null || each.removedAt().isAfter(each.created().plusSeconds(3600));
-      if (wasKept && !known.contains(number) && String.valueOf(each.message()).startsWith(start)) {
+      if (wasKept
+          && !known.contains(number)
+          && BackupDescription.isBackupOf(entry.vm(), each.message())) {
         runs.add(new BackupRun(each.created(), number, null, List.of(), null, 0, 0));
       }
     }

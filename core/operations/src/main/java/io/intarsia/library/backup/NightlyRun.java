@@ -82,10 +82,34 @@ public record NightlyRun(
    * @param source its file and line, its variable, or {@code default}
    */
   public record Setting(String name, String value, String source) {
+    /** The source of a setting that the user has not set. */
+    public static final String DEFAULT = "default";
+
+    private static final String VM = "vm.";
+
     public Setting {
       name = BackupAttempt.line(name, MAX_NAME_LENGTH);
       value = BackupAttempt.line(Passwords.hidden(value), MAX_NAME_LENGTH);
       source = BackupAttempt.line(source, MAX_NAME_LENGTH);
+    }
+
+    /** The name of a VM's setting or, for null, of a general one. */
+    @Internal
+    public static String nameOf(@Nullable String vm, String key) {
+      return vm == null ? key : VM + vm + "." + key;
+    }
+
+    /** The name or UUID of its VM; null for a general setting. */
+    @Internal
+    public @Nullable String vm() {
+      int dot = name.lastIndexOf('.');
+      return name.startsWith(VM) && dot > VM.length() ? name.substring(VM.length(), dot) : null;
+    }
+
+    /** The name without the VM. */
+    @Internal
+    public String key() {
+      return name.substring(name.lastIndexOf('.') + 1);
     }
   }
 
@@ -111,6 +135,21 @@ public record NightlyRun(
         .map(Setting::value)
         .findFirst()
         .orElse("");
+  }
+
+  /** The value that the user has set for a VM, or else for the job; null if there is none. */
+  @Internal
+  public @Nullable String configured(String key, BackupStatus vm) {
+    // The general settings are recorded before those of single VMs.
+    for (Setting each : settings.reversed()) {
+      if (each.key().equals(key) && !each.source().equals(Setting.DEFAULT)) {
+        String table = each.vm();
+        if (table == null || table.equals(vm.vm()) || table.equalsIgnoreCase(vm.uuid())) {
+          return each.value();
+        }
+      }
+    }
+    return null;
   }
 
   /** The job as {@code HOST:FILE}, which {@link BackupRecords#forget} accepts. */

@@ -30,7 +30,7 @@ final class ReceivedBackups {
       RecordAuthor arrival = catalog.author(version.recordNumber());
       if (arrival != null
           && !version.wasCheckedInAt(arrival.at())
-          && String.valueOf(version.message()).startsWith(BackupRun.MESSAGE + entry.vm() + ", ")) {
+          && BackupDescription.isBackupOf(entry.vm(), version.message())) {
         made.add(new Made(version.id(), version.created().truncatedTo(ChronoUnit.SECONDS)));
       }
     }

@@ -45,8 +45,15 @@ public final class ChangeLog {
 
   private final List<LogEntry> entries = new ArrayList<>();
 
-  private ChangeLog(Workspace workspace, Catalog catalog, @Nullable Image imageFilter)
+  /** The positions of the check-ins in {@link #entries}, if commits are joined with them. */
+  private final Map<VersionId, Integer> checkIns = new HashMap<>();
+
+  private final boolean joinsCommits;
+
+  private ChangeLog(
+      Workspace workspace, Catalog catalog, @Nullable Image imageFilter, boolean joinsCommits)
       throws IOException {
+    this.joinsCommits = joinsCommits;
     this.workspace = workspace;
     this.permissions = workspace.permissions();
     this.catalog = catalog;
@@ -62,14 +69,23 @@ public final class ChangeLog {
       throws IOException {
     Image imageFilter =
         name == null ? null : VersionFinder.known(workspace.permissions(), catalog, name);
-    ChangeLog log = new ChangeLog(workspace, catalog, imageFilter);
-    if (since == null) {
-      log.read(1, Instant.MIN);
+    return new ChangeLog(workspace, catalog, imageFilter, false).since(since);
+  }
+
+  /** The log of all images, with one entry for a commit and the check-in that it made. */
+  public static List<LogEntry> activity(
+      Workspace workspace, Catalog catalog, @Nullable Instant since) throws IOException {
+    return new ChangeLog(workspace, catalog, null, true).since(since);
+  }
+
+  private List<LogEntry> since(@Nullable Instant time) throws IOException {
+    if (time == null) {
+      read(1, Instant.MIN);
     } else {
-      long first = catalog.firstRecordSince(since);
-      log.read(first == 1 || log.needsEarlierRecords(first) ? 1 : first, since);
+      long first = catalog.firstRecordSince(time);
+      read(first == 1 || needsEarlierRecords(first) ? 1 : first, time);
     }
-    return log.entries;
+    return entries;
   }
 
   /** Whether a record from this one on refers to a name that only earlier records have. */
@@ -184,7 +200,10 @@ public final class ChangeLog {
 
   private void add(
       long number, VersionRecord entry, @Nullable Instant time, @Nullable Event event) {
-    if (event != null) {
+    if (event != null && !joinWithCheckIn(entry.change(), event)) {
+      if (joinsCommits && entry.change() instanceof CatalogChange.VersionAdded added) {
+        checkIns.put(added.id(), entries.size());
+      }
       entries.add(
           new LogEntry(
               number,
@@ -195,6 +214,29 @@ public final class ChangeLog {
               event.version,
               event.detail));
     }
+  }
+
+  /** Returns whether the change is a commit that has replaced the entry of its check-in. */
+  private boolean joinWithCheckIn(CatalogChange change, Event commit) {
+    LiveBase base = change instanceof CatalogChange.LiveRebased rebased ? rebased.base() : null;
+    Integer position = base == null ? null : checkIns.remove(base.version());
+    if (position == null) {
+      return false;
+    }
+    LogEntry checkIn = entries.get(position);
+    String detail =
+        "from " + commit.image + (checkIn.detail() == null ? "" : ": " + checkIn.detail());
+    entries.set(
+        position,
+        new LogEntry(
+            checkIn.record(),
+            checkIn.time(),
+            checkIn.user(),
+            commit.action,
+            checkIn.image(),
+            checkIn.version(),
+            detail));
+    return true;
   }
 
   private record Event(

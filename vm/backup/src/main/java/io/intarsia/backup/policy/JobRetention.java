@@ -1,7 +1,7 @@
 package io.intarsia.backup.policy;
 
-import io.intarsia.backup.take.ManualMark;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
@@ -66,7 +66,7 @@ public final class JobRetention {
             library, image, policy, manualDays, library.versions(image), Instant.now());
     Retention base = job.sparingToday(false);
     return joined(
-        afterBackup.expired(job.exempting(base, ManualMark::isOn)),
+        afterBackup.expired(job.exempting(base, BackupDescription::isManualBackup)),
         job.expiredManual(base, afterBackup));
   }
 
@@ -82,7 +82,7 @@ public final class JobRetention {
       return new RemoveResult(image, List.of(), false, List.of());
     }
     VersionSummary newest = earlier.removeLast();
-    boolean isManual = ManualMark.isOn(newest);
+    boolean isManual = BackupDescription.isManualBackup(newest);
     Retention kept =
         isManual ? policy.exempting(joined(policy.exempt(), List.of(newest.version()))) : policy;
     return new JobRetention(library, image, kept, manualDays, earlier, time(newest))
@@ -92,7 +92,7 @@ public final class JobRetention {
   private RemoveResult remove(boolean isManualRun) throws IOException {
     Planner planner = rules -> library.removeAllBut(image, rules, true).versions();
     Retention base = sparingToday(isManualRun);
-    Retention scheduled = exempting(base, ManualMark::isOn);
+    Retention scheduled = exempting(base, BackupDescription::isManualBackup);
     if (!scheduled.exempt().isEmpty()
         && planner.expired(scheduled).stream().anyMatch(scheduled.exempt()::contains)) {
       throw new LibraryException(
@@ -122,11 +122,13 @@ public final class JobRetention {
   private List<Integer> expiredManual(Retention base, Planner planner) throws IOException {
     Instant limit = now.minus(Duration.ofDays(manualDays));
     Predicate<VersionSummary> isRecent = each -> time(each).isAfter(limit);
-    List<Integer> old = numbers(isRecent.negate().and(ManualMark::isOn));
+    List<Integer> old = numbers(isRecent.negate().and(BackupDescription::isManualBackup));
     if (old.isEmpty() || !RetentionPlan.isPlausible(earlier, library.removed(image), now)) {
       return List.of();
     }
-    return planner.expired(exempting(base, isRecent.and(ManualMark::isOn))).stream()
+    return planner
+        .expired(exempting(base, isRecent.and(BackupDescription::isManualBackup)))
+        .stream()
         .filter(old::contains)
         .toList();
   }

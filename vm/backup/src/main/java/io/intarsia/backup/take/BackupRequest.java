@@ -1,7 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.bytes.work.RateLimit;
-import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.plan.Junk;
 import java.nio.file.Path;
 import java.util.Set;
@@ -57,13 +57,8 @@ public record BackupRequest(
    *
    * @param name the VM's current name
    */
-  public String versionMessage(String name, BackupResult.Consistency consistency) {
-    return BackupRun.MESSAGE
-        + name
-        + ", "
-        + consistency.description()
-        + (isManual ? ManualMark.TEXT : "")
-        + (message.isEmpty() ? "" : ": " + message);
+  public String versionMessage(String name, BackupDescription.Consistency consistency) {
+    return new BackupDescription(name, consistency, isManual, message).message();
   }
 
   public enum Tracking {

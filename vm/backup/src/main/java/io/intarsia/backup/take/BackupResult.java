@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.library.backup.BackupDescription.Consistency;
 import io.intarsia.library.checkin.CheckInResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,32 +19,6 @@ public record BackupResult(
     List<Disk> disks,
     List<String> listingWarnings,
     @Nullable String error) {
-
-  public enum Consistency {
-    OFF("off", "while it was off"),
-    FROZEN("frozen", "with frozen file systems"),
-    /** Crash-consistent: the guest replays its journals when it boots. */
-    CRASH("crash", "crash-consistent (file systems not frozen)"),
-    /** The VM had a saved state, so its file systems were still mounted. */
-    SAVED("crash", "crash-consistent (the VM has a saved state)");
-
-    private final String key;
-    private final String description;
-
-    Consistency(String key, String description) {
-      this.key = key;
-      this.description = description;
-    }
-
-    /** The value that is stored, and printed in JSON. */
-    public String key() {
-      return key;
-    }
-
-    public String description() {
-      return description;
-    }
-  }
 
   /**
    * One disk.

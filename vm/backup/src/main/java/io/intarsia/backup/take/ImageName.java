@@ -1,7 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.library.LibraryServices;
-import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;
@@ -90,8 +90,8 @@ public final class ImageName {
     if (LastBackup.find(library, image, vm, unreadable::add) != null) {
       return true;
     }
-    String message = BackupRun.MESSAGE + vm.name() + ", ";
-    if (unreadable.stream().noneMatch(each -> String.valueOf(each.message()).startsWith(message))) {
+    if (unreadable.stream()
+        .noneMatch(each -> BackupDescription.isBackupOf(vm.name(), each.message()))) {
       return false;
     }
     List<BackupStatus> listed =

@@ -2,12 +2,12 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.DroppedRanges;
 import io.intarsia.backup.StoredMachine;
-import io.intarsia.backup.take.BackupResult.Consistency;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupDescription.Consistency;
 import io.intarsia.library.backup.MissingListing;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
