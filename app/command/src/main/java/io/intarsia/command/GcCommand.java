@@ -18,7 +18,7 @@ final class GcCommand extends LibraryCommand {
         "Garbage collection deletes data that no version needs any more. Check-ins and reads can continue while"
             + " gc runs.",
         "In a store that has a mirror, gc repacks only about twice as much data as was added since its last run,"
-            + " because the mirror has to upload it again. This limit does not apply if the disk is short of space, if gc.slack is 0, or to 'intarsia optimize'.");
+            + " because the mirror has to upload it again. If the disk is short of space, gc repacks enough to end the shortage. There is no limit if gc.slack is 0, or for 'intarsia optimize'.");
     examples("intarsia gc --dry-run", "intarsia gc");
   }
 

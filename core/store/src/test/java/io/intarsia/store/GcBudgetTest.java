@@ -50,6 +50,7 @@ class GcBudgetTest {
 
   private int chunksPerDirectory = 25;
   private int listingBytes = 3;
+  private RewriteLimit limit = RewriteLimit.NEW_DATA;
 
   private record Backup(Fingerprint root, List<Fingerprint> chunks) {}
 
@@ -138,6 +139,53 @@ class GcBudgetTest {
     assertThat(gc().deferredBytes()).isZero();
     upload();
     assertThat(mirror.keySet()).noneMatch(StoreFile.PACK::matches);
+  }
+
+  /** A third of the later packs is garbage, and a twelfth of the earlier ones. */
+  @Test
+  void aShortageIsEndedWithTheBestPacksAndNoMore() throws IOException {
+    create();
+    backUp(IntStream.range(0, CHUNKS).filter(i -> i % (i < CHUNKS / 2 ? 12 : 3) == 0), false);
+    backups.pollFirstEntry();
+    gc();
+    upload();
+    long shortage = 60L * options.chunkSize();
+    limit = RewriteLimit.toFree(shortage);
+    long freed = gc().freedBytes();
+    assertThat(freed).isBetween(shortage, shortage + options.packSize() / 2);
+    assertThat(uploadPacks()).isLessThan(freed * 5 / 2);
+
+    limit = RewriteLimit.toFree(Long.MAX_VALUE);
+    assertThat(gc().deferredBytes()).isZero();
+    assertReadable();
+  }
+
+  @Test
+  void unusedPacksAndPendingDeletionsCountTowardsAShortage() throws IOException {
+    createWithGarbage();
+    backUp(IntStream.range(0, 100), false);
+    gc();
+    upload();
+    backups.pollLastEntry();
+    limit = RewriteLimit.toFree(90L * options.chunkSize());
+    try (var _ = Store.open(directory, Access.READ)) {
+      assertThat(gc().waitingBytes()).isGreaterThan(limit.shortageBytes());
+      gc();
+    }
+    assertThat(uploadPacks()).isLessThan(options.packSize() / 2);
+  }
+
+  @Test
+  void aShortageReplacesDeltaBasesWithoutCredit() throws IOException {
+    create();
+    backUp(IntStream.range(0, CHUNKS), true);
+    backups.pollFirstEntry();
+    gc();
+    limit = RewriteLimit.toFree(CHUNKS * 200L);
+    GcResult result = gc();
+    assertThat(result.freedBytes()).isGreaterThan(limit.shortageBytes());
+    assertThat(result.deferredBytes()).isPositive();
+    assertReadable();
   }
 
   @Test
@@ -269,7 +317,7 @@ class GcBudgetTest {
   }
 
   private GcResult gc(Store store) throws IOException {
-    return Gc.run(store, this::roots, RewriteLimit.NEW_DATA, Duration.ZERO, (_, _) -> {});
+    return Gc.run(store, this::roots, limit, Duration.ZERO, (_, _) -> {});
   }
 
   private long upload() throws IOException {

@@ -1,6 +1,7 @@
 package io.intarsia.library.maintenance;
 
 import io.intarsia.bytes.file.LowSpace;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootTraces;
@@ -96,19 +97,18 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
       return RewriteLimit.NONE;
     }
     FileStore disk = Files.getFileStore(workspace.directory());
-    long freeBytes = disk.getUsableSpace();
-    boolean isShortOfSpace =
-        LowSpace.isLow(freeBytes, disk.getTotalSpace())
-            || freeBytes < SPARE_RUNS * Gc.newBytes(workspace.store());
-    return isShortOfSpace ? RewriteLimit.NONE : RewriteLimit.NEW_DATA;
+    long neededBytes =
+        Math.max(
+            LowSpace.thresholdBytes(disk.getTotalSpace()),
+            SPARE_RUNS * Gc.newBytes(workspace.store()));
+    return RewriteLimit.toFree(neededBytes - disk.getUsableSpace());
   }
 
   private void noteUpload(RewriteLimit limit, int rewrittenPacks) {
-    if (limit == RewriteLimit.NONE
-        && rewrittenPacks > 0
-        && new MirrorStatuses(workspace).hasMirror()) {
+    if (limit.shortageBytes() > 0 && rewrittenPacks > 0) {
       progress.note(
-          "the store's disk is short of space, so gc did not limit repacking; the next mirror update may be large");
+          "the store's disk was short of space by %s, so gc may have repacked more than usual, which the next mirror update uploads"
+              .formatted(SizeText.of(limit.shortageBytes())));
     }
   }
 

@@ -9,8 +9,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Cuts a {@link RewriteChoice} down to what a budget covers, best packs first. */
+/**
+ * Cuts a {@link RewriteChoice} down to what a budget covers or a shortage of space requires, best
+ * packs first.
+ */
 final class AffordablePacks {
   /** A fuller pack costs more than nine bytes of upload for each byte that it frees. */
   private static final double MAX_LIVE_FRACTION = 0.9;
@@ -43,7 +47,10 @@ final class AffordablePacks {
         return false; // an earlier run is unfinished
       }
     }
-    boolean postpones = budget.saveUpFor(metadataBytes) && unusedBytes < metadataBytes;
+    boolean postpones =
+        budget.saveUpFor(metadataBytes)
+            && unusedBytes < metadataBytes
+            && budget.shortageBytes() <= 0;
     if (postpones) {
       budget.defer(Math.max(unusedBytes, excessBytes));
     }
@@ -59,23 +66,24 @@ final class AffordablePacks {
   static Set<PackId> of(
       Collection<PackUse> unpaid, RewriteChoice choice, boolean hasChanges, RewriteBudget budget) {
     List<PackUse> wanted = new ArrayList<>();
-    double metadataBytes = 0;
+    List<PackUse> metadata = new ArrayList<>();
     for (PackUse use : unpaid) {
       if (use.hasDeadObject()) {
-        metadataBytes += use.liveStoredBytes();
+        metadata.add(use);
       } else if (choice.packs().contains(use.pack().id())) {
         wanted.add(use);
       }
     }
+    double metadataBytes = metadata.stream().mapToDouble(PackUse::liveStoredBytes).sum();
     double wantedBytes = wanted.stream().mapToDouble(PackUse::liveStoredBytes).sum();
     if ((choice.packs().isEmpty() && !hasChanges) || budget.trySpend(metadataBytes + wantedBytes)) {
       return choice.packs();
     }
     budget.spendOnMetadata(metadataBytes); // any change retires these packs
-    return new AffordablePacks(budget).choose(wanted, choice.merged());
+    return new AffordablePacks(budget).choose(wanted, metadata, choice.merged());
   }
 
-  private Set<PackId> choose(List<PackUse> wanted, Set<PackId> merged) {
+  private Set<PackId> choose(List<PackUse> wanted, List<PackUse> metadata, Set<PackId> merged) {
     List<PackUse> small =
         wanted.stream()
             .filter(use -> merged.contains(use.pack().id()))
@@ -85,8 +93,25 @@ final class AffordablePacks {
     if (addEmptiest(wanted)) {
       addSmall(small, Double.POSITIVE_INFINITY);
     }
+    if (budget.shortageBytes() > 0) {
+      endShortage(wanted, metadata);
+    }
     wanted.stream().filter(this::isLeft).forEach(use -> budget.defer(use.deadStoredBytes()));
     return chosen;
+  }
+
+  /** Goes beyond the budget, but only until the chosen packs free enough. */
+  private void endShortage(List<PackUse> emptiestFirst, List<PackUse> metadata) {
+    metadata.forEach(use -> chosen.add(use.pack().id()));
+    Stream.concat(metadata.stream(), emptiestFirst.stream())
+        .filter(use -> !isLeft(use))
+        .forEach(use -> budget.free(use.deadStoredBytes()));
+    for (PackUse use : emptiestFirst) {
+      if (budget.shortageBytes() > 0 && use.hasDeadEntry() && chosen.add(use.pack().id())) {
+        budget.spendWithoutDebt(use.liveStoredBytes());
+        budget.free(use.deadStoredBytes());
+      }
+    }
   }
 
   /** Returns false if it stopped to save up for a pack, which worse ones must not overtake. */

@@ -67,29 +67,31 @@ final class BaseReplacement {
         choice.keptBytes += item.savedBytes;
       }
     }
-    double mostlyDeadCost =
+    List<PackUse> mostlyDead =
         candidates.stream()
             .filter(use -> use.liveFraction() < policy.rewriteBelow() / 100.0)
-            .mapToDouble(PackUse::liveStoredBytes)
-            .sum();
-    choice.addAffordable(wanted, mostlyDeadCost, budget);
+            .toList();
+    choice.addAffordable(wanted, mostlyDead, budget);
     return choice;
   }
 
   /** Pays for groups of packs, but leaves enough for the single packs that save more per byte. */
-  private void addAffordable(List<Item> wanted, double mostlyDeadCost, RewriteBudget budget) {
+  private void addAffordable(List<Item> wanted, List<PackUse> mostlyDead, RewriteBudget budget) {
     wanted.sort(Comparator.comparingDouble(Item::costPerSavedByte));
-    double reserved = mostlyDeadCost;
+    double reserved = liveBytes(mostlyDead);
+    double shortage =
+        budget.shortageBytes() - mostlyDead.stream().mapToDouble(PackUse::deadStoredBytes).sum();
     for (Item item : wanted) {
       if (item.dependentPacks.isEmpty()) {
         reserved += item.writtenBytes;
-      } else if (budget.covers(reserved + item.writtenBytes)) {
-        budget.spend(item.writtenBytes);
+      } else if (shortage > 0 || budget.covers(reserved + item.writtenBytes)) {
+        budget.spendWithoutDebt(item.writtenBytes);
         dependentPacks.addAll(item.dependentPacks);
         savedBytes += item.savedBytes;
       } else {
         budget.defer(item.savedBytes);
       }
+      shortage -= item.savedBytes + item.deadBytes;
     }
   }
 
@@ -142,8 +144,17 @@ final class BaseReplacement {
     return dependentPacks;
   }
 
-  double savedBytes() {
-    return savedBytes;
+  /**
+   * A chunk that replaces a base is stored whole, which offsets part of the saving.
+   *
+   * @param uses {@code marked} without the bases being replaced
+   */
+  double newBaseBytes(Collection<PackUse> marked, Collection<PackUse> uses) {
+    return Math.max(0, liveBytes(marked) - liveBytes(uses) - savedBytes);
+  }
+
+  private static double liveBytes(Collection<PackUse> uses) {
+    return uses.stream().mapToDouble(PackUse::liveStoredBytes).sum();
   }
 
   /** Stored bytes that could be saved and are not. */

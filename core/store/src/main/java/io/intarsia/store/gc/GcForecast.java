@@ -35,9 +35,7 @@ final class GcForecast {
       long deferredBytes)
       throws IOException {
     Set<PackId> rewritten = rewritten(uses.values(), changes);
-    double replaced = liveBytes(marked.values()) - liveBytes(uses.values());
-    // a chunk that replaces a base is stored whole, which offsets part of the saving
-    double written = Math.max(0, replaced - replacement.savedBytes());
+    double written = replacement.newBaseBytes(marked.values(), uses.values());
     for (PackId pack : rewritten) {
       PackUse use = uses.get(pack);
       written += use == null ? 0 : use.liveStoredBytes();
@@ -69,10 +67,6 @@ final class GcForecast {
       }
     }
     return rewritten;
-  }
-
-  private static double liveBytes(Collection<PackUse> uses) {
-    return uses.stream().mapToDouble(PackUse::liveStoredBytes).sum();
   }
 
   /** Packs that other sessions may be reading cannot be deleted yet. */

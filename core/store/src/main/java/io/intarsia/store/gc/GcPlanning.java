@@ -142,10 +142,16 @@ final class GcPlanning implements AutoCloseable {
       marked = PackUse.count(marks);
     }
     double deadPart = deadPart(marked.values(), bases.savedBytes(), now.condemned());
+    if (budget.shortageBytes() > 0) {
+      CondemnedFiles files =
+          new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
+      budget.free((double) (files.waitingBytes() + files.bytes(orphans(now))));
+    }
     boolean isPostponed =
         AffordablePacks.postponeAll(
             marked.values(), now.condemned(), store.settings().gc().slack(), budget);
     Predicate<PackId> isCandidate = isPostponed ? _ -> false : candidates(now.condemned());
+    budget.free(freedInAnyCase(marked.values(), now.condemned(), isCandidate));
     BaseReplacement replacement =
         PackTransitions.chooseReplacement(
             marked,
@@ -160,6 +166,7 @@ final class GcPlanning implements AutoCloseable {
       bases.replaceBasesOf(replacement.dependentPacks());
       uses = PackUse.count(marks);
       PackUse.noteReplacedBases(marked, uses);
+      budget.free(-replacement.newBaseBytes(marked.values(), uses.values()));
     }
     Map<PackId, Byte> changes =
         PackTransitions.of(
@@ -174,6 +181,21 @@ final class GcPlanning implements AutoCloseable {
             budget);
     GcForecast forecast = new GcForecast(parts, marks, layout, activeSessions);
     return forecast.plan(marked, uses, replacement, changes, deadPart, budget.deferredBytes());
+  }
+
+  /** The garbage in unused packs, and in those that an earlier run has retired. */
+  private static double freedInAnyCase(
+      Collection<PackUse> uses, Condemned condemned, Predicate<PackId> isCandidate) {
+    double bytes = 0;
+    for (PackUse use : uses) {
+      PackId id = use.pack().id();
+      if (isCandidate.test(id)
+          && !condemned.isCondemned(id)
+          && (use.isDead() || !condemned.isLive(id))) {
+        bytes += use.deadStoredBytes();
+      }
+    }
+    return bytes;
   }
 
   /**

@@ -54,7 +54,7 @@ final class GcRun {
     DeletedPacks.forget(parts, files.deleted());
     GcPlan plan;
     boolean hasBegun;
-    GcPlanning planning = new GcPlanning(store, roots, optimized, limit);
+    GcPlanning planning = new GcPlanning(store, roots, optimized, limit.afterFreeing(freedBytes));
     try (planning) {
       planning.markBases();
       try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {

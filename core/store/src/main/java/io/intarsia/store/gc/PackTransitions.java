@@ -121,6 +121,9 @@ final class PackTransitions {
             settings.options().packSize());
     List<PackUse> unpaid =
         candidates.stream().filter(use -> !forced.contains(use.pack().id())).toList();
+    candidates.stream()
+        .filter(use -> forced.contains(use.pack().id()))
+        .forEach(use -> budget.free(use.deadStoredBytes()));
     Set<PackId> chosen = new HashSet<>(forced);
     chosen.addAll(
         AffordablePacks.of(unpaid, choice, !changes.isEmpty() || !forced.isEmpty(), budget));

@@ -32,11 +32,14 @@ final class RewriteBudget {
   private double maxMetadataCharge;
   private double creditBytes;
   private double deferredBytes;
+  private double shortageBytes;
 
   /** Packs that are published after {@code view} count as new in the next run. */
   RewriteBudget(Store store, IndexView view, RewriteLimit limit) throws IOException {
     this.blobs = store.parts().blobs();
-    this.isLimited = limit == RewriteLimit.NEW_DATA && store.settings().gc().slack() > 0;
+    this.isLimited = limit.hasBudget() && store.settings().gc().slack() > 0;
+    this.shortageBytes =
+        limit.shortageBytes() > 0 ? (double) limit.shortageBytes() : Double.NEGATIVE_INFINITY;
     BudgetFile last = BudgetFile.read(blobs);
     this.isSaved = isLimited || last != null;
     long onePack = store.settings().options().packSize();
@@ -105,6 +108,21 @@ final class RewriteBudget {
     if (isLimited) {
       creditBytes -= bytes;
     }
+  }
+
+  /** The space that the plan has yet to free at any cost; not positive if there is enough. */
+  double shortageBytes() {
+    return shortageBytes;
+  }
+
+  /** Notes space that the plan frees, or uses if negative. That never starts a shortage. */
+  void free(double bytes) {
+    shortageBytes -= bytes;
+  }
+
+  /** Ending a shortage leaves no debt, which would stop gc until the next shortage. */
+  void spendWithoutDebt(double bytes) {
+    spend(Math.min(bytes, Math.max(0, creditBytes)));
   }
 
   /** Notes garbage that an unlimited run would free. */
