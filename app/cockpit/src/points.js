@@ -72,7 +72,8 @@ function cell(column, ...content) {
  */
 function offsite({ copies }, point) {
   const number = point.offsite.length;
-  const text = number === 0 ? 'No' : number < copies.length ? `${number} of ${copies.length}` : 'Yes';
+  const none = copies.every(copy => copy.contentsKnown) ? 'No' : 'Unknown';
+  const text = number === 0 ? none : number < copies.length ? `${number} of ${copies.length}` : 'Yes';
   return element('span', { class: 'offsite', title: point.offsite.join('\n') }, text);
 }
 

@@ -41,6 +41,7 @@ interface OffsiteCopy {
   destination: string;
   updated: string | null;
   overdue: boolean;
+  contentsKnown: boolean;
   error: string | null;
 }
 

@@ -4,7 +4,6 @@
 @param BackupStatus vm
 @param io.intarsia.server.start.Nights nights
 @param Paginated<io.intarsia.server.start.BackupRow> rows
-@param io.intarsia.command.lifecycle.OffsiteCopies copies
 @param BootOutput boot
 @param java.util.List<NightlyRun> nightly
 @param boolean mayProtect
@@ -25,7 +24,7 @@
 @endif
 <dt>Verified</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), sampledBy = job, isLong = true)</dd>
 <dt>Boot test</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED), isLong = true)</dd>
-<dt>Off-site copy</dt><dd>@template.backup-check(check = copies.newest(vm, nights.runs(vm)), isLong = true)</dd>
+<dt>Off-site copy</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), absent = "none known", isLong = true)</dd>
 <dt>Verified off-site</dt><dd>@template.backup-check(check = vm.offsiteVerified(), isLong = true, hasVersion = false)</dd>
 </dl>
 @for(var missing : vm.missingListings())<p class="warning">Warning: ${Shown.name(missing.warning(vm.lastGood().image() + "@" + vm.lastGood().version()))}</p>@endfor

@@ -42,7 +42,7 @@
 @if(retention != null)<div class="warning">keeps ${Shown.name(retention)}</div>@endif</td>
 <td data-label="verified">@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), sampledBy = NightlyRun.of(nightly, vm))</td>
 <td data-label="boot test">@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED))</td>
-<td data-label="off-site">@template.backup-check(check = new io.intarsia.command.lifecycle.OffsiteCopies(mirrors).newest(vm, nights.runs(vm)))
+<td data-label="off-site">@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), absent = "none known")
 @if(vm.offsiteVerified() != null)<div class="warning" title="Verified in the off-site store">@template.backup-check(check = vm.offsiteVerified()) verified</div>@endif</td>
 </tr>
 @endfor

@@ -80,6 +80,7 @@ class NightlyRecoveryTest {
     assertThat(status.findValuesAsString("version")).containsExactly("db@1");
     assertThat(status.at("/storeArguments/0").asString()).isEqualTo("--store=" + mirror);
     assertThat(status.at("/recovery/downloaded").asBoolean()).isFalse();
+    assertOffsite(status);
     assertThat(status + Files.readString(config(home))).doesNotContain(key);
     assertThat(Files.getPosixFilePermissions(Path.of(settings(home).get(Key.KEY_FILE))))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -95,6 +96,7 @@ class NightlyRecoveryTest {
 
     json(set(home, Map.of("recover-from", "")));
     assertThat(status().has("recovery")).isFalse();
+    assertOffsite(status());
     assertThat(status().findValuesAsString("version")).containsExactly("db@1");
   }
 
@@ -147,6 +149,11 @@ class NightlyRecoveryTest {
     assertThat(nightly(home, "", "--set=recovery-key=" + key).err())
         .contains("command line")
         .doesNotContain(key);
+  }
+
+  private static void assertOffsite(JsonNode status) {
+    assertThat(status.findValue("offsite")).map(JsonNode::asString).containsExactly(mirror);
+    assertThat(status.at("/copies/0/overdue").asBoolean()).isFalse();
   }
 
   private void assertRefused(Map<String, Object> form, String message) throws IOException {

@@ -60,6 +60,12 @@ class OffsiteTest {
     }
   }
 
+  private List<String> recordedCopies() throws IOException {
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      return library.backups().copies().getFirst().versions();
+    }
+  }
+
   /** Overwrites more of each off-site data pack than its parity can restore. */
   private void corruptOffsiteData() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of(offsite, "packs"))) {
@@ -119,6 +125,7 @@ class OffsiteTest {
     assertThat(push("--verify 5%").err()).contains("web@1 is damaged");
     assertThat(push("").status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
     assertThat(verification().outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(recordedCopies()).containsExactly("web@2");
 
     Run.good(home, "--store", offsite, "remove", "web@1");
     assertThat(push("").status()).isZero();
@@ -142,6 +149,7 @@ class OffsiteTest {
       assertThat(each.err()).contains("did not push damaged backups: web@1;");
     }
     assertThat(Run.json(home, "--store", offsite, "versions", "web")).hasSize(1);
+    assertThat(recordedCopies()).containsExactly("web@2");
 
     Files.write(pack, intact);
     Run.good(home, "verify");
@@ -162,6 +170,12 @@ class OffsiteTest {
         .doesNotContain("removed web@1");
     Run.good(home, "--store", offsite, "gc");
     Run.good(home, "--store", offsite, "undelete", "web@2");
+    assertThat(recordedCopies()).containsExactly("web@1", "web@3");
+
+    Run.good(home, "backups", "--forget", "web");
+    Run.good(home, "--store", offsite, "remove", "web@3");
+    assertThat(push("").status()).isZero();
+    assertThat(recordedCopies()).containsExactly("web@1", "web@2");
   }
 
   @Test

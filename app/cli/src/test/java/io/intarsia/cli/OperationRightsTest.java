@@ -493,6 +493,11 @@ class OperationRightsTest {
         "BackupRecords.recordProgress(NightlyRun)",
         user -> user.library.backups().recordProgress(run));
     addRule(STRANGER, "BackupRecords.latestRuns()", user -> user.library.backups().latestRuns());
+    addRule(STRANGER, "BackupRecords.copies()", user -> user.library.backups().copies());
+    addRule(
+        STRANGER,
+        "BackupRecords.recordCopies(String,String,List)",
+        user -> user.library.backups().recordCopies("secret", "/vault", List.of(1)));
     addRule(STRANGER, "BackupRecords.mirrors()", user -> user.library.backups().mirrors());
     addRule(
         STRANGER, "BackupRecords.runsOn(String)", user -> user.library.backups().runsOn("host"));

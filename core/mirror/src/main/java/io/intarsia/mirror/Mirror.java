@@ -4,7 +4,6 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.transfer.SpaceLeft;
 import io.intarsia.library.workspace.Workspace;
@@ -16,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -45,8 +45,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       if (held.tryLock() == null) {
         throw new LibraryException("another 'intarsia mirror' is running on this store");
       }
-      StatusKeeper status =
-          new StatusKeeper(new MirrorStatuses(workspace), Remote.statusName(remote.path()));
+      StatusKeeper status = new StatusKeeper(workspace, Remote.statusName(remote.path()));
       try {
         return run(percent, status);
       } catch (IOException e) {
@@ -56,7 +55,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
         throw failure;
       } finally {
         // A mistyped destination is not worth remembering.
-        if (known().contains(remote.path())) {
+        if (status.hasStatus() || known().contains(remote.path())) {
           status.save(progress);
         }
         FileTrees.delete(scratch());
@@ -102,6 +101,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       FileTrees.delete(scratch());
       Store store = workspace.store();
       store.requireIntact();
+      Instant taken = Instant.now();
       Snapshot snapshot = Snapshot.take(store, scratch().resolve("own"));
       try {
         // A copy that equals the store's pack is intact only if that pack is.
@@ -110,7 +110,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
                 ? List.of()
                 : status.nextSample(percent).select(snapshot.packs().keySet(), _ -> false);
         Updated updated = update(snapshot, sampled, status);
-        status.updated(updated.result());
+        status.updated(snapshot, taken, updated.update(), updated.result());
         return percent == 0 ? updated.result() : verify(snapshot, updated, percent, status);
       } catch (MirrorUpdate.PackReplacedException e) {
         if (attempt == MAX_ATTEMPTS) {
@@ -128,8 +128,14 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       throws IOException {
     // A store that is refused must neither write to the destination nor disturb its writer.
     MirrorState first = examine(snapshot, scratch().resolve("theirs"), /* isBrief= */ true);
-    new Ancestry(workspace.store(), first).require();
-    checkDisk(first.isMirror());
+    try {
+      new Ancestry(workspace.store(), first).require();
+      checkDisk(first.isMirror());
+    } catch (LibraryException e) {
+      status.refused();
+      throw e;
+    }
+    status.accepted(first.finishedRecord(), progress);
     if (first.isMirror()) {
       known().add(remote.path());
     }
@@ -204,6 +210,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
   /** A difference may be the store's fault. A second update finds out before it replaces a file. */
   private MirrorResult verify(
       Snapshot snapshot, Updated updated, double percent, StatusKeeper status) throws IOException {
+    status.save(progress); // the update counts, however long this takes
     MirrorSample sample = status.beginCheck(percent);
     MirrorSample.Findings found =
         sample.compare(remote, snapshot, updated.update(), workspace.directory(), progress);

@@ -1,11 +1,16 @@
 package io.intarsia.mirror;
 
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.mirror.MirrorContents;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Result;
 import io.intarsia.library.mirror.MirrorStatus.Run;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -15,25 +20,60 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows one run, and saves its outcome as the destination's status. */
 final class StatusKeeper {
+  private final Workspace workspace;
   private final MirrorStatuses statuses;
+  private final boolean hasStatus;
   private final String destination;
   private final Set<String> damaged = new TreeSet<>();
   private @Nullable Instant updated;
   private @Nullable Run lastUpdate;
   private @Nullable Run lastCheck;
+  private @Nullable MirrorContents contents;
   private double nextSample;
   private boolean isChecking;
 
-  StatusKeeper(MirrorStatuses statuses, String destination) throws IOException {
-    this.statuses = statuses;
+  StatusKeeper(Workspace workspace, String destination) throws IOException {
+    this.workspace = workspace;
+    this.statuses = new MirrorStatuses(workspace);
     this.destination = destination;
-    MirrorStatus before = statuses.find(destination);
-    if (before != null) {
+    MirrorStatuses.Entry saved = statuses.find(destination);
+    this.hasStatus = saved != null;
+    if (saved != null) {
+      MirrorStatus before = saved.status();
+      contents = saved.contents();
       updated = before.updated();
       lastUpdate = before.lastUpdate();
       lastCheck = before.lastCheck();
       damaged.addAll(before.damaged());
       nextSample = before.nextSample() >= 0 && before.nextSample() < 1 ? before.nextSample() : 0;
+    }
+  }
+
+  /** Whether an earlier run or a restore has saved a status. */
+  boolean hasStatus() {
+    return hasStatus;
+  }
+
+  /** The destination is not this store's mirror now, although that may only be unmounted. */
+  void refused() {
+    contents = null;
+  }
+
+  /**
+   * A new mirror, or another disk in a rotation, holds less than the last update left there.
+   *
+   * @param finishedRecord as in {@link MirrorState#finishedRecord}
+   */
+  void accepted(long finishedRecord, Progress progress) throws IOException {
+    MirrorContents known = contents;
+    if (known != null && finishedRecord < known.lastRecord()) {
+      contents = MirrorContents.EMPTY;
+      if (finishedRecord > 0) {
+        try (Workspace own = new Workspace(workspace)) {
+          contents = MirrorContents.upTo(own, finishedRecord).filter(known.versions()::contains);
+        }
+      }
+      save(progress); // the upload may take days
     }
   }
 
@@ -75,11 +115,25 @@ final class StatusKeeper {
             damaged.size(), damaged.size() == 1 ? "file" : "files", MirrorResult.names(damaged()));
   }
 
-  void updated(MirrorResult result) {
-    lastUpdate = run(result);
-    if (!result.isDamaged()) {
-      updated = lastUpdate.time();
+  /**
+   * @param taken the time of the snapshot
+   */
+  void updated(Snapshot snapshot, Instant taken, MirrorUpdate update, MirrorResult result)
+      throws IOException {
+    try (Workspace own = new Workspace(workspace)) {
+      MirrorContents all = MirrorContents.upTo(own, snapshot.lastRecord());
+      if (result.isDamaged()) {
+        Set<VersionId> kept = contents == null ? Set.of() : contents.versions();
+        // Even an intact version may need a pack that was left out.
+        boolean hasAllPacks = snapshot.packs().keySet().stream().allMatch(update::holds);
+        DamageMarks marks = KnownDamage.of(own);
+        contents = all.filter(id -> kept.contains(id) || (hasAllPacks && marks.lost(id) == 0));
+      } else {
+        contents = all;
+        updated = taken;
+      }
     }
+    lastUpdate = run(result);
   }
 
   MirrorSample nextSample(double percent) {
@@ -121,7 +175,8 @@ final class StatusKeeper {
     try {
       if (lastUpdate != null) {
         statuses.save(
-            new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample, damaged()));
+            new MirrorStatus(destination, updated, lastUpdate, lastCheck, nextSample, damaged()),
+            contents);
       }
     } catch (IOException e) {
       progress.note("cannot save the mirror's status: " + e.getMessage());

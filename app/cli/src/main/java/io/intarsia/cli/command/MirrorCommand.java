@@ -17,6 +17,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
+import io.intarsia.library.mirror.RestoredMirror;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.Mirror;
 import io.intarsia.mirror.MirrorRestore;
@@ -201,10 +202,12 @@ final class MirrorCommand extends LibraryCommand {
   }
 
   private int verify(LibraryServices library, MirrorResult result) throws IOException {
+    String name = Remote.statusName(path.get());
     VerifyResult verified = null;
     try {
       try (Workspace workspace = new Workspace(library.directory(), this::secret)) {
         MirroredRuns.finish(workspace);
+        new RestoredMirror(workspace, name).record(!result.isDamaged());
       }
       boolean isUsable =
           library.verify(new VerifyRequest(0, false), program.progress()).damaged().isEmpty();
@@ -213,6 +216,11 @@ final class MirrorCommand extends LibraryCommand {
               ? "the store is restored and can be used; verifying its data now"
               : "the restored store needs 'intarsia repair'; verifying its data first");
       verified = library.verify(VerifyRequest.full(), program.progress());
+      if (!verified.damaged().isEmpty()) {
+        try (Workspace workspace = new Workspace(library.directory(), this::secret)) {
+          new RestoredMirror(workspace, name).excludeDamaged();
+        }
+      }
     } catch (KeyException e) {
       if (isKeyGiven()) {
         throw e;

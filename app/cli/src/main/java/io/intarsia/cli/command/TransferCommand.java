@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.offsite.CopyRecorder;
 import io.intarsia.backup.offsite.OffsiteCopy;
 import io.intarsia.backup.offsite.OffsiteImage;
 import io.intarsia.backup.offsite.Retry;
@@ -234,6 +235,9 @@ final class TransferCommand extends LibraryCommand {
             Retries.whileBroken(
                 () -> new PushAll(from, to, progress, refused, rate).run(results::add));
         copyProtection(isPush ? library : other, isPush ? other : library, refused);
+        if (MirrorAddress.parse(store) == null) {
+          new CopyRecorder(library, other, store, RETRY, progress).readAll();
+        }
         if (isAppendOnly.get()) {
           program.hint("image settings were not copied, because the SSH key is append-only");
         }

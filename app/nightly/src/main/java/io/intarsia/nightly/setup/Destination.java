@@ -1,8 +1,7 @@
 package io.intarsia.nightly.setup;
 
 import io.intarsia.bytes.security.Passwords;
-import io.intarsia.library.backup.BackupCheck;
-import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.CopiedBackups;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.history.VersionSummary;
@@ -13,10 +12,11 @@ import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,54 +27,91 @@ import org.jspecify.annotations.Nullable;
  * @param name without credentials
  * @param updated when it was last complete; null if it never was, or that is unknown
  * @param error that of the latest attempt
- * @param keepsAll false if the job removes older backups from it
+ * @param versions the backups that it was last seen to hold, as {@code NAME@V}
+ * @param isExact false if it may hold others too
  */
 record Destination(
-    Key kind, String name, @Nullable Instant updated, @Nullable String error, boolean keepsAll) {
+    Key kind,
+    String name,
+    @Nullable Instant updated,
+    @Nullable String error,
+    Set<String> versions,
+    boolean isExact) {
   static List<Destination> all(
       NightlySettings settings,
       List<MirrorStatus> mirrors,
-      List<BackupStatus> vms,
+      List<CopiedBackups> copies,
       @Nullable NightlyRun lastRun)
       throws IOException {
     List<Destination> all = new ArrayList<>();
-    for (String address : settings.destinations(Key.MIRROR)) {
+    for (String address : mirrorAddresses(settings)) {
       String name = Passwords.hidden(settings.withoutSecrets(address));
       String recorded = Remote.statusName(address);
+      List<CopiedBackups> held =
+          copies.stream()
+              .filter(
+                  each -> each.isMirror() && Remote.statusName(each.destination()).equals(recorded))
+              .toList();
       MirrorStatus mirror =
           mirrors.stream()
               .filter(each -> each.destination().equals(recorded))
               .findFirst()
               .orElse(null);
       if (mirror == null) {
-        all.add(new Destination(Key.MIRROR, name, null, error(lastRun, Key.MIRROR, name), true));
+        all.add(of(Key.MIRROR, name, newest(held), error(lastRun, Key.MIRROR, name), held));
       } else {
         String message = mirror.lastUpdate().message();
-        all.add(
-            new Destination(
-                Key.MIRROR, name, mirror.updated(), message.isEmpty() ? null : message, true));
+        all.add(of(Key.MIRROR, name, mirror.updated(), message.isEmpty() ? null : message, held));
       }
     }
     for (String address : settings.destinations(Key.PUSH)) {
       String name = Passwords.hidden(settings.withoutSecrets(address));
+      List<CopiedBackups> held =
+          copies.stream()
+              .filter(
+                  each -> !each.isMirror() && each.destination().equals(Passwords.hidden(address)))
+              .toList();
       Instant pushed = new HostState(settings).pushed(address);
-      boolean keepsAll = Key.PUSH_KEEP.stream().noneMatch(settings::isSet);
       all.add(
-          new Destination(
+          of(
               Key.PUSH,
               name,
-              pushed == null ? newestCopy(vms, name) : pushed,
+              pushed == null ? newest(held) : pushed,
               error(lastRun, Key.PUSH, name),
-              keepsAll));
+              held));
     }
     return all;
   }
 
-  private static @Nullable Instant newestCopy(List<BackupStatus> vms, String name) {
-    return vms.stream()
-        .flatMap(vm -> Stream.ofNullable(vm.check(BackupCheck.Kind.OFFSITE)))
-        .filter(check -> check.detail().equals(name))
-        .map(BackupCheck::time)
+  /** Includes the source of a recovery, even if the job is not set to update it. */
+  private static List<String> mirrorAddresses(NightlySettings settings) {
+    List<String> addresses = new ArrayList<>(settings.destinations(Key.MIRROR));
+    String source = settings.store().recoverFrom();
+    if (source != null
+        && addresses.stream()
+            .map(Remote::statusName)
+            .noneMatch(Remote.statusName(source)::equals)) {
+      addresses.add(source);
+    }
+    return addresses;
+  }
+
+  private static Destination of(
+      Key kind,
+      String name,
+      @Nullable Instant updated,
+      @Nullable String error,
+      List<CopiedBackups> held) {
+    Set<String> versions = new HashSet<>();
+    held.forEach(each -> versions.addAll(each.versions()));
+    boolean isExact =
+        held.isEmpty() ? updated == null : held.stream().allMatch(CopiedBackups::isExact);
+    return new Destination(kind, name, updated, error, versions, isExact);
+  }
+
+  private static @Nullable Instant newest(List<CopiedBackups> held) {
+    return held.stream()
+        .flatMap(each -> Stream.ofNullable(each.newest()))
         .max(Comparator.naturalOrder())
         .orElse(null);
   }
@@ -89,19 +126,7 @@ record Destination(
         .orElse(null);
   }
 
-  /**
-   * Whether a backup is known to have been copied here. A push covers only a VM's current image.
-   */
-  boolean has(VersionSummary point, @Nullable BackupStatus vm) {
-    Instant created = Instant.parse(point.created()).truncatedTo(ChronoUnit.SECONDS);
-    boolean isUpdatedSince = updated != null && !updated.isBefore(created);
-    if (kind == Key.MIRROR) {
-      return isUpdatedSince;
-    }
-    BackupCheck last =
-        vm != null && vm.image().equals(point.image()) ? vm.check(BackupCheck.Kind.OFFSITE) : null;
-    return last != null
-        && (isUpdatedSince || last.detail().equals(name))
-        && (keepsAll ? point.version() <= last.version() : point.version() == last.version());
+  boolean has(VersionSummary point) {
+    return versions.contains(point.image() + "@" + point.version());
   }
 }

@@ -14,6 +14,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.CopiedBackups;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
@@ -48,6 +49,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code nightly --status}. A part that cannot be read becomes a problem. */
@@ -73,6 +75,7 @@ public final class JobStatus {
   private final List<BackupStatus> backups = new ArrayList<>();
   private final List<NightlyRun> latest = new ArrayList<>();
   private final List<MirrorStatus> mirrors = new ArrayList<>();
+  private final List<CopiedBackups> copied = new ArrayList<>();
   private final List<VmRow> rows = new ArrayList<>();
   private final List<Destination> copies = new ArrayList<>();
   private final List<Destination> overdueCopies = new ArrayList<>();
@@ -148,8 +151,11 @@ public final class JobStatus {
     attempt(expected::check);
     attempt(() -> points = store.call(library -> new RestorePoints(library, backups)));
     attempt(() -> space = store.call(library -> space(library.backups())).orElse(null));
-    if (settings.isOn(Key.MIRROR)) {
+    if (settings.isOn(Key.MIRROR) || settings.isOn(Key.RECOVER_FROM)) {
       attempt(() -> mirrors.addAll(store.call(library -> library.backups().mirrors())));
+    }
+    if (Stream.of(Key.MIRROR, Key.PUSH, Key.RECOVER_FROM).anyMatch(settings::isOn)) {
+      attempt(() -> copied.addAll(store.call(library -> library.backups().copies())));
     }
     store
         .call(library -> library.backups().latestRuns())
@@ -219,7 +225,7 @@ public final class JobStatus {
 
   /** A copy is overdue by the same rule as a backup. */
   private void readCopies(DueTimes due, @Nullable TimerRuns timer) throws IOException {
-    copies.addAll(Destination.all(settings, mirrors, backups, lastRun));
+    copies.addAll(Destination.all(settings, mirrors, copied, lastRun));
     Instant now = Instant.now();
     for (Destination copy : copies) {
       Instant updated = copy.updated();
@@ -346,6 +352,7 @@ public final class JobStatus {
         .put("updated", Objects.toString(copy.updated(), null))
         .put("overdue", overdueCopies.contains(copy))
         .put("error", copy.error())
+        .put("contentsKnown", copy.isExact())
         .endObject();
   }
 }

@@ -107,10 +107,7 @@ record VmRow(VmLife vm, int pointCount, List<VersionSummary> points, List<Versio
         .put("protected", version.isProtected())
         .put(
             "offsite",
-            copies.stream()
-                .filter(copy -> copy.has(version, vm.status()))
-                .map(Destination::name)
-                .toList())
+            copies.stream().filter(copy -> copy.has(version)).map(Destination::name).toList())
         .put("removed", version.removed())
         .put("damaged", version.lost() > 0)
         .put("manual", BackupDescription.isManualBackup(version))

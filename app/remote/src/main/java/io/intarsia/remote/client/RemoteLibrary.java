@@ -120,6 +120,14 @@ public final class RemoteLibrary implements InvocationHandler {
         return Dispatch.call(operation, new OlderInspection(proxy()), arguments);
       }
     }
+    if (operation == Operation.BACKUP_COPIES || operation == Operation.BACKUP_RECORD_COPIES) {
+      try {
+        return call(operation, arguments);
+      } catch (UnknownOperationException e) {
+        DebugLog.retry("the server is too old for an operation", e);
+        return invokeDefault(proxy, method, arguments);
+      }
+    }
     if (operation != null) {
       return arguments.length > 0 && arguments[0] instanceof GivenMachine machine
           ? checkIn(operation, machine, arguments)

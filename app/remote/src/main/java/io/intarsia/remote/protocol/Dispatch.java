@@ -158,6 +158,8 @@ public final class Dispatch {
       case NIGHTLY_LATEST -> result = backups().latestRuns();
       case NIGHTLY_RUNS -> result = backups().runsOn(arg());
       case BACKUP_MIRRORS -> result = backups().mirrors();
+      case BACKUP_COPIES -> result = backups().copies();
+      case BACKUP_RECORD_COPIES -> backups().recordCopies(arg(), arg(), arg());
       case COVERAGE_VERSION -> result = coverage().ofVersion(arg());
       case COVERAGE_PATH -> result = coverage().ofPath(arg());
       case COVERAGE_IMAGES -> result = coverage().ofImages(arg(), booleanArg());

@@ -126,6 +126,8 @@ public enum Operation {
   NIGHTLY_LATEST(BackupRecords.class),
   NIGHTLY_RUNS(BackupRecords.class),
   BACKUP_MIRRORS(BackupRecords.class),
+  BACKUP_COPIES(BackupRecords.class),
+  BACKUP_RECORD_COPIES(BackupRecords.class),
 
   COVERAGE_VERSION(Coverage.class),
   COVERAGE_PATH(Coverage.class),

@@ -1,7 +1,6 @@
 package io.intarsia.server.start;
 
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.command.lifecycle.OffsiteCopies;
 import io.intarsia.command.lifecycle.RestorePoints;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -48,7 +47,6 @@ final class VmPage {
     var values = new HashMap<String, Object>(Map.of("vm", vm, "nights", nights));
     values.put(
         "rows", Paginated.of(visit, BackupRow.of(nights.runs(vm), versions, points), PAGE_SIZE));
-    values.put("copies", new OffsiteCopies(visit.library().backups().mirrors()));
     var nightly = visit.library().backups().latestRuns();
     values.put("nightly", nightly);
     var onItsHost = nightly.stream().filter(run -> run.isOnHostOf(vm)).toList();

@@ -65,7 +65,11 @@ public record BackupCheck(
 
   public BackupCheck {
     time = Instant.ofEpochSecond(Math.max(0, time.getEpochSecond()));
-    detail = BackupAttempt.line(Passwords.hidden(detail), 500);
+    detail = detailOf(detail);
+  }
+
+  static String detailOf(String text) {
+    return BackupAttempt.line(Passwords.hidden(text), 500);
   }
 
   /** The name of a kind, an outcome or a state in output. */

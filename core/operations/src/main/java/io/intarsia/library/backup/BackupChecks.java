@@ -21,6 +21,9 @@ record BackupChecks(Workspace workspace) {
               || made(entry).stream().anyMatch(made -> made.version().equals(version)))
           && (!isReported || view.mayReplace(entry))) {
         record(entry, check);
+        if (check.kind() == BackupCheck.Kind.OFFSITE && check.outcome() == Outcome.PASSED) {
+          new PushedCopies(workspace).add(entry.imageId(), check);
+        }
       }
     }
   }

@@ -76,7 +76,7 @@ record BackupFiles(Workspace workspace) {
     return checks;
   }
 
-  private <T> List<T> intact(EntryList<T> list, String directory) throws IOException {
+  <T> List<T> intact(EntryList<T> list, String directory) throws IOException {
     List<T> all = new ArrayList<>();
     for (String name : ServiceFiles.list(workspace, directory)) {
       all.addAll(readIfIntact(list, name));
@@ -84,7 +84,7 @@ record BackupFiles(Workspace workspace) {
     return all;
   }
 
-  private <T> List<T> readIfIntact(EntryList<T> list, String name) throws IOException {
+  <T> List<T> readIfIntact(EntryList<T> list, String name) throws IOException {
     try {
       return list.decode(name, ServiceFiles.read(workspace, name));
     } catch (DamagedException e) {

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.util.List;
@@ -68,6 +69,23 @@ public interface BackupRecords {
   default List<MirrorStatus> mirrors() throws IOException {
     return List.of();
   }
+
+  /**
+   * The off-site copies of the images that the user may read. A destination may appear more than
+   * once.
+   */
+  @Internal
+  default List<CopiedBackups> copies() throws IOException {
+    return CopiedBackups.newestIn(list());
+  }
+
+  /**
+   * Records that another store holds these versions of an image, and no others. Does nothing in a
+   * read-only store, or without permission to add versions to the image.
+   */
+  @Internal
+  default void recordCopies(String image, String destination, List<Integer> versions)
+      throws IOException {}
 
   /** The last 35 runs of one of the hosts of {@link #latestRuns}, newest first, with their logs. */
   default List<NightlyRun> runsOn(String host) throws IOException {

@@ -59,6 +59,7 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
       BackupEntry entry,
       List<BackupDetails> details,
       List<StoredCheck> checks,
+      OffsiteCopies copies,
       MissingListings listings,
       DamageMarks marks,
       Catalog catalog,
@@ -94,6 +95,10 @@ record BackupView(ImagePermissions permissions, ImagesById images) {
         var known = new BackupCheck(Kind.VERIFIED, number, now, Outcome.FAILED, "damaged", null);
         latest.merge(Kind.VERIFIED, known, (old, _) -> old.isFailureSince(number) ? old : known);
       }
+    }
+    BackupCheck offsite = copies.newest(entry.imageId(), made, latest.remove(Kind.OFFSITE));
+    if (offsite != null) {
+      latest.put(Kind.OFFSITE, offsite);
     }
     BackupCheck offsiteVerified = latest.remove(Kind.OFFSITE_VERIFIED);
     return new BackupStatus(

@@ -107,19 +107,21 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       List<BackupEntry> entries = files.all();
       Map<String, List<BackupDetails>> details =
           files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
-      var checks = files.checks().stream().collect(Collectors.groupingBy(StoredCheck::uuid));
+      List<StoredCheck> allChecks = files.checks();
+      var checks = allChecks.stream().collect(Collectors.groupingBy(StoredCheck::uuid));
       Instant now = workspace.now();
       DamageMarks marks = KnownDamage.of(workspace);
       List<NightlyRun> runs = new NightlyFiles(workspace).latest();
       return workspace.read(catalog -> {
         var view = new BackupView(workspace.permissions(), catalog);
+        var copies = new OffsiteCopies(workspace, catalog, allChecks, marks);
         List<BackupStatus> list = new ArrayList<>();
         MissingListings listings = isBrief ? MissingListings.NONE : MissingListings.in(workspace);
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
             List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, ownChecks, listings, marks, catalog, now));
+            list.add(view.status(entry, own, ownChecks, copies, listings, marks, catalog, now));
           }
         }
         runs.forEach(run -> list.replaceAll(run::applyTo));
@@ -158,6 +160,21 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   public List<MirrorStatus> mirrors() throws IOException {
     return workspaces.call(workspace ->
         workspace.permissions().seesAll() ? new MirrorStatuses(workspace).list() : List.of());
+  }
+
+  @Override
+  public List<CopiedBackups> copies() throws IOException {
+    return workspaces.call(workspace -> {
+      List<StoredCheck> checks = new BackupFiles(workspace).checks();
+      DamageMarks marks = KnownDamage.of(workspace);
+      return workspace.read(catalog -> new OffsiteCopies(workspace, catalog, checks, marks).list());
+    });
+  }
+
+  @Override
+  public void recordCopies(String image, String destination, List<Integer> versions)
+      throws IOException {
+    workspaces.run(workspace -> new PushedCopies(workspace).record(image, destination, versions));
   }
 
   /** The attempts to back up some VMs of {@link #list}, in no particular order. */

@@ -30,6 +30,11 @@ public record MirrorStatuses(Workspace workspace) {
   private static final String SUFFIX = ".status";
   private static final int MAX_BYTES = 64 << 20;
 
+  /**
+   * @param contents null if unknown
+   */
+  public record Entry(MirrorStatus status, @Nullable MirrorContents contents) {}
+
   /** Whether the store was ever mirrored or restored from a mirror, even if it has no status. */
   public boolean hasMirror() {
     return Files.isDirectory(workspace.directory().resolve(FOLDER));
@@ -37,23 +42,30 @@ public record MirrorStatuses(Workspace workspace) {
 
   /** Sorted by destination. Checks no permissions, and does not contact the mirrors. */
   public List<MirrorStatus> list() throws IOException {
-    List<MirrorStatus> all = new ArrayList<>();
+    return entries().stream().map(Entry::status).toList();
+  }
+
+  /** Like {@link #list}, with the contents of each mirror. */
+  public List<Entry> entries() throws IOException {
+    if (!hasMirror()) {
+      return List.of();
+    }
+    List<Entry> all = new ArrayList<>();
     for (String key : workspace.location().blobs().list(FOLDER)) {
-      MirrorStatus status = key.endsWith(SUFFIX) ? read(key) : null;
-      if (status != null) {
-        all.add(status);
+      Entry entry = key.endsWith(SUFFIX) ? read(key) : null;
+      if (entry != null) {
+        all.add(entry);
       }
     }
-    all.sort(Comparator.comparing(MirrorStatus::destination));
+    all.sort(Comparator.comparing(entry -> entry.status().destination()));
     return all;
   }
 
-  public @Nullable MirrorStatus find(String destination) throws IOException {
+  public @Nullable Entry find(String destination) throws IOException {
     return read(key(destination));
   }
 
-  /** The caller must hold the mirror lock. */
-  public void save(MirrorStatus status) throws IOException {
+  public void save(MirrorStatus status, @Nullable MirrorContents contents) throws IOException {
     Properties values = new Properties();
     values.setProperty("destination", status.destination());
     values.setProperty("next-sample", Double.toString(status.nextSample()));
@@ -63,6 +75,9 @@ public record MirrorStatuses(Workspace workspace) {
     }
     if (!status.damaged().isEmpty()) {
       values.setProperty("damaged", String.join(" ", status.damaged()));
+    }
+    if (contents != null) {
+      values.setProperty("contents", contents.encode());
     }
     put(values, "update", status.lastUpdate());
     put(values, "check", status.lastCheck());
@@ -77,7 +92,7 @@ public record MirrorStatuses(Workspace workspace) {
     }
   }
 
-  private @Nullable MirrorStatus read(String key) throws IOException {
+  private @Nullable Entry read(String key) throws IOException {
     BlobStore blobs = workspace.keys().blobs(workspace.location().blobs());
     Properties values = new Properties();
     try {
@@ -86,15 +101,19 @@ public record MirrorStatuses(Workspace workspace) {
       String updated = values.getProperty("updated");
       String damaged = values.getProperty("damaged", "");
       Run update = run(values.getProperty("update"));
-      return update == null || !key.equals(key(destination))
-          ? null
-          : new MirrorStatus(
+      if (update == null || !key.equals(key(destination))) {
+        return null;
+      }
+      MirrorStatus status =
+          new MirrorStatus(
               destination,
               updated == null ? null : Instant.parse(updated),
               update,
               run(values.getProperty("check")),
               Double.parseDouble(values.getProperty("next-sample", "0")),
               damaged.isEmpty() ? List.of() : List.of(damaged.split(" ", -1)));
+      String contents = values.getProperty("contents");
+      return new Entry(status, contents == null ? null : MirrorContents.decode(contents));
     } catch (NoSuchFileException
         | DamagedException
         | IllegalArgumentException

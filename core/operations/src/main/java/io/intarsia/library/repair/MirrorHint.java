@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /** Points to a store's mirrors, which keep lost data until the damaged versions are removed. */
 final class MirrorHint {
-  /** The files of a destination are named after a UUID. */
-  private static final Pattern DESTINATION = Pattern.compile("^[0-9a-f]{8}-");
+  /** The empty file that marks a destination which this store has updated. */
+  private static final Pattern DESTINATION = Pattern.compile("^[0-9a-f-]{36}$");
 
   private MirrorHint() {}
 
@@ -81,7 +81,7 @@ final class MirrorHint {
             .formatted(damage.what(), remote));
   }
 
-  /** A restored store does not know the mirror that it came from. */
+  /** The mirror that a store was restored from does not count, because it has the same damage. */
   static boolean hasMirror(Workspace workspace) {
     String[] files = workspace.directory().resolve("mirrors").toFile().list();
     return files != null && Stream.of(files).anyMatch(DESTINATION.asPredicate());

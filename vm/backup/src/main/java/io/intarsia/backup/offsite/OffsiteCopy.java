@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +58,8 @@ public final class OffsiteCopy {
   private final RateLimit limit;
   private final Progress progress;
   private final Report report;
+  private final CopyRecorder recorder;
+  private final Set<String> compared = new HashSet<>();
   private final List<String> damagedOriginals = new ArrayList<>();
   private boolean hasFoundDamage;
 
@@ -77,6 +80,7 @@ public final class OffsiteCopy {
     this.limit = limit;
     this.progress = progress;
     this.report = report;
+    this.recorder = new CopyRecorder(from, to, address, retry, progress);
   }
 
   /**
@@ -114,6 +118,7 @@ public final class OffsiteCopy {
         complete = false;
       }
     }
+    recorder.readAllBut(compared);
     if (!damagedOriginals.isEmpty()) {
       progress.note(
           "did not push damaged backups: "
@@ -134,7 +139,7 @@ public final class OffsiteCopy {
     for (BackupStatus vm : from.backups().list()) {
       GoodBackup good = vm.lastGood();
       if (good != null) {
-        read(good.image()).requireSameImage();
+        OffsiteImage.read(from, to, retry, good.image()).requireSameImage();
       }
     }
   }
@@ -272,10 +277,14 @@ public final class OffsiteCopy {
             : JobRetention.apply(to, name, policy, manualDays);
     result.warnings().forEach(warning -> progress.note("at the destination: " + warning));
     report.removed().add(result);
+    if (!result.versions().isEmpty()) {
+      read(name);
+    }
   }
 
   private OffsiteImage read(String name) throws IOException {
-    return OffsiteImage.read(from, to, retry, name);
+    compared.add(name);
+    return recorder.read(name);
   }
 
   private PushResult send(String image, int number) throws IOException {

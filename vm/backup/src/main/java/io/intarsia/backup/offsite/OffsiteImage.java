@@ -102,9 +102,19 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
     return present(local).stream().filter(isReceived().negate()).toList();
   }
 
+  /** The numbers of the local versions, even removed ones, that have an intact copy. */
+  List<Integer> held() {
+    List<VersionSummary> intact = copies().stream().filter(each -> each.lost() == 0).toList();
+    return local.stream().filter(hasCopyAmong(intact)).map(VersionSummary::version).toList();
+  }
+
   private Predicate<VersionSummary> isReceived() {
+    return hasCopyAmong(remote);
+  }
+
+  private Predicate<VersionSummary> hasCopyAmong(List<VersionSummary> candidates) {
     Map<String, List<VersionSummary>> originals = byTime(local);
-    Map<String, List<VersionSummary>> copies = byTime(remote);
+    Map<String, List<VersionSummary>> copies = byTime(candidates);
     return version -> {
       List<VersionSummary> found = copies.getOrDefault(version.created(), List.of());
       return found.size() >= originals.getOrDefault(version.created(), List.of(version)).size()

@@ -1,0 +1,36 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.bytes.Internal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions that a mirror or another store was last seen to hold.
+ *
+ * @param destination without credentials
+ * @param versions as {@code NAME@V} of this store, which may have removed them since
+ * @param isExact false if the destination may hold others too
+ * @param newest when the newest of them was created; null if there is none
+ */
+@Internal
+public record CopiedBackups(
+    String destination,
+    boolean isMirror,
+    List<String> versions,
+    boolean isExact,
+    @Nullable Instant newest) {
+  /** What is known from a list that has only the newest copy of each VM. */
+  static List<CopiedBackups> newestIn(List<BackupStatus> vms) {
+    List<CopiedBackups> copies = new ArrayList<>();
+    for (BackupStatus vm : vms) {
+      BackupCheck copy = vm.check(BackupCheck.Kind.OFFSITE);
+      if (copy != null) {
+        List<String> version = List.of(vm.image() + "@" + copy.version());
+        copies.add(new CopiedBackups(copy.detail(), false, version, false, copy.time()));
+      }
+    }
+    return copies;
+  }
+}
