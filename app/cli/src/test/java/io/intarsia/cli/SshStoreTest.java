@@ -2,17 +2,10 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.command.terminal.Streams;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,30 +27,8 @@ class SshStoreTest {
 
   /** Runs a client against the forced command of an append-only key. */
   private Run client(String... args) throws Exception {
-    Path pipes = Files.createTempDirectory(home, "login");
-    assertThat(new ProcessBuilder("mkfifo", pipes + "/up", pipes + "/down").start().waitFor())
-        .isZero();
-    FutureTask<Integer> server =
-        new FutureTask<>(() -> {
-          try (InputStream in = new FileInputStream(pipes + "/up");
-              PrintStream err = new PrintStream(pipes + "/err", StandardCharsets.UTF_8);
-              OutputStream out = new FileOutputStream(pipes + "/down")) {
-            String originalCommand = Files.readString(pipes.resolve("asked"));
-            return Main.run(
-                new String[] {"--store", vault(), "serve-ssh", "--append-only"},
-                new Streams(
-                    in, out, err, false, false, Map.of("SSH_ORIGINAL_COMMAND", originalCommand)));
-          }
-        });
-    Thread.ofPlatform().daemon().start(server);
-    String ssh =
-        """
-        f() { cd '%s'; printf %%s "$4" >asked; exec 3<&0; tee ../sent <&3 >up 2>&- & tee ../received <down; cat err >&2; }; f\
-        """
-            .formatted(pipes);
-    Run run = Run.in(Map.of("HOME", home.toString(), "INTARSIA_SSH_COMMAND", ssh), false, args);
-    server.get();
-    return run;
+    return new PipedSsh(home, List.of("--store", vault(), "serve-ssh", "--append-only"))
+        .run(Map.of("HOME", home.toString()), args);
   }
 
   @Test

@@ -269,7 +269,6 @@ public final class Inserter implements AutoCloseable {
    * @throws CondemnedException if gc condemned referenced data; the added chunks are kept
    */
   public void seal() throws IOException {
-    checkOpen();
     checkpoint();
     finished = true;
   }
@@ -281,7 +280,9 @@ public final class Inserter implements AutoCloseable {
     }
   }
 
-  private void checkpoint() throws IOException {
+  /** Like {@link #seal}, makes the data so far durable and readable, but insertion continues. */
+  public void checkpoint() throws IOException {
+    checkOpen();
     pipeline.seal();
     if (pending.size() == 0) {
       return;

@@ -228,9 +228,8 @@ final class TransferCommand extends LibraryCommand {
           gcIfDue(other);
         }
       } else if (all.get()) {
-        AtomicBoolean isAppendOnly = new AtomicBoolean();
-        Runnable refused =
-            isPush && SshAddress.parse(store) != null ? () -> isAppendOnly.set(true) : null;
+        AtomicBoolean areSettingsRefused = new AtomicBoolean();
+        Runnable refused = () -> areSettingsRefused.set(true);
         List<String> kept =
             Retries.whileBroken(
                 () -> new PushAll(from, to, progress, refused, rate).run(results::add));
@@ -238,7 +237,12 @@ final class TransferCommand extends LibraryCommand {
         if (MirrorAddress.parse(store) == null) {
           new CopyRecorder(library, other, store, RETRY, progress).readAll();
         }
-        if (isAppendOnly.get()) {
+        if (areSettingsRefused.get()) {
+          if (!isPush || SshAddress.parse(store) == null) {
+            throw new NotAllowedException(
+                "copied all versions, but not the images' settings, such as owners and access lists;"
+                    + " only administrators of the destination may do that, with an unrestricted token");
+          }
           program.hint("image settings were not copied, because the SSH key is append-only");
         }
         if (!kept.isEmpty()) {
@@ -270,9 +274,9 @@ final class TransferCommand extends LibraryCommand {
   /**
    * Protects the copies of protected versions. Protection at the destination is never lifted.
    *
-   * @param refused told if the destination does not permit that; null to fail instead
+   * @param refused told if the destination does not permit that
    */
-  private void copyProtection(LibraryServices from, LibraryServices to, @Nullable Runnable refused)
+  private void copyProtection(LibraryServices from, LibraryServices to, Runnable refused)
       throws IOException {
     for (ImageSummary image : from.list()) {
       if (image.details().protectedVersions().isEmpty()) {
@@ -282,9 +286,6 @@ final class TransferCommand extends LibraryCommand {
         try {
           to.recovery().setProtected(new ImageReference(image.name(), number), true);
         } catch (NotAllowedException e) {
-          if (refused == null) {
-            throw e;
-          }
           refused.run();
         } catch (LibraryException e) {
           program.note(

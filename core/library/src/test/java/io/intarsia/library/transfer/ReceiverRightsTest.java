@@ -10,9 +10,11 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.manifest.Renaming;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;
@@ -196,6 +198,44 @@ class ReceiverRightsTest {
     }
     receiver.finish(withId(good.fingerprint().toHex()), List.of(), "none", Progress.none());
     assertThat(administrator.gc(false, Progress.none())).isNotNull();
+  }
+
+  /** A directory entry can carry the SHA-256 of a small file, which searches rely on. */
+  @Test
+  void rejectsAWrongHashInADirectory() throws IOException {
+    Transfer own = administrator.transfer();
+    try (Workspace store = new Workspace(directory.resolve("store"))) {
+      Renaming.Names wrongHashes =
+          new Renaming.Names() {
+            @Override
+            public Fingerprint object(Fingerprint name) throws IOException {
+              StoredObject object =
+                  Renaming.rename(store.objects().get(name), this).withAttributes(NONE);
+              own.put(
+                  List.of(),
+                  new ByteArrayInputStream(batch(Group.Kind.OBJECTS, List.of(), object.encode())));
+              return object.fingerprint();
+            }
+
+            @Override
+            public Fingerprint chunk(Fingerprint chunk) {
+              return chunk;
+            }
+
+            @Override
+            public Fingerprint sha256(Fingerprint chunk) {
+              return chunk.complement();
+            }
+
+            @Override
+            public Fingerprint cell(Fingerprint cell, int offset, int length) {
+              return cell;
+            }
+          };
+      SentVersion version = withId(wrongHashes.object(Fingerprint.parse(secret.id())).toHex());
+      assertThatThrownBy(() -> own.finish(version, List.of(), "none", Progress.none()))
+          .hasMessageContaining("SHA-256 does not match");
+    }
   }
 
   private static Fingerprint add(List<StoredObject> objects, StoredObject object) {

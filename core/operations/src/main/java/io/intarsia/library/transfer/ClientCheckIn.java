@@ -149,7 +149,8 @@ public final class ClientCheckIn implements AutoCloseable {
           from == null ? List.of() : List.of(new SentVersion.Ancestor(from.id(), from.created()));
       return new Offer(
           sent.asCheckIn(List.copyOf(siblings), ancestors),
-          known.stream().map(SentVersion::id).toList());
+          known.stream().map(SentVersion::id).toList(),
+          true);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Chunks or objects that are transferred together. Their names are sent first, so that only missing
  * data follows.
  *
- * @param bases chunks or objects that the receiver already has, used as delta bases for compression
+ * @param bases chunks or objects that the receiver already has, used as delta bases for
+ *     compression. Their names must determine all their bytes, which excludes objects that may have
+ *     attributes.
  */
 public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   /** The maximum uncompressed size of a group, unless a single object is larger. */
@@ -69,6 +72,10 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
 
   Group with(List<Item> left) {
     return new Group(kind, bases, left);
+  }
+
+  Group withoutBases() {
+    return new Group(kind, List.of(), items);
   }
 
   /** The uncompressed size of all items. */
@@ -143,6 +150,25 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
 
   public static LibraryException malformed() {
     return new LibraryException("the received data is not part of a version");
+  }
+
+  /**
+   * Decodes the items, which are objects and lie back to back; throws unless they match their
+   * names.
+   */
+  List<StoredObject> decodeObjects(byte[] plain) throws IOException {
+    List<StoredObject> objects = new ArrayList<>();
+    int at = 0;
+    for (Item item : items) {
+      byte[] encoded = Arrays.copyOfRange(plain, at, at + item.length);
+      StoredObject object = StoredObject.decode(encoded);
+      if (!Fingerprint.ofObject(encoded, 0, object.identityLength(encoded)).equals(item.name)) {
+        throw malformed();
+      }
+      objects.add(object);
+      at += item.length;
+    }
+    return objects;
   }
 
   /** Throws unless the items, which are chunks and lie back to back, match their names. */

@@ -132,7 +132,7 @@ final class Needed {
         Group.Kind.OBJECTS,
         level.name,
         length,
-        before == null || old == null
+        before == null || old == null || Kinds.mayHaveAttributes(old.kind())
             ? List.of()
             : List.of(new Groups.Base(before.name(), old.encode().length)));
   }

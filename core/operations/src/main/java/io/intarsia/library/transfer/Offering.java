@@ -85,7 +85,7 @@ final class Offering {
             entry.droppedBytes(),
             entry.dropped(),
             neighbors(order));
-    return new Offer(sent, similar(nearest, ancestors, fileSystems));
+    return new Offer(sent, similar(nearest, ancestors, fileSystems), true);
   }
 
   /** Omits the removed versions that were received again. */

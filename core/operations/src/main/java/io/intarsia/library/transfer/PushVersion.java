@@ -58,7 +58,7 @@ public final class PushVersion {
       boolean isSent = false;
       try {
         if (!common.contains(sent.id())) {
-          send(sent.id(), common);
+          send(offer, common);
         }
         isSent = true;
         Received received = to.finish(sent, common, destinationName, progress);
@@ -90,9 +90,10 @@ public final class PushVersion {
     }
   }
 
-  private void send(String version, List<String> common) throws IOException {
+  private void send(Offer offer, List<String> common) throws IOException {
+    String version = offer.version().id();
     try (SpooledStream groups = SpooledStream.of(out -> from.needed(version, common, out))) {
-      sendMissing(version, common, groups);
+      sendMissing(offer, common, groups);
     }
   }
 
@@ -101,8 +102,9 @@ public final class PushVersion {
     return !missing(common, List.of(Fingerprint.parse(version))).isEmpty();
   }
 
-  private void sendMissing(String version, List<String> common, SpooledStream groups)
+  private void sendMissing(Offer offer, List<String> common, SpooledStream groups)
       throws IOException {
+    String version = offer.version().id();
     progress.begin("sending", bytes(groups));
     try (DataInputStream in = groups.read()) {
       List<Group> call = new ArrayList<>();
@@ -118,7 +120,8 @@ public final class PushVersion {
           bytes = 0;
           names = 0;
         }
-        call.add(group);
+        boolean isExact = offer.exactBases() || group.kind() != Group.Kind.OBJECTS;
+        call.add(isExact ? group : group.withoutBases());
         bytes += group.bytes();
         names += items;
       }

@@ -2,10 +2,12 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.Kinds;
 import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.SimilarChunk;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.FrameCodec;
 import io.intarsia.store.object.StoredObject;
@@ -27,20 +29,32 @@ final class Receiving {
   private final SharedNames names;
   private final Reach reach;
   private final Inserter inserter;
-  private final boolean keepsAttributes;
+  private final boolean isTrusted;
+  private final FileHashes hashes;
   private final List<SentNames.Entry> entries = new ArrayList<>();
   private final NameSet arrived = new NameSet();
   private final ArrayDeque<byte[]> freeBuffers = new ArrayDeque<>();
+  private boolean hasPendingChunks;
 
-  /** A decompressed group whose chunks have been verified, and the buffer that it borrowed. */
-  private record Unpacked(Group group, byte[] plain, byte[] buffer) {}
+  /** A decompressed group that matches its names, and the buffer that it borrowed. */
+  private sealed interface Unpacked {
+    byte[] buffer();
+  }
 
-  /** The sender may refer to {@code reach}; kept attributes are trusted without verification. */
-  Receiving(SharedNames names, Reach reach, Inserter inserter, boolean keepsAttributes) {
+  private record Chunks(Group group, byte[] plain, byte[] buffer) implements Unpacked {}
+
+  private record Decoded(Group group, List<StoredObject> objects, boolean isTrusted, byte[] buffer)
+      implements Unpacked {}
+
+  /**
+   * The sender may refer to {@code reach}. Its objects keep their attributes only if it is trusted.
+   */
+  Receiving(SharedNames names, Reach reach, Inserter inserter, boolean isTrusted) {
     this.names = names;
     this.reach = reach;
     this.inserter = inserter;
-    this.keepsAttributes = keepsAttributes;
+    this.isTrusted = isTrusted;
+    this.hashes = new FileHashes(names);
   }
 
   /** Stores all complete batches; returns why the last was incomplete, or null. */
@@ -77,29 +91,64 @@ final class Receiving {
 
   private Unpacked open(TransferBatch batch, FrameCodec codec, byte[] buffer) throws IOException {
     Group group = batch.group();
-    boolean areObjects = group.kind() == Group.Kind.OBJECTS;
-    byte[] plain =
-        batch.unpack(areObjects ? name -> names.get(name).encode() : names::chunk, codec, buffer);
-    if (!areObjects) {
+    if (group.kind() != Group.Kind.OBJECTS) {
+      byte[] plain = batch.unpack(names::chunk, codec, buffer);
       group.verifyChunks(plain);
+      return new Chunks(group, plain, buffer);
     }
-    return new Unpacked(group, plain, buffer);
+    try {
+      byte[] plain = batch.unpack(name -> names.get(name).encode(), codec, buffer);
+      return new Decoded(group, group.decodeObjects(plain), isTrusted, buffer);
+    } catch (LibraryException | InvalidObjectException e) {
+      for (Fingerprint base : group.bases()) {
+        if (Kinds.mayHaveAttributes(names.get(base).kind())) {
+          return openFromOldSender(batch, codec, buffer);
+        }
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Releases up to 0.6.0 compress against their own copies of contents, which usually end in a
+   * SHA-256. The objects' names prove whether that assumption holds, except for their attributes.
+   */
+  private Unpacked openFromOldSender(TransferBatch batch, FrameCodec codec, byte[] buffer)
+      throws IOException {
+    try {
+      byte[] plain = batch.unpack(name -> withHash(names.get(name)).encode(), codec, buffer);
+      return new Decoded(batch.group(), batch.group().decodeObjects(plain), false, buffer);
+    } catch (LibraryException | InvalidObjectException e) {
+      throw new LibraryException(
+          "the data was compressed against metadata that differs at the destination; upgrade"
+              + " Intarsia on the host that runs this command",
+          e);
+    }
+  }
+
+  /** Zeros stand in for a hash that cannot be computed, since a delta rarely copies from one. */
+  private StoredObject withHash(StoredObject base) throws IOException {
+    return base.kind() == Kinds.CONTENT && base.attributes().length == 0
+        ? base.withAttributes(Arrays.copyOf(hashes.of(base), Fingerprint.LENGTH))
+        : base;
   }
 
   private void store(Unpacked unpacked) throws IOException {
-    Group group = unpacked.group;
+    switch (unpacked) {
+      case Chunks chunks -> storeChunks(chunks.group, chunks.plain);
+      case Decoded decoded -> storeObjects(decoded);
+    }
+    freeBuffers.push(unpacked.buffer());
+  }
+
+  private void storeChunks(Group group, byte[] plain) throws IOException {
     long bytes = group.bytes();
     int at = 0;
     for (int i = 0; i < group.items().size(); i++) {
-      Group.Item item = group.items().get(i);
-      if (group.kind() == Group.Kind.OBJECTS) {
-        storeObject(item.name(), Arrays.copyOfRange(unpacked.plain, at, at + item.length()));
-      } else {
-        storeChunk(group, i, unpacked.plain, at, bytes - at);
-      }
-      at += item.length();
+      storeChunk(group, i, plain, at, bytes - at);
+      at += group.items().get(i).length();
     }
-    freeBuffers.push(unpacked.buffer);
+    hasPendingChunks = true;
   }
 
   private void storeChunk(Group group, int number, byte[] plain, int at, long run)
@@ -124,14 +173,31 @@ final class Receiving {
     return new SimilarChunk(names.localChunk(base), run);
   }
 
-  private void storeObject(Fingerprint name, byte[] encoded) throws IOException {
-    StoredObject object = StoredObject.decode(encoded);
-    if (!Fingerprint.ofObject(encoded, 0, object.identityLength(encoded)).equals(name)) {
-      throw Group.malformed();
+  private void storeObjects(Decoded decoded) throws IOException {
+    if (hasPendingChunks
+        && !decoded.isTrusted
+        && decoded.objects.stream().anyMatch(Receiving::claimsHash)) {
+      inserter.checkpoint(); // hashing reads the chunks back
+      hasPendingChunks = false;
     }
+    for (int i = 0; i < decoded.objects.size(); i++) {
+      storeObject(decoded.group.items().get(i).name(), decoded.objects.get(i), decoded.isTrusted);
+    }
+  }
+
+  private static boolean claimsHash(StoredObject object) {
+    return object.kind() == Kinds.CONTENT && object.attributes().length > 0;
+  }
+
+  private void storeObject(Fingerprint name, StoredObject object, boolean keepsAttributes)
+      throws IOException {
     requireAll(object.objectRefs());
     requireAll(object.chunkRefs());
-    StoredObject local = names.toLocal(keepsAttributes ? object : object.withAttributes(NONE));
+    StoredObject local = names.toLocal(object);
+    if (!keepsAttributes || !Kinds.mayHaveAttributes(object.kind())) {
+      boolean needsHash = claimsHash(object) && !inserter.known(inserter.fingerprint(local));
+      local = local.withAttributes(needsHash ? hashes.of(object) : NONE);
+    }
     Fingerprint localName = inserter.putObject(local);
     names.learn(name, object, localName);
     arrived(name, localName);

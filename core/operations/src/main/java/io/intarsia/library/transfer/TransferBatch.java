@@ -69,10 +69,7 @@ public final class TransferBatch {
               ? codec.compress(plain, length, into)
               : codec.compress(prefix(group.bases(), bytes), plain, length, into, 0);
       return stored < 0
-          ? new TransferBatch(
-              new Group(group.kind(), List.of(), group.items()),
-              false,
-              Arrays.copyOf(plain, length))
+          ? new TransferBatch(group.withoutBases(), false, Arrays.copyOf(plain, length))
           : new TransferBatch(group, true, Arrays.copyOf(into, stored));
     }
 

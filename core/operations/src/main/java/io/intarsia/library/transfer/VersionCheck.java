@@ -233,6 +233,11 @@ final class VersionCheck {
       if (length(content.requireFingerprint()) != entry.size()) {
         throw new InvalidObjectException("a file's recorded size does not match its content");
       }
+      Fingerprint sha256 = content.sha256();
+      if (sha256 != null
+          && !reader.fingerprints().ofSha256(sha256).equals(content.requireFingerprint())) {
+        throw new InvalidObjectException("a file's recorded SHA-256 does not match its content");
+      }
     } else if (content.kind() == ContentId.Kind.LIST && isNew(content.requireFingerprint())) {
       ContentList list = ContentList.open(objects, content.requireFingerprint());
       list.visit(

@@ -14,7 +14,7 @@ import java.io.IOException;
  */
 public final class ContentWriter {
   /** Chunks and holes of chunk size that one part covers. */
-  static final int CHUNKS_PER_PART = 4096;
+  public static final int CHUNKS_PER_PART = 4096;
 
   private final ObjectSink sink;
   private final int chunkSize;

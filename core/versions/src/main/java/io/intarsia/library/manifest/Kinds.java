@@ -16,4 +16,11 @@ public final class Kinds {
   public static final char FILE_PIECES = 'Q';
 
   private Kinds() {}
+
+  /**
+   * Whether objects of a kind may have attributes, in which two copies of one object can differ.
+   */
+  public static boolean mayHaveAttributes(byte kind) {
+    return kind == CONTENT || kind == IMAGE;
+  }
 }

@@ -1,0 +1,133 @@
+package io.intarsia.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.cluster.TestCluster;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LocalServices;
+import io.intarsia.remote.account.Account;
+import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.user.Accounts;
+import io.intarsia.server.LibraryServer;
+import io.intarsia.server.ServerSettings;
+import io.intarsia.store.crypt.Secret;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An empty store of some kind, and a user who reaches it in some way. */
+final class Deployment implements AutoCloseable {
+  enum Setting {
+    PLAIN,
+    ENCRYPTED,
+    CLUSTER,
+    SSH,
+    /** An administrator's account on a server. */
+    ADMINISTRATOR,
+    /** An ordinary account on a server, which owns the images. */
+    OWNER,
+    /** The same on a server whose store is encrypted. */
+    ENCRYPTED_OWNER,
+    /** The owner's {@code --write} token. */
+    WRITE_TOKEN
+  }
+
+  /** A random key, which unlike a passphrase is not stretched for each command. */
+  private static final String KEY = "0123456789abcdef".repeat(4);
+
+  private final Path home;
+  private final Map<String, String> onHost = new HashMap<>();
+  private final Map<String, String> ofUser = new HashMap<>();
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private @Nullable PipedSsh ssh;
+
+  Deployment(Path home) {
+    this.home = home;
+    onHost.put("HOME", home.toString());
+    ofUser.put("HOME", home.toString());
+  }
+
+  void start(Setting setting) throws IOException {
+    Path store = home.resolve("store");
+    if (setting == Setting.CLUSTER) {
+      TestCluster cluster = new TestCluster();
+      resources.push(cluster);
+      store = cluster.host(cluster.create(), store);
+    }
+    onHost.put("INTARSIA_STORE", store.toString());
+    if (setting == Setting.ENCRYPTED || setting == Setting.ENCRYPTED_OWNER) {
+      onHost.put("INTARSIA_KEY_COMMAND", "printf " + KEY);
+      prepare("init --encrypt");
+    } else {
+      prepare("init");
+    }
+    switch (setting) {
+      case PLAIN, ENCRYPTED, CLUSTER -> ofUser.putAll(onHost);
+      case SSH -> {
+        ssh = new PipedSsh(home, List.of("--store", store.toString(), "serve-ssh"));
+        ofUser.put("INTARSIA_STORE", "ssh://localhost" + store);
+      }
+      case ADMINISTRATOR -> serve(store, true, "");
+      case OWNER, ENCRYPTED_OWNER -> serve(store, false, "");
+      case WRITE_TOKEN -> serve(store, false, " --write");
+    }
+  }
+
+  private void serve(Path store, boolean isAdministrator, String tokenOptions) throws IOException {
+    LocalServices library =
+        LocalServices.of(Libraries.open(store, () -> Secret.of(KEY.getBytes(UTF_8))));
+    resources.push(library);
+    try (AccountService accounts = Accounts.of(library)) {
+      accounts.addAccount(new Account("builder", Set.of(), isAdministrator), null);
+    }
+    ofUser.put("INTARSIA_TOKEN", prepare("token create ci --user builder" + tokenOptions));
+    var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    var settings = new ServerSettings(null, any, null, null, List.of());
+    LibraryServer server = LibraryServer.start(library, settings, _ -> null, _ -> {}, null);
+    resources.push(server);
+    ofUser.put("INTARSIA_STORE", "http://127.0.0.1:" + server.port());
+  }
+
+  private String prepare(String command) {
+    Run run = runOnHost(command);
+    assertThat(run.status()).as(run.err()).isZero();
+    return run.text().strip();
+  }
+
+  /** Runs a command as the user. {@code $STORE} is the default store, and {@code ~} the home. */
+  Run run(String command) throws Exception {
+    String[] words = words(command, ofUser);
+    return ssh == null ? Run.in(ofUser, false, words) : ssh.run(ofUser, words);
+  }
+
+  /** Runs a command with direct access to the store. */
+  Run runOnHost(String command) {
+    return Run.in(onHost, false, words(command, onHost));
+  }
+
+  private String[] words(String command, Map<String, String> environment) {
+    return Arrays.stream(command.split(" ", -1))
+        .map(word ->
+            word.equals("$STORE")
+                ? environment.get("INTARSIA_STORE")
+                : word.replace("~/", home + "/"))
+        .toArray(String[]::new);
+  }
+
+  @Override
+  public void close() throws Exception {
+    for (AutoCloseable resource : resources) {
+      resource.close();
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.intarsia.cli;
+
+import static io.intarsia.cli.Deployment.Setting.ENCRYPTED_OWNER;
+import static io.intarsia.cli.Deployment.Setting.OWNER;
+import static io.intarsia.cli.Deployment.Setting.PLAIN;
+import static io.intarsia.cli.Deployment.Setting.WRITE_TOKEN;
+import static io.intarsia.cli.Step.step;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.intarsia.cli.Deployment.Setting;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Takes images through their life on every kind of store, and with every kind of account. Each step
+ * must give the same JSON as on a plain store, or a documented refusal. To cover a feature, add a
+ * row to {@link #steps}, and any files that it needs to {@link #prepareHome}.
+ */
+@Tag("daemon")
+class ImageLifeCycleTest {
+  private static final Setting[] ORDINARY_ACCOUNTS = {OWNER, ENCRYPTED_OWNER, WRITE_TOKEN};
+
+  /** A version's large files take 600 KB, and do not compress. */
+  private static final int MAX_DELTA_BYTES = 30_000;
+
+  @TempDir static Path root;
+  private static List<String> onPlainStore;
+
+  private static List<Step> steps() throws IOException {
+    return List.of(
+        checkIn("~/1.raw web").gives("version", "1"),
+        checkIn("~/2.raw web")
+            .gives("version", "2")
+            .givesBetween(1, MAX_DELTA_BYTES, "newFileBytes"),
+        step("ls web@2:/data/a").gives("sha256", sha256(2)),
+
+        // A round trip through the user's own store
+        transfer("--store ~/own pull web@1 $STORE"),
+        delta("--store ~/own pull web@2 $STORE"),
+        step("--store ~/own ls web@2:/data/a").gives("sha256", sha256(2)),
+        checkIn("~/3.raw web --store ~/own"),
+        delta("--store ~/own push web@3 $STORE"),
+        step("--store ~/own push web@3 $STORE").gives("added", "false"),
+
+        // An image that the store knows only from transfers
+        transfer("--store ~/host push db@1 $STORE"),
+        delta("--store ~/host push --backups $STORE --verify 100%"),
+        step("--store ~/host push --all $STORE")
+            .refused("not the images' settings", ORDINARY_ACCOUNTS),
+        step("push --all ~/own").gives("image", "db", "db").ignoring("sentBytes"),
+
+        // Reading
+        step("versions web")
+            .gives("version", "1", "2", "3")
+            .ignoring("author", "created", "id", "storedBytes"),
+        step("compare web@2 web@3").mentions("/data/a"),
+        step("compare web@1 web@3 --packages").gives("name", "openssl"),
+        step("search /data/a --image web").gives("sha256", sha256(1), sha256(2), sha256(3)),
+        step("search --sha256 " + sha256(3)).gives("path", "/data/a"),
+        step("search --package openssl<2").mentions("web"),
+        step("scan web@1 --advisories ~/osv --exit-code 4").exits(4).mentions("DSA-1"),
+        step("scan web@3 --advisories ~/osv --exit-code 4"),
+        step("checkout web@1 ~/first.raw").writes("first.raw", "1.raw"),
+        step("checkout db ~/db.raw").writes("db.raw", "5.raw"),
+
+        // Removal
+        step("remove web@1").refused("can only read and add versions", WRITE_TOKEN),
+        step("remove db@1").refused("can only read and add versions", WRITE_TOKEN),
+        step("remove db@2").refused("can only read and add versions", WRITE_TOKEN),
+        step("gc")
+            .refused("only administrators", ORDINARY_ACCOUNTS)
+            .givesBetween(600_000, 700_000, "freedBytes", "waitingBytes", "keptBytes")
+            .ignoring("rewrittenPacks"),
+        step("search /data/a").gives("sha256", sha256(2), sha256(3)),
+        step("checkout web ~/last.raw").writes("last.raw", "3.raw"),
+        transfer("--store ~/host push db@2 $STORE"),
+        step("verify db")
+            .givesBetween(600_000, 700_000, "checkedBytes")
+            .ignoring("dataBytes", "readBytes"));
+  }
+
+  /** Encryption changes IDs and stored sizes. */
+  private static Step checkIn(String arguments) {
+    return step("checkin " + arguments).ignoring("id", "storedBytes", "metadataBytes");
+  }
+
+  private static Step transfer(String command) {
+    return step(command).gives("added", "true").ignoring("sentBytes");
+  }
+
+  private static Step delta(String command) {
+    return transfer(command).givesBetween(1, MAX_DELTA_BYTES, "sentBytes");
+  }
+
+  /** The hash of /data/a in a disk, according to sha256sum. */
+  private static String sha256(int disk) throws IOException {
+    return Files.readString(root.resolve("template/" + disk + ".sha256")).substring(0, 64);
+  }
+
+  /**
+   * Disks 1 to 3 are versions of one system. Disks 4 and 5 are a VM's backups in the store "host".
+   */
+  private static void prepareHome(Path home) throws IOException {
+    byte[] noise = new byte[1_200_000];
+    new Random(1).nextBytes(noise);
+    Files.write(home.resolve("noise"), noise);
+    DiskScript.run(
+        home,
+        """
+        mkdir -p web/data db/data
+        head -c 600000 noise | split -a 1 -b 200000 - web/data/
+        tail -c 600000 noise | split -a 1 -b 200000 - db/data/
+        version() { # DIRECTORY NUMBER
+          system $1 $2; put $1/etc/os-release ID=debian VERSION_ID=12
+          for file in $1/data/*; do echo $2 >>$file; done
+          sha256sum $1/data/a >$2.sha256
+          ext4 $1; mv $1.fs $2.raw
+        }
+        version web 1; version web 2; version web 3; version db 4; version db 5
+        put osv/DSA-1.json '{"id": "DSA-1", "modified": "'$(date +%F)'T00:00:00Z", "affected": [{
+          "package": {"ecosystem": "Debian:12", "name": "openssl"},
+          "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": "2"}]}]}]}'
+        """);
+    String host = home + "/host";
+    Run.good(home, "--store", home + "/own", "init");
+    Run.good(home, "--store", host, "init");
+    Run.good(home, "--store", host, "checkin", home + "/4.raw", "db");
+    Run.good(home, "--store", host, "checkin", home + "/5.raw", "db");
+    try (Library library = Libraries.open(Path.of(host))) {
+      String uuid = new UUID(1, 1).toString();
+      library.backups().report(new BackupAttempt("db", uuid, "kvm1", "db", 2, null));
+    }
+  }
+
+  @BeforeAll
+  static void runOnAPlainStore() throws Exception {
+    prepareHome(Files.createDirectory(root.resolve("template")));
+    onPlainStore = run(PLAIN);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PLAIN")
+  void eachStepGivesTheSameResultAsOnAPlainStore(Setting setting) throws Exception {
+    List<Step> steps = steps();
+    List<String> results = run(setting);
+    assertAll(
+        IntStream.range(0, steps.size())
+            .mapToObj(i ->
+                () ->
+                    assertThat(results.get(i))
+                        .as("%s: %s", setting, steps.get(i))
+                        .isEqualTo(onPlainStore.get(i))));
+  }
+
+  private static List<String> run(Setting setting) throws Exception {
+    DiskScript.run(root, "cp -a template " + setting);
+    Path home = root.resolve(setting.name());
+    List<String> results = new ArrayList<>();
+    try (Deployment deployment = new Deployment(home)) {
+      deployment.start(setting);
+      for (Step step : steps()) {
+        results.add(step.run(deployment, setting, home));
+      }
+    }
+    return results;
+  }
+}
