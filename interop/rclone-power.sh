@@ -1,5 +1,5 @@
 #!/bin/bash
-# Cuts the power of a mirror's disk before and after each call of rclone in an update. Needs root.
+# Cuts the power of a mirror's disk before and after each step of an update. Needs root.
 # The disk is a loop device, and a copy of its backing file is what a power failure leaves.
 # Arguments: the kinds of destination, out of 'path' and 'crypt'. The default is both.
 set -euo pipefail
@@ -21,14 +21,11 @@ has() { # VERSION FILE
 restore() { rm -rf restored; i --store restored mirror --restore "$mirror" || fail "$cut: the restore failed"; }
 
 # Syncing another file commits the journal, with its renames and deletions, but not the data of the mirror's files.
+cut_power() { # NAME VERB PATH...
+  [[ ${*: -1} != mirror:* ]] || { date +%N >"$work/usb/other"; sync "$work/usb/other"; cp "$work/usb.img" "$work/cuts/$1"; }
+}
 mkdir bin usb
-cat >bin/rclone <<END
-#!/bin/bash
-cut() { [ -z "\${CUT:-}" ] || { date +%N >$work/usb/other; sync $work/usb/other; cp $work/usb.img $work/cuts/\$(date +%s%N); }; }
-case " \$* " in *" lsf "* | *" hashsum "* | *" backend "* | *" config "* | */theirs" ") CUT= ;; esac
-eval "\${HOOK-}"
-cut; $(command -v rclone) "\$@" && cut
-END
+printf '#!/bin/bash\nexec %q %q "$@"\n' "$root/interop/rclone-hook.py" "$(command -v rclone)" >bin/rclone
 chmod +x bin/rclone
 printf '%s\n' '[usb]' type=alias "remote=$work/usb" '[crypt]' type=crypt remote=usb:sealed \
   "password=$(RCLONE_CONFIG=/dev/null rclone obscure secret)" >rclone.conf
@@ -58,7 +55,8 @@ for kind in ${@:-path crypt}; do
   mount -o loop,noauto_da_alloc usb.img usb
   i --store before mirror "$mirror"
   cp -a after store
-  CUT=1 i mirror "$mirror"
+  BEFORE=$(declare -f cut_power)'; [ -e "$work/cuts/$STEP-1" ] || cut_power "$STEP-1" "$@"' \
+    AFTER=$(declare -f cut_power)'; cut_power "$STEP-2" "$@"' i mirror "$mirror"
   cp usb.img cuts/reported
   umount usb
   seen=
@@ -82,7 +80,7 @@ done
 
 echo "== a disk that is not mounted gets no mirror"
 mount -o loop usb.img usb
-HOOK='case " $* " in *" move "*) umount -q "$work/usb" ;; esac' "$program" mirror "$work/usb/second" 2>output &&
+BEFORE='[ $1 != move ] || umount -q "$work/usb" || true' "$program" mirror "$work/usb/second" 2>output &&
   fail "an update continued without its disk"
 [ -z "$(find usb -type f)" ] || fail "an update wrote to the mount point"
 echo "/dev/missing $work/usb ext4 noauto 0 0" >fstab

@@ -31,9 +31,9 @@ refused() { # MESSAGE STORE
 }
 restore() { rm -rf restored; i --store restored mirror --restore "$mirror"; }
 
-# An rclone that first runs $HOOK, which finds the arguments in $*.
+# An rclone that runs the hooks $BEFORE and $AFTER.
 mkdir bin
-printf '#!/bin/bash\neval "${HOOK-}"\nexec %q "$@"\n' "$(command -v rclone)" >bin/rclone
+printf '#!/bin/bash\nexec %q %q "$@"\n' "$root/interop/rclone-hook.py" "$(command -v rclone)" >bin/rclone
 chmod +x bin/rclone
 PATH=$work/bin:$PATH
 
@@ -63,8 +63,8 @@ i key rotate --reencrypt
 i checkin 3.raw disk
 mkdir states
 export mirror work
-HOOK='case " $* " in *" move "* | *" moveto "* | *" delete "* | *" copy "*" $work/store"*" $mirror ")
-  HOOK= rclone -q copy "$mirror" "$work/states/$(date +%s%N)" ;; esac' i mirror "$mirror"
+BEFORE='case $* in move* | delete* | "copy $work/store/"*" mirror:packs/"*)
+  [ -e "$work/states/$STEP" ] || rclone -q copy "$mirror" "$work/states/$STEP" ;; esac' i mirror "$mirror"
 [ "$(ls states | wc -l)" -ge 6 ] || fail "the update was not observed"
 for state in states/*; do
   mkdir -p "$state"/{sessions,locks,tmp}
@@ -75,7 +75,7 @@ done
 rclone -q check store/records "$mirror/records"
 
 echo "== an interrupted restore is no store, and can be resumed"
-HOOK='case " $* " in *" copy "*/restored" ") HOOK= rclone "$@"; exit 1 ;; esac' \
+AFTER='[[ $3 != */restored/packs/* ]]' \
   exits 1 "rclone failed" --store restored mirror --restore "$mirror"
 exits 1 "is unfinished" --store restored list
 i --store restored mirror --restore "$mirror"
@@ -92,7 +92,7 @@ refused "diverged" restored
 echo "== gc, a check-in and re-encryption during the upload"
 i checkin 4.raw disk
 export program
-HOOK='case " $* " in *" copy "*" $work/store "*) mkdir "$work/once" 2>/dev/null && {
+BEFORE='case $2 in "$work"/store/packs/*) ! mkdir "$work/once" 2>/dev/null || {
   "$program" -q remove disk@3; "$program" -q checkin 1.raw disk; "$program" -q gc; "$program" -q key rotate --reencrypt
   } >/dev/null ;; esac' i mirror "$mirror"
 [ -d once ] || fail "nothing ran during the upload"
@@ -131,7 +131,7 @@ ln -s . link
 exits 1 "mirror --new" mirror link/usb
 exits 2 "inside the store" mirror link/small/copy
 [ ! -e usb ] || fail "a vanished mirror was written again"
-HOOK='case " $* " in *" copy "*" $work/small "*) exit 1 ;; esac' exits 1 "rclone failed" mirror --new ./usb
+BEFORE='[[ $2 != $work/small/packs/* ]]' exits 1 "rclone failed" mirror --new ./usb
 exits 3 "mirror is incomplete" --store unfinished mirror --restore ./usb
 rm -r usb
 mv disk1 usb
@@ -147,7 +147,7 @@ i mirror ./full
 i remove first --all --purge
 i checkin 3.raw large
 i gc
-HOOK='case " $* " in *" copy "*" $work/small "*) HOOK= rclone "$@"; exit 1 ;; esac' \
+AFTER='[[ $2 != $work/small/packs/* ]]' \
   exits 1 "if the destination is full" mirror ./full
 i --store kept mirror --restore ./full
 has kept first 5.raw
@@ -155,5 +155,5 @@ i remove large --all --purge
 i gc
 export remains=$(find full/tmp/mirror/packs -type f -size +2M)
 [ -f "$remains" ] || fail "the failed upload left no pack"
-HOOK='case " $* " in *" copy "*" ./full/tmp/mirror ") [ ! -e "$remains" ] || exit 1 ;; esac' i mirror ./full
+BEFORE='[[ $3 != mirror:* || ! -e $remains ]]' i mirror ./full
 echo "rclone.sh: passed"

@@ -196,7 +196,7 @@ class DebugCommandsTest {
         """
             .formatted(closed, closed));
     run(1, "--store ~/cluster.toml list");
-    assertLogged("rclone \\* copy", "exited with status 1", "ClusterException", "PSQLException");
+    assertLogged("rclone \\* serve", "exited with status 137", "ClusterException", "PSQLException");
   }
 
   /** As on a real host, the variable is in the job's file. libvirt's mock cannot make backups. */

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
  * What rclone says about the storage behind a remote.
  *
  * @param canRename false for object stores, whose uploads are atomic instead
+ * @param canListTree whether it can list a tree without a request for each directory
  * @param isBucket whether it is an object store, or a layer above one
- * @param isShare the same for an SMB share
  * @param isDirectory whether it is a local directory, with no layer such as crypt above it
  * @param isLayered whether it wraps another remote, as crypt and chunker do
  * @param listedHash a checksum that comes with a listing, by rclone's name; null if there is none
  */
 record Backend(
     boolean canRename,
+    boolean canListTree,
     boolean isBucket,
-    boolean isShare,
     boolean isDirectory,
     boolean isLayered,
     @Nullable String listedHash) {
@@ -30,8 +30,8 @@ record Backend(
     boolean isShare = has(description, "BucketBased") && has(description, "DirMove");
     return new Backend(
         has(description, "Move"),
+        has(description, "ListR"),
         has(description, "BucketBased") && !isShare,
-        isShare,
         has(description, "IsLocal"),
         has(description, "UnWrap"),
         has(description, "SlowHash")

@@ -155,10 +155,10 @@ final class CheckpointUpload {
     List<String> files = parts.stream().map(Part::file).toList();
     Map<String, String> digests = new TreeMap<>();
     if (!downloads && "md5".equals(remote.backend().listedHash())) {
-      digests.putAll(remote.checksums(files, "md5", false, Progress.none()));
+      digests.putAll(remote.reader().checksums(files, "md5", false, Progress.none()));
     }
     List<String> rest = Layout.select(files, file -> !digests.containsKey(file));
-    digests.putAll(remote.checksums(rest, "md5", true, Progress.none()));
+    digests.putAll(remote.reader().checksums(rest, "md5", true, Progress.none()));
     if (parts.removeIf(part -> !part.digest().equals(digests.get(part.file())))) {
       notes.note("replacing the damaged parts of the mirror's checkpoint");
     }

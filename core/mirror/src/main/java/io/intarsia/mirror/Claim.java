@@ -3,6 +3,8 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.mirror.RemoteSession.Existing;
+import io.intarsia.mirror.RemoteSession.Pace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,7 @@ final class Claim implements Closeable {
    */
   List<Deletion> take() throws IOException {
     remote.disks().requireMounted();
+    remote.refresh();
     write(List.of(file), name + "\n"); // some services reject empty files
     isHeld = true;
     Map<String, Long> sizes = incoming.list(1);
@@ -93,7 +97,7 @@ final class Claim implements Closeable {
     // The trial copy of a claim is never moved into place.
     revoke(Layout.select(listWhileHeld(), path -> isStaged(path) && !path.endsWith(SUFFIX)));
     List<String> announced = Layout.select(incoming.list(1).keySet(), Deletion::isAnnouncement);
-    incoming.download(announced, scratch, 1, Progress.none());
+    incoming.reader().download(announced, scratch, 1, Progress.none());
     return Deletion.read(scratch, announced);
   }
 
@@ -101,9 +105,7 @@ final class Claim implements Closeable {
     for (String each : files) {
       Files.writeString(scratch.resolve(each), text);
     }
-    String source = scratch.toAbsolutePath().toString();
-    remote.transfer(
-        "copy", List.of("--ignore-times"), files, Progress.none(), source, incoming.path());
+    incoming.upload(scratch, files, Existing.REPLACE, remote.transfers(4), Progress.none());
   }
 
   /** Returns false if an object store refuses deletions. Backups can still be added to it. */
@@ -150,22 +152,9 @@ final class Claim implements Closeable {
 
   /** Records go first, from the last one, so that an update that is moving them leaves no gap. */
   private void revoke(List<String> staged) throws IOException {
-    // rclone can order moves, but not deletions. Not every object store can copy.
-    List<String> options =
-        List.of("--check-first", "--order-by=name,descending", "--transfers=1", "--disable=copy");
-    for (String other : staged.stream().map(path -> path.split("/", 2)[0]).distinct().toList()) {
-      List<String> records =
-          staged.stream()
-              .filter(path -> path.startsWith(other + "/"))
-              .map(path -> path.substring(other.length() + 1))
-              .filter(Layout::isRecord)
-              .toList();
-      if (records.size() > 1) {
-        String trash = incoming.at(name + "/" + other);
-        remote.transfer("move", options, records, Progress.none(), incoming.at(other), trash);
-      }
-    }
-    incoming.delete(staged);
+    Predicate<String> isRecord = path -> Layout.isRecord(path.split("/", 2)[1]);
+    incoming.delete(Layout.select(staged, isRecord).reversed(), Pace.IN_ORDER);
+    incoming.delete(Layout.select(staged, isRecord.negate()));
   }
 
   /** Throws if another update has taken the mirror. */

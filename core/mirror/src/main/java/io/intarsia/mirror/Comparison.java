@@ -1,7 +1,6 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,8 +36,9 @@ record Comparison(List<String> same, List<String> different, List<String> absent
       Progress progress)
       throws IOException {
     String hash = listedHash == null ? "md5" : listedHash;
-    Map<String, String> theirs = remote.checksums(files, hash, listedHash == null, progress);
-    MessageDigest digest = MessageDigests.of(hash.equals("md5") ? "MD5" : "SHA-1");
+    Map<String, String> theirs =
+        remote.reader().checksums(files, hash, listedHash == null, progress);
+    MessageDigest digest = RemoteReader.digest(hash);
     List<String> same = new ArrayList<>();
     List<String> different = new ArrayList<>();
     for (String file : Layout.select(files, theirs::containsKey)) {
@@ -65,7 +65,7 @@ record Comparison(List<String> same, List<String> different, List<String> absent
       throws IOException {
     Path directory = snapshot.directoryWith(files);
     List<String> records = Layout.select(files, Layout::isRecordOrCopy);
-    if (!snapshot.areFewRecords(records.size())) {
+    if (listedHash == null || !snapshot.areFewRecords(records.size())) {
       return of(remote, directory, files, listedHash, progress);
     }
     List<String> others = Layout.select(files, file -> !Layout.isRecordOrCopy(file));

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Distinguishes damaged files from a provider's refusal, a lost connection, a wrong crypt password
- * and a full local disk. rclone's exit status is the same for all, and its messages vary, so this
- * reads more instead. See docs/internals/formats/mirror.md.
+ * and a full local disk. rclone's status is the same for all, and its messages vary, so this reads
+ * more instead. See docs/internals/formats/mirror.md.
  *
- * @param failure of the command that could not read the files
+ * @param errors of the files that could not be read
  */
-record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
-  /** Few enough that rclone is not stopped if all of them fail. */
-  private static final int BATCH = Rclone.MAX_ERRORS / 2;
+record FailedReads(Remote remote, Map<String, String> errors) {
+  /** Few enough that all are tried even if all fail. */
+  private static final int BATCH = RemoteSession.MAX_ERRORS / 2;
 
   /** More than one, because other files may be damaged too. */
   private static final int MAX_PROBES = 3;
@@ -29,29 +29,26 @@ record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
   /** The files that damage has made unreadable. Throws if the cause may be another. */
   List<String> damaged() throws IOException {
     Map<String, String> checksums = readAgain("md5");
-    return Layout.select(files, file -> "".equals(checksums.get(file)));
+    return Layout.select(errors.keySet(), file -> "".equals(checksums.get(file)));
   }
 
   /** Like {@link #damaged}, but returns checksums, which are empty for the damaged files. */
   Map<String, String> readAgain(String hash) throws IOException {
-    Map<String, String> checksums = new HashMap<>();
+    Map<String, String> checksums = new ConcurrentHashMap<>();
+    List<String> files = List.copyOf(errors.keySet());
     for (int from = 0; from < files.size(); from += BATCH) {
       List<String> batch = files.subList(from, Math.min(files.size(), from + BATCH));
       // Before and after, so that an outage which begins or ends meanwhile is noticed.
       requireAvailable(batch);
-      Rclone.Outcome again = remote.hashsum(List.of(hash, "--download"), batch, Progress.none());
-      if (again.wasStopped()) {
-        throw remote.readFailure(again);
-      }
-      if (again.error() != null) {
+      Map<String, String> again = remote.reader().hash(batch, hash, 1, Progress.none(), checksums);
+      if (!again.isEmpty()) {
         requireAvailable(batch);
-        batch.forEach(file -> checksums.put(file, ""));
+        again.keySet().forEach(file -> checksums.put(file, ""));
       }
-      checksums.putAll(Remote.checksums(again));
     }
     for (String file : files) {
       if ("".equals(checksums.get(file)) && remote.disks().isEmpty() && canBeResumed(file)) {
-        throw remote.readFailure(failure);
+        throw remote.reader().failure(errors);
       }
     }
     return checksums;
@@ -63,7 +60,7 @@ record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
     try {
       for (int attempt = 0; attempt < MAX_RESUMPTIONS; attempt++) {
         long before = Files.size(copy);
-        boolean isComplete = remote.append(file, copy).error() == null;
+        boolean isComplete = remote.reader().append(file, copy).isEmpty();
         if (Files.size(copy) == before) {
           return false;
         }
@@ -79,21 +76,22 @@ record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
 
   /** Throws if anything but damage may keep the files from being read now. */
   void requireAvailable() throws IOException {
-    requireAvailable(files);
+    requireAvailable(List.copyOf(errors.keySet()));
   }
 
   private void requireAvailable(List<String> batch) throws IOException {
-    boolean isDelivered = remote.backend().isLayered() && readsUndecrypted(batch);
+    boolean isDelivered = remote.backend().isLayered() && readsAll(remote.undecrypted(), batch);
     boolean mayRefuse = !isDelivered && remote.disks().isEmpty();
     // An object store has no bad sectors.
     if ((mayRefuse && remote.backend().isBucket()) || !readsAnotherFile(mayRefuse)) {
-      throw remote.readFailure(failure);
+      throw remote.reader().failure(errors);
     }
   }
 
-  private boolean readsUndecrypted(List<String> batch) throws IOException {
-    List<String> options = List.of("md5", "--download", "--crypt-no-data-encryption");
-    return remote.hashsum(options, batch, Progress.none()).error() == null;
+  private static boolean readsAll(Remote from, List<String> files) throws IOException {
+    Map<String, String> checksums = new ConcurrentHashMap<>();
+    from.reader().hash(files, "md5", 1, Progress.none(), checksums);
+    return checksums.size() == files.size();
   }
 
   /**
@@ -103,7 +101,7 @@ record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
     Remote mirror = remote.root();
     Map<String, Long> sizes = mirror.list(MirrorState.DEPTH);
     boolean takesPack = needsPack && sizes.keySet().stream().anyMatch(Layout::isPack);
-    files.forEach(sizes::remove);
+    errors.keySet().forEach(sizes::remove);
     Comparator<String> bySize = Comparator.comparing(file -> sizes.getOrDefault(file, 0L));
     List<String> probes =
         sizes.keySet().stream()
@@ -113,9 +111,7 @@ record FailedReads(Remote remote, Rclone.Outcome failure, List<String> files) {
             .limit(MAX_PROBES)
             .toList();
     for (String probe : probes) {
-      Rclone.Outcome read =
-          mirror.hashsum(List.of("md5", "--download"), List.of(probe), Progress.none());
-      if (Remote.checksums(read).containsKey(probe)) {
+      if (readsAll(mirror, List.of(probe))) {
         return true;
       }
     }

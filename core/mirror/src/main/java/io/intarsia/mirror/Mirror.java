@@ -54,6 +54,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
         status.failed(failure);
         throw failure;
       } finally {
+        remote.disconnect();
         // A mistyped destination is not worth remembering.
         if (status.hasStatus() || known().contains(remote.path())) {
           status.save(progress);
@@ -85,6 +86,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       }
       WriteProbe.run(remote, scratch);
     } finally {
+      remote.disconnect();
       FileTrees.delete(scratch);
     }
   }

@@ -65,6 +65,8 @@ public final class MirrorRestore {
 
     /** Downloads a file with zeros for its unreadable parts, and returns the bytes that it read. */
     long salvage(String file, long bytes, Path to) throws IOException;
+
+    default void disconnect() {}
   }
 
   /** Rejects a wrong key before the download begins. */
@@ -91,6 +93,14 @@ public final class MirrorRestore {
   }
 
   public MirrorResult run(KeyCheck key) throws IOException {
+    try {
+      return restore(key);
+    } finally {
+      remote.disconnect();
+    }
+  }
+
+  private MirrorResult restore(KeyCheck key) throws IOException {
     Path pending = directory.resolve(PENDING);
     boolean isResumed = Files.exists(pending.resolve("lock"));
     requireUnused(isResumed);

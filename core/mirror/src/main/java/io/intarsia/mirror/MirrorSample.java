@@ -98,7 +98,7 @@ record MirrorSample(double start, double percent) {
             file.getValue() == 0
                 || !update.holds(file.getKey())
                 || Layout.isMutable(file.getKey()));
-    Set<String> archived = remote.archived(MirrorState.DEPTH, Remote.WITHOUT_RECORDS);
+    Set<String> archived = remote.archived(MirrorState.DEPTH);
     if (sizes.keySet().stream().anyMatch(file -> archived.contains(file) && takes(file))) {
       progress.note("files in an archive storage class cannot be read, and were not verified");
     }
@@ -112,11 +112,16 @@ record MirrorSample(double start, double percent) {
         List<String> files =
             Layout.select(
                 sizes.keySet(), file -> snapshot.metadata().containsKey(file) == isMetadata);
-        Comparison first =
+        Comparison part =
             isMetadata
                 ? Comparison.of(remote, snapshot, files, null, progress)
                 : Comparison.of(remote, store, files, null, progress);
-        found.addAll(complete(remote, isMetadata ? snapshot.directory() : store, first, progress));
+        if (!part.absent().isEmpty()) {
+          throw new LibraryException(
+              "cannot verify %s: rclone no longer finds %s; check that the destination is still available, and run the command again"
+                  .formatted(remote, MirrorResult.names(part.absent())));
+        }
+        found.add(part);
       }
     } finally {
       progress.end();
@@ -130,25 +135,5 @@ record MirrorSample(double start, double percent) {
     }
     long bytes = compared.stream().mapToLong(file -> sizes.getOrDefault(file, 0L)).sum();
     return new Findings(same, different, bytes);
-  }
-
-  /** rclone silently skips files that it does not find, so each must be accounted for. */
-  private static List<Comparison> complete(
-      Remote remote, Path directory, Comparison first, Progress progress) throws IOException {
-
-    List<Comparison> found = new ArrayList<>(List.of(first));
-    List<String> absent = first.absent();
-    // Listings may lag behind uploads, but lookups do not.
-    for (int from = 0; from < absent.size(); from += Remote.MAX_LOOKUPS) {
-      List<String> batch = absent.subList(from, Math.min(absent.size(), from + Remote.MAX_LOOKUPS));
-      Comparison again = Comparison.of(remote, directory, batch, null, progress);
-      if (!again.absent().isEmpty()) {
-        throw new LibraryException(
-            "cannot verify %s: rclone no longer finds %s; check that the destination is still available, and run the command again"
-                .formatted(remote, MirrorResult.names(again.absent())));
-      }
-      found.add(again);
-    }
-    return found;
   }
 }

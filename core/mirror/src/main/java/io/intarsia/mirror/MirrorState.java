@@ -110,7 +110,7 @@ final class MirrorState {
       }
     }
     if (!added.isEmpty()) {
-      remote.download(added, samples, 16, Progress.none());
+      remote.reader().download(added, samples, 16, Progress.none());
     }
   }
 

@@ -2,7 +2,7 @@ package io.intarsia.mirror;
 
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.text.DurationText;
-import io.intarsia.library.error.LibraryException;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
@@ -10,10 +10,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,18 +33,16 @@ public record Rclone(Map<String, String> environment, Duration stall) {
 
   static final int DIRECTORY_NOT_FOUND = 3;
 
-  /** The status of a process that was killed after {@link #MAX_ERRORS} errors. */
-  static final int TOO_MANY_ERRORS = -2;
+  /** Stands for the user's path, whose parameters must not appear on command lines or in URLs. */
+  static final String ALIAS = "intarsiamirror:";
 
-  static final int MAX_ERRORS = 50;
+  static final int MAX_FILES = 20_000_000;
+  static final List<String> COUNTERS =
+      List.of("bytes", "checks", "transfers", "deletes", "renames", "listed");
 
   private static final int MAX_TRANSFER_REACHED = 8;
   private static final int MAX_DURATION_REACHED = 10;
   private static final int CHECKS_PER_STALL = 20;
-  private static final int MAX_TEXT = 4096;
-  private static final int MAX_LINES = 20_000_000;
-  private static final List<String> COUNTERS =
-      List.of("bytes", "checks", "transfers", "deletes", "renames", "listed");
 
   /**
    * The user's settings that would hide the statistics, change the output, skip or rename files, or
@@ -66,32 +64,52 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   private static final List<String> OPTIONS =
       List.of("--use-json-log", "--stats=1s", "--stats-log-level=NOTICE", "--ask-password=false");
 
-  /** Settings that keep rclone from creating a bucket before its first upload. */
-  private static final List<String> EXISTING_BUCKET =
-      List.of(
-          "RCLONE_S3_NO_CHECK_BUCKET",
-          "RCLONE_GCS_NO_CHECK_BUCKET",
-          "RCLONE_OOS_NO_CHECK_BUCKET",
-          "RCLONE_AZUREBLOB_NO_CHECK_CONTAINER");
-
   /**
    * @param lines what it printed, even if it failed later
    * @param error why it failed; null if it succeeded
-   * @param failedFiles the first error that it logged for each file
    */
-  record Outcome(
-      int status, List<String> lines, @Nullable String error, Map<String, String> failedFiles) {
+  record Outcome(int status, List<String> lines, @Nullable String error) {
     /** Whether it was killed, or reached one of the user's limits. */
     boolean wasStopped() {
       return status < 0 || status == MAX_TRANSFER_REACHED || status == MAX_DURATION_REACHED;
     }
   }
 
-  /** For a bucket that is known to exist. Credentials for one bucket may not try to create it. */
-  Rclone withExistingBucket() {
+  /** Sets the variable {@code RCLONE_<setting>}. */
+  Rclone with(String setting, String value) {
     Map<String, String> changed = new HashMap<>(environment);
-    EXISTING_BUCKET.forEach(name -> changed.put(name, "true"));
+    changed.put("RCLONE_" + setting, value);
     return new Rclone(changed, stall);
+  }
+
+  /** Defines {@link #ALIAS}. */
+  Rclone withAlias(String path) {
+    return with("CONFIG_INTARSIAMIRROR_TYPE", "alias").with("CONFIG_INTARSIAMIRROR_REMOTE", path);
+  }
+
+  /** The variable {@code RCLONE_<name>}; empty if it is not set. */
+  String setting(String name) {
+    String variable = "RCLONE_" + name;
+    return environment.getOrDefault(variable, System.getenv().getOrDefault(variable, ""));
+  }
+
+  /** A setting that is a positive number. */
+  int count(String name, int otherwise) {
+    return setting(name).matches("[1-9]\\d{0,5}") ? Integer.parseInt(setting(name)) : otherwise;
+  }
+
+  /** Servers other than object stores often limit connections, and each request takes one. */
+  int checkers(Backend backend) {
+    return count("CHECKERS", backend.isBucket() ? 8 : 4);
+  }
+
+  /** Waits between two attempts for as long as the user has asked. */
+  void pauseBeforeRetry() throws InterruptedIOException {
+    String pause = setting("RETRIES_SLEEP");
+    if (pause.matches("(?=.)(\\d{1,6}h)?(\\d{1,6}m)?(\\d{1,6}(\\.\\d{1,9})?s)?")) {
+      Duration time = Collections.min(List.of(Duration.parse("PT" + pause), stall));
+      Waits.await("rclone", () -> Thread.sleep(time));
+    }
   }
 
   /** The environment that rclone gets. */
@@ -107,12 +125,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
    * @param progress receives the bytes transferred, and 0 for any other step
    */
   Outcome run(List<String> words, Progress progress) throws IOException {
-    return run(words, Redirect.PIPE, progress);
-  }
-
-  /** Runs a command whose output is not text. */
-  Outcome run(List<String> words, Redirect output, Progress progress) throws IOException {
-    Process process = Programs.start(process(words).redirectOutput(output));
+    Process process = Programs.start(process(words));
     try {
       process.getOutputStream().close();
       return await(process, new Output(progress));
@@ -148,9 +161,6 @@ public record Rclone(Map<String, String> environment, Duration stall) {
       if (idleChecks == CHECKS_PER_STALL) {
         return output.failed(-1, "rclone made no progress for " + DurationText.of(stall));
       }
-      if (output.errors.get() > MAX_ERRORS) {
-        return output.failed(TOO_MANY_ERRORS, "rclone was stopped after " + MAX_ERRORS + " errors");
-      }
     }
     if (!results.join(stall)) {
       return output.failed(-1, "rclone's output did not end");
@@ -177,19 +187,16 @@ public record Rclone(Map<String, String> environment, Duration stall) {
   private static final class Output {
     private final Progress progress;
     private final AtomicLong steps = new AtomicLong();
-    private final AtomicLong errors = new AtomicLong();
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Long> counters = new HashMap<>();
-    private final Map<String, String> failedFiles = new HashMap<>();
-    private String firstError = "";
-    private String plainText = "";
+    private final RcloneLog log = new RcloneLog();
 
     Output(Progress progress) {
       this.progress = progress;
     }
 
     synchronized void result(String line) {
-      if (lines.size() < MAX_LINES) {
+      if (lines.size() < MAX_FILES) {
         steps.incrementAndGet();
         lines.add(line);
         progress.advance(0);
@@ -197,28 +204,7 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     }
 
     synchronized void log(String line) {
-      Json entry;
-      try {
-        entry = Json.parse(line);
-      } catch (LibraryException e) {
-        // Fatal errors are plain text, after a timestamp, and may span several lines.
-        plainText += " " + line.replaceFirst("^[\\d/]+ [\\d:]+ ", "");
-        plainText = plainText.substring(Math.max(0, plainText.length() - MAX_TEXT));
-        return;
-      }
-      if (entry.members().containsKey("stats")) {
-        count(entry.at("stats"));
-      } else if (entry.text("level").matches("error|critical|fatal")) {
-        String message = entry.text("msg");
-        if (entry.text("objectType").endsWith("Object")) {
-          String file = entry.text("object");
-          failedFiles.putIfAbsent(file, message);
-          message = message.contains(file) ? message : file + ": " + message;
-        }
-        if (errors.incrementAndGet() == 1) {
-          firstError = message; // later ones only sum up
-        }
-      }
+      count(log.add(line).at("stats"));
     }
 
     /** Failed attempts reset some counters, so only a new maximum is progress. */
@@ -235,19 +221,13 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     }
 
     synchronized Outcome succeeded() {
-      return lines.size() < MAX_LINES
-          ? new Outcome(0, lines, null, Map.of())
+      return lines.size() < MAX_FILES
+          ? new Outcome(0, lines, null)
           : failed(-1, "rclone listed too many files");
     }
 
     synchronized Outcome failed(int status, String what) {
-      String reason =
-          (firstError.isEmpty() ? plainText : firstError).strip().replaceAll("\\s+", " ");
-      return new Outcome(
-          status,
-          List.copyOf(lines),
-          reason.isEmpty() ? what : what + ": " + reason,
-          Map.copyOf(failedFiles));
+      return new Outcome(status, List.copyOf(lines), log.explain(what));
     }
   }
 }

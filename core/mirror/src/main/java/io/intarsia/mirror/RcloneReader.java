@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,9 +39,7 @@ import org.jspecify.annotations.Nullable;
  * has failed, so ordinary rclone commands find that out. A {@link StallWatch} runs every request.
  */
 public final class RcloneReader implements MirrorSource {
-  /** Stands for the user's path, whose parameters must not appear on command lines. */
-  private static final String ALIAS = "intarsiamirror:";
-
+  private static final String ALIAS = Rclone.ALIAS;
   private static final String NO_RETRIES = "--low-level-retries=1";
   private static final Pattern ENTRY = Pattern.compile("([^;]*);(\\d{1,18});(.+)");
   private static final int MAX_LISTING_BYTES = 128 << 20;
@@ -47,7 +47,6 @@ public final class RcloneReader implements MirrorSource {
 
   private final Rclone rclone;
   private final Remote named;
-  private final Remote remote;
   private final StallWatch watch;
   private final RcloneServer server;
   private @Nullable Backend backend;
@@ -58,13 +57,10 @@ public final class RcloneReader implements MirrorSource {
 
   /** Takes a path in rclone's syntax, such as {@code s3:bucket/images}. */
   public RcloneReader(Rclone user, String path, Consumer<String> warnings) throws IOException {
-    Map<String, String> variables = new HashMap<>(user.variables());
-    variables.put("RCLONE_CONFIG_INTARSIAMIRROR_TYPE", "alias");
-    variables.put("RCLONE_CONFIG_INTARSIAMIRROR_REMOTE", path);
+    Map<String, String> variables = user.withAlias(path).variables();
     variables.putIfAbsent("RCLONE_LOW_LEVEL_RETRIES", "3"); // the caller retries, and says so
     this.rclone = new Rclone(variables, user.stall());
     this.named = new Remote(user, path, RateLimit.NONE);
-    this.remote = new Remote(rclone, ALIAS, RateLimit.NONE);
     this.readStall = user.stall().dividedBy(4);
     this.watch = new StallWatch(named.toString(), Duration.ofSeconds(1), user.stall(), warnings);
     // Both connect while the caller lists the mirror.
@@ -74,9 +70,17 @@ public final class RcloneReader implements MirrorSource {
 
   private synchronized Backend backend() throws IOException {
     if (backend == null) {
-      backend = watched(_ -> remote.backend());
+      backend = watched(this::describeBackend);
     }
     return backend;
+  }
+
+  private Backend describeBackend(Progress progress) throws IOException {
+    Rclone.Outcome outcome = rclone.run(List.of("backend", "features", ALIAS), progress);
+    if (outcome.error() != null) {
+      throw new LibraryException(describe(outcome, "open"));
+    }
+    return Backend.of(Json.parse(String.join("\n", outcome.lines())));
   }
 
   /** A command must log in first, and is silent while it lists a large directory. */
@@ -104,7 +108,15 @@ public final class RcloneReader implements MirrorSource {
 
   @Override
   public Map<String, Long> lookUp(List<String> files) throws IOException {
-    return watched(_ -> remote.lookUp(files));
+    Map<String, Long> sizes = new HashMap<>();
+    Path list = Files.createTempFile("intarsia-mirror-", ".txt");
+    try {
+      listWithTimes(List.of("--no-traverse", "--files-from-raw=" + Files.write(list, files)))
+          .forEach((file, listed) -> sizes.put(file, listed.size()));
+    } finally {
+      Files.delete(list);
+    }
+    return sizes;
   }
 
   private Map<String, Listed> listWithTimes(List<String> filters) throws IOException {
@@ -293,8 +305,13 @@ public final class RcloneReader implements MirrorSource {
   /** Through crypt, the class may be available only as metadata. */
   private boolean isArchived(String file) throws IOException {
     int slash = file.lastIndexOf('/') + 1;
-    if (remote.child(file.substring(0, slash)).archived(1).contains(file.substring(slash))) {
-      return true;
+    Remote folder = new Remote(rclone, named.at(file.substring(0, slash)), RateLimit.NONE);
+    try {
+      if (folder.archived(1).contains(file.substring(slash))) {
+        return true;
+      }
+    } finally {
+      folder.disconnect();
     }
     Rclone.Outcome stat =
         rclone.run(List.of("lsjson", "--stat", "--metadata", ALIAS + file), Progress.none());

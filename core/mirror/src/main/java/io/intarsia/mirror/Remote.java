@@ -1,72 +1,98 @@
 package io.intarsia.mirror;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.mirror.RemoteSession.Entry;
+import io.intarsia.mirror.RemoteSession.Existing;
+import io.intarsia.mirror.RemoteSession.Pace;
+import io.intarsia.mirror.RemoteSession.StoppedException;
+import io.intarsia.mirror.RemoteSession.Task;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A directory or bucket that rclone can reach. {@link RemoteWriter} changes it safely. */
+/**
+ * A directory or bucket that rclone can reach. {@link RemoteWriter} changes it safely. Its first
+ * use starts a process, which runs until {@link #disconnect}.
+ */
 public final class Remote {
-  /** For more files, rclone lists their directories: it reports no progress for single lookups. */
+  /** For more files, listing their directories takes fewer requests. */
   static final int MAX_LOOKUPS = 100;
 
-  /** With --fast-list, rclone still lists them, and only drops the entries. */
-  static final String WITHOUT_RECORDS = "--exclude=/records/**";
-
-  private static final Pattern ENTRY = Pattern.compile("(-?\\d{1,18});(.+)", Pattern.DOTALL);
-  private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{32,})  (.+)");
+  private static final String LOST_AND_FOUND = "lost+found/";
 
   /** The parameters of a connection string, which may be credentials. */
   private static final Pattern PARAMETERS =
       Pattern.compile("^(:?[\\w. -]+),(?:[^:'\"]|'[^']*'|\"[^\"]*\")*+:");
 
   private final String path;
-  private final RateLimit limit;
-  private final Runner runner;
-  private Rclone rclone;
+  private final Rclone rclone;
+  private final RemoteSession session;
+  private final RemoteSession undecrypted;
   private @Nullable Remote parent;
-  private @Nullable Backend backend;
   private @Nullable LocalDisks disks;
-
-  /** Runs rclone's commands. A simulation interprets them instead. */
-  @FunctionalInterface
-  interface Runner {
-    Rclone.Outcome run(Rclone rclone, List<String> words, Progress progress) throws IOException;
-  }
 
   /**
    * @param path in rclone's syntax, such as {@code s3:bucket/images}
    */
   public Remote(Rclone rclone, String path, RateLimit limit) {
-    this(rclone, path, limit, Rclone::run);
+    this(
+        limit == RateLimit.NONE ? rclone : rclone.with("BWLIMIT", limit.bytesPerSecond() + "B"),
+        path,
+        each -> new RcloneSession(each, path));
   }
 
-  Remote(Rclone rclone, String path, RateLimit limit, Runner runner) {
-    this.runner = runner;
+  Remote(Rclone rclone, String path, Function<Rclone, RemoteSession> sessions) {
+    this(
+        rclone,
+        path,
+        sessions.apply(rclone),
+        sessions.apply(rclone.with("CRYPT_NO_DATA_ENCRYPTION", "true")));
+  }
+
+  private Remote(Rclone rclone, String path, RemoteSession session, RemoteSession undecrypted) {
     this.rclone = rclone;
     this.path = path;
-    this.limit = limit;
+    this.session = session;
+    this.undecrypted = undecrypted;
   }
 
   Remote child(String folder) {
-    Remote child = new Remote(rclone, at(folder), limit, runner);
-    child.backend = backend;
+    Remote child = new Remote(rclone, at(folder), session, undecrypted);
     child.parent = this;
     return child;
+  }
+
+  /** The same files, with their content as a crypt remote stores it. This takes another process. */
+  Remote undecrypted() {
+    return new Remote(rclone, path, undecrypted, undecrypted);
+  }
+
+  void disconnect() {
+    session.disconnect();
+    undecrypted.disconnect();
+  }
+
+  /** Makes the changes of other hosts visible, as each listing and lookup does. */
+  void refresh() throws IOException {
+    try {
+      session.refresh();
+    } catch (StoppedException e) {
+      throw failure("open", e);
+    }
   }
 
   /** The whole mirror, even if this is one of its folders. */
@@ -75,17 +101,21 @@ public final class Remote {
   }
 
   Backend backend() throws IOException {
-    if (backend == null) {
-      backend = Backend.of(json(command("backend", List.of(), "features", path)));
+    return backend("open");
+  }
+
+  private Backend backend(String action) throws IOException {
+    try {
+      return session.backend();
+    } catch (StoppedException e) {
+      throw failure(action, e);
     }
-    return backend;
   }
 
   /** The disks that held the remote when this was first called. */
   LocalDisks disks() throws IOException {
     if (disks == null) {
-      Json remotes =
-          isLocal(path) || backend().isBucket() ? Json.EMPTY : json(List.of("config", "dump"));
+      Json remotes = isLocal(path) || backend().isBucket() ? Json.EMPTY : session.configuration();
       disks = new LocalDisks(new RcloneConfig(remotes, rclone.variables()).directories(path));
     }
     return disks;
@@ -93,12 +123,11 @@ public final class Remote {
 
   /** Whether the remote has the header of a store. */
   public boolean holdsStore() throws IOException {
-    return Layout.HEADERS.stream().anyMatch(list(1)::containsKey);
-  }
-
-  private Json json(List<String> words) throws IOException {
-    return Json.parse(
-        String.join("\n", checked(runner.run(rclone, words, Progress.none()), "open")));
+    try {
+      return Layout.HEADERS.stream().anyMatch(list(1)::containsKey);
+    } finally {
+      disconnect();
+    }
   }
 
   /**
@@ -106,227 +135,148 @@ public final class Remote {
    * not exist is empty.
    */
   Map<String, Long> list(int depth) throws IOException {
-    return listed(list("sp", depth));
+    return sizes(tree(depth, LOST_AND_FOUND));
   }
 
   /** Omits the folder that grows with the store's age. */
   Map<String, Long> listWithoutRecords(int depth) throws IOException {
-    return listed(list("sp", depth, WITHOUT_RECORDS));
+    return sizes(tree(depth, LOST_AND_FOUND, RecordFile.PREFIX));
   }
 
-  private Map<String, Long> listed(Rclone.Outcome outcome) throws IOException {
-    if (outcome.error() == null) {
-      rclone = rclone.withExistingBucket();
-    }
-    return sizes(outcome);
-  }
-
-  private Rclone.Outcome list(String format, int depth, String... filters) throws IOException {
-    List<String> options =
-        new ArrayList<>(
-            List.of("--format=" + format, "--max-depth=" + depth, "--exclude=/lost+found/**"));
-    options.addAll(List.of(filters));
-    return runner.run(rclone, command("lsf", options, path), Progress.none());
+  private Map<String, Entry> tree(int depth, String... omitted) throws IOException {
+    refresh();
+    boolean isAtOnce =
+        depth > 1
+            && rclone.setting("FAST_LIST").matches("(?i)1|t|true")
+            && backend("list").canListTree();
+    return new RemoteListing(this).tree(depth, List.of(omitted), isAtOnce);
   }
 
   /**
    * The sizes of those files that exist, even if listings lag. Takes up to {@link #MAX_LOOKUPS}.
    */
   Map<String, Long> lookUp(List<String> files) throws IOException {
-    List<String> options = List.of("--format=sp", "--recursive", "--files-only");
-    return sizes(run("lsf", options, files, Progress.none(), path));
+    refresh();
+    return sizes(new RemoteListing(this).files(files, null));
   }
 
-  private Map<String, Long> sizes(Rclone.Outcome outcome) throws IOException {
-    Map<String, Long> files = new TreeMap<>();
-    if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
-      for (String line : checked(outcome, "list")) {
-        Matcher entry = ENTRY.matcher(line);
-        if (entry.matches()) {
-          files.put(entry.group(2), Long.parseLong(entry.group(1)));
-        }
-      }
-    }
-    return files;
+  private static Map<String, Long> sizes(Map<String, Entry> entries) {
+    Map<String, Long> sizes = new TreeMap<>();
+    entries.forEach((name, entry) -> sizes.put(name, entry.size()));
+    return sizes;
   }
 
-  /** The files, down to a depth, that are in an archive storage class. */
-  Set<String> archived(int depth, String... filters) throws IOException {
-    if (!backend().isBucket()) {
-      return Set.of();
-    }
-    return ArchivedFiles.find(checked(list("Tp", depth, filters), "list"), rclone, path);
+  /** The files other than records, down to a depth, that are in an archive storage class. */
+  Set<String> archived(int depth) throws IOException {
+    return backend().isBucket()
+        ? ArchivedFiles.find(this, tree(depth, RecordFile.PREFIX))
+        : Set.of();
   }
 
-  /**
-   * The checksums of those files that exist and have one. It is empty for a file that damage has
-   * made unreadable.
-   *
-   * @param downloads whether to compute them from the content, instead of asking the remote
-   */
-  Map<String, String> checksums(
-      List<String> files, String hash, boolean downloads, Progress progress) throws IOException {
-    List<String> options = List.of(hash, "--download=" + downloads);
-    Map<String, String> checksums = new HashMap<>();
-    List<String> rest = files;
-    // Unlike copy, hashsum does not try again by itself.
-    for (int attempt = 1; !rest.isEmpty(); attempt++) {
-      Rclone.Outcome outcome = hashsum(options, rest, progress);
-      checksums.putAll(checksums(outcome));
-      if (outcome.error() == null || outcome.status() == Rclone.DIRECTORY_NOT_FOUND) {
-        break;
-      }
-      rest = Layout.select(rest, file -> !checksums.containsKey(file));
-      if (outcome.wasStopped() || (attempt > 1 && !downloads)) {
-        throw readFailure(outcome);
-      }
-      if (attempt > 1) {
-        checksums.putAll(new FailedReads(this, outcome, rest).readAgain(hash));
-        break;
-      }
-    }
-    return checksums;
+  RemoteReader reader() {
+    return new RemoteReader(this);
   }
 
-  Rclone.Outcome hashsum(List<String> options, List<String> files, Progress progress)
-      throws IOException {
-    List<String> all = new ArrayList<>(options);
-    all.addAll(moreTransfers(16));
-    return run("hashsum", all, files, progress, path);
-  }
-
-  /** Parses the output of {@link #hashsum}. */
-  static Map<String, String> checksums(Rclone.Outcome outcome) {
-    return outcome.lines().stream()
-        .map(CHECKSUM::matcher)
-        .filter(Matcher::matches)
-        .collect(Collectors.toMap(entry -> entry.group(2), entry -> entry.group(1), (a, _) -> a));
+  /** The pace of listings, lookups and deletions. */
+  Pace checks(String action) throws IOException {
+    return new Pace(rclone.checkers(backend(action)), false);
   }
 
   /**
-   * Copies files into a local directory, except those that it already has. Throws if the remote
-   * refuses one, the connection fails or the directory is full.
-   *
-   * @return the files that damage has made unreadable, each with rclone's error
+   * The pace of transfers. Servers other than object stores often limit connections, and the user's
+   * own limit always applies.
    */
-  Map<String, String> download(List<String> files, Path to, int transfers, Progress progress)
+  Pace transfers(int forBucket) throws IOException {
+    return new Pace(rclone.count("TRANSFERS", backend().isBucket() ? forBucket : 4), false);
+  }
+
+  /** Copies files from a local directory, except those that do not exist. */
+  void upload(Path from, List<String> files, Existing existing, Pace pace, Progress progress)
       throws IOException {
-    Map<String, String> unreadable = new TreeMap<>();
-    while (true) {
-      List<String> rest = Layout.select(files, file -> !unreadable.containsKey(file));
-      Rclone.Outcome outcome = copy(rest, to, transfers, progress);
-      if (outcome.error() == null) {
-        return unreadable;
-      }
-      if (outcome.wasStopped() && outcome.status() != Rclone.TOO_MANY_ERRORS) {
-        throw readFailure(outcome);
-      }
-      Map<String, String> errors = outcome.failedFiles();
-      List<String> failed =
-          Layout.select(rest, file -> errors.containsKey(file) && !Files.exists(to.resolve(file)));
-      List<String> damaged = new FailedReads(this, outcome, failed).damaged();
-      if (damaged.isEmpty()) {
-        throw failure(outcome, "download from");
-      }
-      damaged.forEach(file -> unreadable.put(file, redacted(errors.getOrDefault(file, ""))));
-    }
+    change(
+        "write to",
+        files,
+        pace,
+        progress,
+        (requests, file) -> {
+          Path source = from.toAbsolutePath().resolve(file);
+          if (!requests.copy(source.toString(), at(file), existing) && Files.exists(source)) {
+            throw new LibraryException("the file did not arrive");
+          }
+        });
   }
 
-  /** Appends the rest of a file to a local copy of its start, up to the first read error. */
-  Rclone.Outcome append(String file, Path copy) throws IOException {
-    List<String> words = command("cat", List.of("--offset=" + Files.size(copy)), at(file));
-    Rclone.Outcome outcome = rclone.run(words, Redirect.appendTo(copy.toFile()), Progress.none());
-    if (outcome.wasStopped()) {
-      throw readFailure(outcome);
-    }
-    return outcome;
-  }
-
-  private Rclone.Outcome copy(List<String> files, Path to, int transfers, Progress progress)
-      throws IOException {
-    String root = to.toAbsolutePath().toString();
-    Rclone.Outcome outcome = run("copy", moreTransfers(transfers), files, progress, path, root);
-    if (outcome.error() != null || files.size() > MAX_LOOKUPS) {
-      return outcome;
-    }
-    // With version_at, rclone 1.60 lists files that it cannot look up.
-    List<String> rest = Layout.select(files, file -> !Files.exists(to.resolve(file)));
-    return run("copy", List.of("--no-traverse=false"), rest, progress, path, root);
-  }
-
-  LibraryException readFailure(Rclone.Outcome outcome) throws IOException {
-    LibraryException failure = failure(outcome, "read");
-    boolean mayBeArchived = !outcome.wasStopped() || outcome.status() == Rclone.TOO_MANY_ERRORS;
-    return mayBeArchived && backend().isBucket()
-        ? new LibraryException(
-            failure.getMessage()
-                + "; if the files are in an archive storage class such as Glacier, thaw them first. Only packs/ and"
-                + " heal/ may be archived; see docs/guides/mirror.md")
-        : failure;
-  }
-
-  /**
-   * The option for more transfers at once than rclone's default. Servers other than object stores
-   * often limit connections, and the user's own limit always applies.
-   */
-  List<String> moreTransfers(int transfers) throws IOException {
-    return backend().isBucket() && !rclone.variables().containsKey("RCLONE_TRANSFERS")
-        ? List.of("--transfers=" + transfers)
-        : List.of();
-  }
-
-  /** Copies or moves files from one directory to another. */
-  void transfer(
-      String verb,
-      List<String> options,
-      List<String> files,
-      Progress progress,
-      String from,
-      String to)
-      throws IOException {
-    checked(run(verb, options, files, progress, from, to), "write to");
-  }
-
-  void move(List<String> options, String from, String to) throws IOException {
-    checked(runner.run(rclone, command("moveto", options, from, to), Progress.none()), "write to");
+  /** Moves files into another folder of the mirror, and returns those that do not exist. */
+  Set<String> move(List<String> files, Remote to, Existing existing, Pace pace) throws IOException {
+    Set<String> missing = ConcurrentHashMap.newKeySet();
+    change(
+        "write to",
+        files,
+        pace,
+        Progress.none(),
+        (requests, file) -> {
+          if (!requests.move(at(file), to.at(file), existing)) {
+            missing.add(file);
+          }
+        });
+    return missing;
   }
 
   void delete(List<String> files) throws IOException {
-    checked(run("delete", List.of(), files, Progress.none(), path), "delete from");
+    delete(files, checks("delete from"));
+  }
+
+  void delete(List<String> files, Pace pace) throws IOException {
+    change(
+        "delete from", files, pace, Progress.none(), (requests, file) -> requests.delete(at(file)));
   }
 
   /** Deletes the directory with all that is in it. */
   void purge() throws IOException {
-    Rclone.Outcome outcome = runner.run(rclone, command("purge", List.of(), path), Progress.none());
-    if (outcome.status() != Rclone.DIRECTORY_NOT_FOUND) {
-      checked(outcome, "delete from");
-    }
+    change(
+        "delete from",
+        List.of(""),
+        Pace.IN_ORDER,
+        Progress.none(),
+        (requests, _) -> {
+          if (requests.list(path, false, null) != null) {
+            requests.purge(path);
+          }
+        });
   }
 
   /** The directories that a write here would create, innermost first. A bucket counts as one. */
   List<String> missingDirectories() throws IOException {
-    List<String> missing = new ArrayList<>();
-    String directory = path;
-    while (!directory.isEmpty()
-        && !missing.contains(directory)
-        && runner.run(rclone, command("lsf", List.of(), directory), Progress.none()).status()
-            == Rclone.DIRECTORY_NOT_FOUND) {
-      missing.add(directory);
-      directory = directory.replaceFirst("[^/:]+/*$", "");
-    }
+    List<String> missing = new CopyOnWriteArrayList<>();
+    tryOnce(
+        "list",
+        path,
+        (requests, _) -> {
+          String directory = path;
+          while (!directory.isEmpty()
+              && !missing.contains(directory)
+              && requests.list(directory, false, null) == null) {
+            missing.add(directory);
+            directory = directory.replaceFirst("[^/:]+/*$", "");
+          }
+        });
     return missing;
   }
 
   /** Removes those of the directories that exist and are empty. */
   void removeIfEmpty(List<String> directories) throws IOException {
     for (String directory : directories) {
-      runner.run(rclone, command("rmdir", List.of("--retries=1"), directory), Progress.none());
+      tryOnce("delete from", directory, (requests, _) -> requests.removeEmpty(directory, false));
     }
   }
 
   /** Removes this directory and those below it, as far as they hold no files. */
   void removeEmptyDirectories() throws IOException {
-    runner.run(rclone, command("rmdirs", List.of("--retries=1"), path), Progress.none());
+    try {
+      tryOnce("delete from", path, (requests, _) -> requests.removeEmpty(path, true));
+    } catch (LibraryException e) {
+      DebugLog.ignored("cannot remove a mirror's empty directories", e);
+    }
   }
 
   String at(String file) {
@@ -337,57 +287,82 @@ public final class Remote {
     return path + (path.endsWith(":") || path.endsWith("/") ? "" : "/") + file;
   }
 
-  /** Runs a command on some files of a directory. The options override the defaults. */
-  private Rclone.Outcome run(
-      String verb, List<String> options, List<String> files, Progress progress, String... paths)
+  /** How often a transfer or deletion is tried. rclone's API leaves that to its caller. */
+  int attempts() {
+    return rclone.count("RETRIES", 3);
+  }
+
+  private void change(String action, List<String> files, Pace pace, Progress progress, Task task)
       throws IOException {
-    if (files.isEmpty()) {
-      return new Rclone.Outcome(0, List.of(), null, Map.of());
+    require(action, attempt(action, files, pace, attempts(), progress, task));
+  }
+
+  Map<String, String> tryOnce(String action, String item, Task task) throws IOException {
+    return attempt(action, List.of(item), Pace.IN_ORDER, 1, Progress.none(), task);
+  }
+
+  /**
+   * Like {@link RemoteSession#forEach}, but repeats what has not succeeded.
+   *
+   * @param action completes "cannot ... REMOTE"
+   */
+  Map<String, String> attempt(
+      String action, List<String> items, Pace pace, int attempts, Progress progress, Task task)
+      throws IOException {
+    Set<String> done = ConcurrentHashMap.newKeySet();
+    List<String> rest = items.stream().distinct().toList();
+    for (int attempt = 1; !rest.isEmpty(); attempt++) {
+      try {
+        Map<String, String> errors =
+            session.forEach(
+                rest,
+                pace,
+                progress,
+                (requests, item) -> {
+                  task.run(requests, item);
+                  done.add(item);
+                });
+        if (errors.isEmpty() || attempt >= attempts) {
+          return errors;
+        }
+        DebugLog.event("repeating {} failed requests to the mirror", errors.size());
+      } catch (StoppedException e) {
+        throw failure(action, e);
+      }
+      rclone.pauseBeforeRetry();
+      rest = rest.stream().filter(item -> !done.contains(item)).toList();
     }
-    Path list = Files.createTempFile("intarsia-mirror-", ".txt");
-    try {
-      Files.write(list, files);
-      List<String> all = new ArrayList<>();
-      all.add("--files-from-raw=" + list);
-      all.add("--no-traverse=" + (files.size() <= MAX_LOOKUPS));
-      all.addAll(options);
-      return runner.run(rclone, command(verb, all, paths), progress);
-    } finally {
-      Files.delete(list);
+    return Map.of();
+  }
+
+  void require(String action, Map<String, String> errors) throws LibraryException {
+    if (!errors.isEmpty()) {
+      throw failure(action, errors);
     }
   }
 
-  private List<String> command(String verb, List<String> options, String... arguments) {
-    List<String> words = new ArrayList<>(List.of(verb));
-    words.addAll(options);
-    if (backend != null
-        && backend.isShare()
-        && !rclone.variables().containsKey("RCLONE_CHECKERS")) {
-      words.add("--checkers=4"); // desktop editions of Windows accept 20 connections
-    }
-    if (limit != RateLimit.NONE) {
-      words.add("--bwlimit=" + limit.bytesPerSecond() + "B");
-    }
-    words.add("--");
-    words.addAll(List.of(arguments));
-    return words;
+  /** Describes the first of some errors. */
+  LibraryException failure(String action, Map<String, String> errors) {
+    var first = errors.entrySet().iterator().next();
+    String file = first.getValue().contains(first.getKey()) ? "" : first.getKey() + ": ";
+    return failure(action, "rclone failed: " + file + first.getValue());
   }
 
-  /** Returns the output of a command that has succeeded. */
-  private List<String> checked(Rclone.Outcome outcome, String action) throws LibraryException {
-    if (outcome.error() != null) {
-      throw failure(outcome, action);
-    }
-    return outcome.lines();
+  private LibraryException failure(String action, StoppedException cause) {
+    return failure(action, String.valueOf(cause.getMessage()));
   }
 
-  private LibraryException failure(Rclone.Outcome outcome, String action) {
-    return new LibraryException(
-        "cannot %s %s: %s".formatted(action, this, redacted(String.valueOf(outcome.error()))));
+  private LibraryException failure(String action, String reason) {
+    String line = redacted(reason).replace(Rclone.ALIAS, root().toString());
+    return new LibraryException("cannot %s %s: %s".formatted(action, root(), line));
   }
 
+  /** Makes one line of an error, without credentials. */
   static String redacted(String error) {
-    return error.replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
+    return error
+        .strip()
+        .replaceAll("\\s+", " ")
+        .replaceAll("(?i)((?:key|secret|pass|token)\\w*=)[^,:\\s]+", "$1...");
   }
 
   /**

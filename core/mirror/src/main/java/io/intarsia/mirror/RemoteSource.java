@@ -14,7 +14,7 @@ record RemoteSource(Remote remote) implements MirrorRestore.Source {
   /** The unit that crypt authenticates, and a multiple of any sector size. */
   private static final int BLOCK_BYTES = 64 << 10;
 
-  /** Each takes a run of rclone, and strains a failing disk. */
+  /** Each takes a request, and strains a failing disk. */
   private static final int MAX_BAD_BLOCKS = 16;
 
   @Override
@@ -27,12 +27,12 @@ record RemoteSource(Remote remote) implements MirrorRestore.Source {
   @Override
   public Map<String, String> download(List<String> files, Path to, int transfers, Progress progress)
       throws IOException {
-    return remote.download(files, to, transfers, progress);
+    return remote.reader().download(files, to, transfers, progress);
   }
 
   @Override
   public void downloadIncoming(String file, Path to) throws IOException {
-    remote.child(Layout.INCOMING).download(List.of(file), to, 1, Progress.none());
+    remote.child(Layout.INCOMING).reader().download(List.of(file), to, 1, Progress.none());
   }
 
   @Override
@@ -43,14 +43,15 @@ record RemoteSource(Remote remote) implements MirrorRestore.Source {
     long readBytes = 0;
     int badBlocks = 0;
     for (long at = 0; at < bytes && badBlocks < MAX_BAD_BLOCKS; at = Files.size(copy)) {
-      Rclone.Outcome outcome = remote.append(file, copy);
+      Map<String, String> error = remote.reader().append(file, copy);
       readBytes += Files.size(copy) - at;
       if (Files.size(copy) == at) {
         int gap = (int) Math.min(bytes - at, BLOCK_BYTES - at % BLOCK_BYTES);
         Files.write(copy, new byte[gap], StandardOpenOption.APPEND);
         if (++badBlocks == MAX_BAD_BLOCKS || at + gap == bytes) {
           // No later read shows that the remote is still there.
-          new FailedReads(remote, outcome, List.of(file)).requireAvailable();
+          new FailedReads(remote, error.isEmpty() ? Map.of(file, "the file ends early") : error)
+              .requireAvailable();
         }
       }
     }
@@ -58,6 +59,11 @@ record RemoteSource(Remote remote) implements MirrorRestore.Source {
       Files.delete(copy);
     }
     return readBytes;
+  }
+
+  @Override
+  public void disconnect() {
+    remote.disconnect();
   }
 
   @Override

@@ -2,12 +2,14 @@ package io.intarsia.mirror;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.mirror.RemoteSession.Existing;
+import io.intarsia.mirror.RemoteSession.Pace;
+import io.intarsia.mirror.RemoteSession.Task;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * returns.
  */
 final class RemoteWriter {
+  private static final int LARGE_TRANSFERS = 4;
   private static final int SMALL_TRANSFERS = 16;
 
   /** Bounds what an interruption wastes on an object store, where each file costs requests. */
@@ -79,16 +82,22 @@ final class RemoteWriter {
         // After a power failure, the right size and time say nothing about the content.
         incoming.delete(Comparison.of(incoming, from, files, null, Progress.none()).different());
       }
-      copy(from, files, List.of(), incoming, progress);
+      copy(
+          from,
+          files,
+          Existing.KEEP_IF_SAME,
+          remote.transfers(LARGE_TRANSFERS),
+          incoming,
+          progress);
       claim.require();
       move(incoming, files, Mode.ADD, remote);
     } else {
       claim.require();
-      copy(from, files, List.of(), remote, progress);
+      copy(from, files, Existing.KEEP_IF_SAME, remote.transfers(LARGE_TRANSFERS), remote, progress);
     }
   }
 
-  /** Copies files from a local directory. rclone skips those that do not exist. */
+  /** Copies files from a local directory, except those that do not exist. */
   void upload(Path from, List<String> files, Mode mode, Progress progress) throws IOException {
     int batch = remote.backend().canRename() ? files.size() : MAX_STAGED_OBJECTS;
     for (int at = 0; at < files.size(); at += batch) {
@@ -100,12 +109,12 @@ final class RemoteWriter {
   private void publish(Path from, List<String> files, Mode mode, Remote to, Progress progress)
       throws IOException {
     if (canMove()) {
-      copy(from, files, options(Mode.REPLACE), staging, progress);
+      copy(from, files, replacing(), pace(Mode.REPLACE), staging, progress);
       claim.require();
       move(staging, files, mode, to);
     } else {
       claim.require();
-      copy(from, files, options(mode), to, progress);
+      copy(from, files, replacing(), pace(mode), to, progress);
     }
   }
 
@@ -118,11 +127,15 @@ final class RemoteWriter {
 
   /** Tries it on a harmless file, because a service may take the request for an empty upload. */
   private boolean canCopyAndDelete() throws IOException {
-    List<String> options = List.of("--retries=1", "--low-level-retries=3");
     try {
       claim.requireDeletable();
-      remote.transfer(
-          "copy", options, List.of(claim.file()), Progress.none(), incoming.path(), staging.path());
+      Task copy =
+          (requests, file) -> {
+            if (!requests.copy(incoming.at(file), staging.at(file), Existing.REPLACE)) {
+              throw new LibraryException("the copy did not arrive");
+            }
+          };
+      remote.require("write to", remote.tryOnce("write to", claim.file(), copy));
       claim.tryDelete(List.of(claim.folder() + "/" + claim.file()));
       claim.requireDeletable();
       return true;
@@ -136,48 +149,36 @@ final class RemoteWriter {
   }
 
   private void copy(
-      Path from, List<String> files, List<String> options, Remote to, Progress progress)
+      Path from, List<String> files, Existing existing, Pace pace, Remote to, Progress progress)
       throws IOException {
     disks.requireMounted();
-    remote.transfer("copy", options, files, progress, from.toAbsolutePath().toString(), to.path());
+    to.upload(from, files.stream().sorted().toList(), existing, pace, progress);
     sync();
   }
 
-  private List<String> options(Mode mode) throws IOException {
-    List<String> options = new ArrayList<>(List.of("--ignore-times"));
-    options.addAll(
-        mode == Mode.ADD_IN_ORDER || mode == Mode.REPLACE_IN_ORDER
-            ? List.of("--check-first", "--order-by=name", "--transfers=1")
-            : remote.moreTransfers(SMALL_TRANSFERS));
-    return options;
+  private Pace pace(Mode mode) throws IOException {
+    return mode == Mode.ADD_IN_ORDER || mode == Mode.REPLACE_IN_ORDER
+        ? Pace.IN_ORDER
+        : remote.transfers(SMALL_TRANSFERS);
   }
 
-  /**
-   * Works folder by folder, because rclone refuses to move files into an ancestor of their source.
-   */
+  private Existing replacing() throws IOException {
+    Backend backend = remote.backend();
+    return backend.isDirectory() || (backend.isBucket() && !backend.canRename())
+        ? Existing.OVERWRITE
+        : Existing.REPLACE;
+  }
+
   private void move(Remote from, List<String> files, Mode mode, Remote to) throws IOException {
-    List<String> options = options(mode);
-    // Unless it is told otherwise, rclone deletes a file before it renames another onto it.
-    if (!remote.backend().canRename()) {
-      options.add("--no-traverse=true"); // listings may lag
-    } else if (mode == Mode.ADD || mode == Mode.ADD_IN_ORDER) {
-      options.add("--ignore-existing");
-    } else if (remote.backend().isDirectory()) {
-      options.add("--no-check-dest");
-    }
-    Map<String, List<String>> folders = new TreeMap<>();
-    for (String file : files) {
-      String[] parts = file.split("/", 2);
-      if (parts.length == 1) {
-        remote.move(options, from.at(file), to.at(file));
-      } else {
-        folders.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+    boolean keeps = remote.backend().canRename() && (mode == Mode.ADD || mode == Mode.ADD_IN_ORDER);
+    Set<String> missing =
+        from.move(
+            files.stream().sorted().toList(), to, keeps ? Existing.KEEP : replacing(), pace(mode));
+    // The files in folders are confirmed later. Another update may have moved a pack for us.
+    for (String file : missing) {
+      if (!file.contains("/")) {
+        throw remote.failure("write to", Map.of(file, "the staged file is gone"));
       }
-    }
-    for (Map.Entry<String, List<String>> folder : folders.entrySet()) {
-      String name = folder.getKey();
-      remote.transfer(
-          "move", options, folder.getValue(), Progress.none(), from.at(name), to.at(name));
     }
     sync();
   }

@@ -2,6 +2,8 @@ package io.intarsia.mirror;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.mirror.RemoteSession.Existing;
+import io.intarsia.mirror.RemoteSession.Pace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +27,8 @@ final class WriteProbe {
     List<String> created = incoming.missingDirectories();
     try (var _ = uninterrupted(() -> incoming.removeIfEmpty(created));
         var _ = uninterrupted(() -> incoming.delete(files))) {
-      remote.transfer(
-          "copy",
-          List.of(),
-          files,
-          Progress.none(),
-          scratch.toAbsolutePath().toString(),
-          incoming.path());
-      incoming.download(files, back, 1, Progress.none());
+      incoming.upload(scratch, files, Existing.REPLACE, Pace.IN_ORDER, Progress.none());
+      incoming.reader().download(files, back, 1, Progress.none());
       if (Files.notExists(back.resolve(name)) || Files.mismatch(sent, back.resolve(name)) >= 0) {
         throw new LibraryException("cannot read back a file that was written to " + remote);
       }

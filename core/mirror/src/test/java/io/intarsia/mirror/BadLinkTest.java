@@ -104,8 +104,12 @@ class BadLinkTest {
   }
 
   private Map<String, String> checksums() throws IOException {
-    return new Remote(RCLONE, path(), RateLimit.NONE)
-        .checksums(List.of("large"), "md5", true, Progress.none());
+    Remote remote = new Remote(RCLONE, path(), RateLimit.NONE);
+    try {
+      return remote.reader().checksums(List.of("large"), "md5", true, Progress.none());
+    } finally {
+      remote.disconnect();
+    }
   }
 
   @Test

@@ -8,12 +8,17 @@ import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.host.Json;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Result;
 import io.intarsia.library.mirror.MirrorStatuses;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.mirror.FaultySession.Fault;
+import io.intarsia.mirror.RemoteSession.Existing;
+import io.intarsia.mirror.RemoteSession.Pace;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
@@ -26,6 +31,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An update must not succeed while the mirror cannot be restored. */
 @Tag("slow")
 class MirrorFailureTest {
-  private static final String FAIL_UPLOADS =
-      "case \"$*\" in *' copy '*/tmp/mirror/*) exit 1 ;; esac";
+  private static final Rclone RCLONE = new Rclone(Map.of("RCLONE_CONFIG", ""), Rclone.STALL);
+  private static final Fault FAIL_UPLOADS = Fault.refusing("copy .*/tmp/mirror/.*/.*", "refused");
   private static final KeySource KEYS = () -> Secret.of(new byte[40]);
 
   @TempDir private Path directory;
@@ -106,24 +112,25 @@ class MirrorFailureTest {
     try (Library library = Libraries.create(store(), StoreOptions.ofChunkSize(4096))) {
       library.checkIn(CheckInRequest.of(disk, "a"), Progress.none());
     }
-    Path wrapper =
-        Files.writeString(
-            directory.resolve("rclone"),
-            "#!/bin/sh\nPATH=${PATH#*:}\neval \"$HOOK\"\nexec rclone \"$@\"\n");
-    Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
   }
 
-  /** Uses the real rclone, preceded by a shell hook that receives the arguments in {@code $*}. */
-  private Remote remote(Path path, String hook) {
-    Map<String, String> environment =
-        Map.of("PATH", directory + ":" + System.getenv("PATH"), "RCLONE_CONFIG", "", "HOOK", hook);
-    return new Remote(new Rclone(environment, Rclone.STALL), path.toString(), RateLimit.NONE);
+  private static Remote remote(Path path) {
+    return new Remote(RCLONE, path.toString(), RateLimit.NONE);
   }
 
-  private MirrorResult update(Path path, double percent, String hook) throws IOException {
+  private Remote faulty(Fault fault) {
+    String path = mirror().toString();
+    return new Remote(
+        RCLONE, path, each -> new FaultySession(new RcloneSession(each, path), null, fault));
+  }
+
+  private MirrorResult update(Path path, double percent) throws IOException {
+    return update(remote(path), percent);
+  }
+
+  private MirrorResult update(Remote remote, double percent) throws IOException {
     try (Workspace workspace = new Workspace(store())) {
-      return new Mirror(workspace, remote(path, hook), false, Progress.none())
-          .updateAndVerify(percent);
+      return new Mirror(workspace, remote, false, Progress.none()).updateAndVerify(percent);
     }
   }
 
@@ -134,7 +141,18 @@ class MirrorFailureTest {
   }
 
   private String firstPack() throws IOException {
-    return Layout.select(remote(mirror(), "").list(3).keySet(), Layout::isPack).getFirst();
+    return Layout.select(StoreLocation.of(mirror()).blobs().list("packs/"), Layout::isPack)
+        .getFirst();
+  }
+
+  private byte[] checkInLarge(int size) throws IOException {
+    byte[] bytes = new byte[size];
+    new Random(2).nextBytes(bytes);
+    try (Library library = Libraries.open(store())) {
+      Path disk = Files.write(directory.resolve("large"), bytes);
+      library.checkIn(CheckInRequest.of(disk, "large"), Progress.none());
+    }
+    return bytes;
   }
 
   private static void corrupt(Path file) throws IOException {
@@ -146,22 +164,30 @@ class MirrorFailureTest {
 
   @Test
   void failsIfFilesVanishDuringVerification() throws IOException {
-    update(mirror(), 0, "");
+    update(mirror(), 0);
     String pack = firstPack();
-    String deletePacks =
-        "case \"$*\" in *--download=true*) rm -rf '%s/packs' ;; esac".formatted(mirror());
+    Fault deletePack =
+        request -> {
+          if (request.startsWith("read " + mirror().resolve(pack))) {
+            Files.deleteIfExists(mirror().resolve(pack));
+          }
+          return null;
+        };
 
-    assertThatThrownBy(() -> update(mirror(), 100, deletePacks))
+    assertThatThrownBy(() -> update(faulty(deletePack), 100))
         .hasMessageContainingAll("no longer finds", pack);
     assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.FAILED);
   }
 
   @Test
   void doesNotMistakeTheTransferLimitForDamage() throws IOException {
-    update(mirror(), 0, "");
-    String limit = "case \"$*\" in *--download=true*) export RCLONE_MAX_TRANSFER=1B ;; esac";
+    checkInLarge(256 << 10);
+    update(mirror(), 0);
+    Remote limited =
+        new Remote(RCLONE.with("MAX_TRANSFER", "100K"), mirror().toString(), RateLimit.NONE);
 
-    assertThatThrownBy(() -> update(mirror(), 100, limit)).hasMessageContaining("transfer limit");
+    assertThatThrownBy(() -> update(limited, 100)).hasMessageContaining("transfer limit");
+    assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.FAILED);
     assertThat(status().damaged()).isEmpty();
   }
 
@@ -176,7 +202,7 @@ class MirrorFailureTest {
     Reencryption reencryption = new Reencryption(store);
 
     try (Workspace workspace = new Workspace(store, KEYS)) {
-      Remote remote = remote(mirror(), "");
+      Remote remote = remote(mirror());
       MirrorResult result = new Mirror(workspace, remote, false, reencryption).updateAndVerify(100);
       assertThat(reencryption.verifications).isEqualTo(2);
       assertThat(result.repaired()).isEmpty();
@@ -186,7 +212,7 @@ class MirrorFailureTest {
 
   @Test
   void ignoresVariablesThatChangeTheOutputOfChecksums() throws IOException {
-    update(mirror(), 0, "");
+    update(mirror(), 0);
     String pack = firstPack();
     corrupt(mirror().resolve(pack));
     Map<String, String> environment =
@@ -210,7 +236,7 @@ class MirrorFailureTest {
 
   @Test
   void remembersIdenticalDamageUntilTheStoreIsRepaired() throws IOException {
-    update(mirror(), 0, "");
+    update(mirror(), 0);
     String pack = firstPack();
     byte[] intact = Files.readAllBytes(store().resolve(pack));
     for (Path root : List.of(store(), mirror())) {
@@ -218,24 +244,24 @@ class MirrorFailureTest {
       Files.delete(root.resolve(Layout.parityOf(pack)));
     }
 
-    assertThat(update(mirror(), 100, "").isDamaged()).isTrue();
+    assertThat(update(mirror(), 100).isDamaged()).isTrue();
     assertThat(status().lastCheck()).extracting(MirrorStatus.Run::result).isEqualTo(Result.DAMAGED);
 
     Files.write(store().resolve(pack), intact);
-    assertThat(update(mirror(), 0, "").repaired()).containsExactly(pack);
+    assertThat(update(mirror(), 0).repaired()).containsExactly(pack);
     assertThat(mirror().resolve(pack)).hasBinaryContent(intact);
   }
 
   @Test
   void warnsIfTheStoreHasDamagedParity() throws IOException {
-    update(mirror(), 0, "");
+    update(mirror(), 0);
     String parity = Layout.parityOf(firstPack());
     corrupt(store().resolve(parity));
     Files.delete(mirror().resolve(parity));
     Notes notes = new Notes(new CopyOnWriteArrayList<>());
 
     try (Workspace workspace = new Workspace(store())) {
-      new Mirror(workspace, remote(mirror(), ""), false, notes).updateAndVerify(100);
+      new Mirror(workspace, remote(mirror()), false, notes).updateAndVerify(100);
     }
     assertThat(notes.texts()).anyMatch(note -> note.contains(parity));
     assertThat(mirror().resolve(parity)).doesNotExist();
@@ -243,33 +269,33 @@ class MirrorFailureTest {
 
   @Test
   void warnsIfTheStoreAndTheMirrorHaveTheSameDamagedParity() throws IOException {
-    update(mirror(), 0, "");
+    update(mirror(), 0);
     String parity = Layout.parityOf(firstPack());
     corrupt(store().resolve(parity));
     corrupt(mirror().resolve(parity));
     Notes notes = new Notes(new CopyOnWriteArrayList<>());
 
     try (Workspace workspace = new Workspace(store())) {
-      new Mirror(workspace, remote(mirror(), ""), false, notes).updateAndVerify(100);
+      new Mirror(workspace, remote(mirror()), false, notes).updateAndVerify(100);
     }
     assertThat(notes.texts()).anyMatch(note -> note.contains(parity));
   }
 
   @Test
   void remembersDamageUntilItIsReplaced() throws IOException {
-    assertThat(update(mirror(), 1e-6, "").verifiedFiles()).isEqualTo(1);
+    assertThat(update(mirror(), 1e-6).verifiedFiles()).isEqualTo(1);
     String pack = firstPack();
     corrupt(mirror().resolve(pack));
 
     for (double percent : new double[] {100, 1e-6}) {
-      assertThatThrownBy(() -> update(mirror(), percent, FAIL_UPLOADS))
+      assertThatThrownBy(() -> update(faulty(FAIL_UPLOADS), percent))
           .hasMessageContainingAll(pack, "cannot write to");
       assertThat(status().lastCheck())
           .extracting(MirrorStatus.Run::result)
           .isEqualTo(Result.FAILED);
     }
 
-    assertThat(update(mirror(), 0, "").repaired()).containsExactly(pack);
+    assertThat(update(mirror(), 0).repaired()).containsExactly(pack);
     assertThat(mirror().resolve(pack)).hasSameBinaryContentAs(store().resolve(pack));
     assertThat(status().damaged()).isEmpty();
   }
@@ -281,20 +307,18 @@ class MirrorFailureTest {
     Files.createSymbolicLink(link, store().resolve("packs"));
     Path restored = directory.resolve("restored");
 
-    assertThatThrownBy(() -> update(mirror(), 0, ""))
+    assertThatThrownBy(() -> update(mirror(), 0))
         .hasMessageContainingAll(link + " is a symbolic link", "bind mount");
-    assertThatThrownBy(
-            () -> new MirrorRestore(remote(mirror(), ""), restored, Progress.none()).run())
+    assertThatThrownBy(() -> new MirrorRestore(remote(mirror()), restored, Progress.none()).run())
         .hasMessageContaining(link + " is a symbolic link");
     assertThat(restored).doesNotExist();
   }
 
   @Test
   void failsIfUploadedFilesAreNotListed() {
-    String hidePacks =
-        "case \"$*\" in *--max-depth*) rclone \"$@\" | grep -v packs/; exit 0 ;; esac";
+    Fault hidePacks = request -> request.matches("list .*/packs/ .*") ? List.of() : null;
 
-    assertThatThrownBy(() -> update(mirror(), 0, hidePacks))
+    assertThatThrownBy(() -> update(faulty(hidePacks), 0))
         .hasMessageContaining("rclone does not list it");
   }
 
@@ -302,8 +326,8 @@ class MirrorFailureTest {
   void refusesAPathThatRcloneWouldChange() throws IOException {
     Path parent = Files.createDirectory(mirror());
 
-    assertThatThrownBy(() -> update(parent.resolve("a␊b"), 0, "")).hasMessageContaining("'␊'");
-    assertThatThrownBy(() -> update(parent.resolve("a‛b"), 0, "")).hasMessageContaining("'‛'");
+    assertThatThrownBy(() -> update(parent.resolve("a␊b"), 0)).hasMessageContaining("'␊'");
+    assertThatThrownBy(() -> update(parent.resolve("a‛b"), 0)).hasMessageContaining("'‛'");
     assertThat(parent).isEmptyDirectory();
   }
 
@@ -312,20 +336,14 @@ class MirrorFailureTest {
     Files.write(store().resolve(RecordFile.key(1)), new byte[10]);
     Files.write(store().resolve(RecordFile.copyKey(1)), new byte[10]);
 
-    assertThatThrownBy(() -> update(mirror(), 0, "")).hasMessageContaining("repair --from");
+    assertThatThrownBy(() -> update(mirror(), 0)).hasMessageContaining("repair --from");
   }
 
   /** The mirror's directory below crypt, whose files have the suffix {@code .bin}. */
-  private Remote crypt(String password, String hook) {
+  private Remote crypt(String password) {
     String path = ":crypt,remote='%s',filename_encryption=off,password=%s:";
     // Any Base64 text of this length is a valid obscured password.
-    return remote(Path.of(path.formatted(mirror(), password.repeat(32))), hook);
-  }
-
-  /** Makes rclone describe its remote with these features. */
-  private static String withFeatures(String features) {
-    return "case \"$*\" in *' features '*) echo '{\"Features\":{%s}}'; exit ;; esac\n"
-        .formatted(features.replaceAll("\\w+", "\"$0\":true"));
+    return remote(Path.of(path.formatted(mirror(), password.repeat(32))));
   }
 
   private MirrorResult restore(Remote remote, Progress progress) throws IOException {
@@ -334,22 +352,19 @@ class MirrorFailureTest {
 
   @Test
   void restoresAroundBlocksThatCryptRejects() throws IOException {
-    byte[] bytes = new byte[8 << 20];
-    new Random(2).nextBytes(bytes);
-    try (Library library = Libraries.open(store())) {
-      Path disk = Files.write(directory.resolve("large"), bytes);
-      library.checkIn(CheckInRequest.of(disk, "large"), Progress.none());
-    }
-    Remote remote = crypt("A", "");
-    Map<String, Long> sizes = remote(store(), "").list(3);
+    byte[] bytes = checkInLarge(8 << 20);
+    Remote remote = crypt("A");
+    Remote plain = remote(store());
+    Map<String, Long> sizes = plain.list(3);
+    plain.disconnect();
     List<String> files = Layout.select(sizes.keySet(), Layout::isMirrored);
-    remote.transfer("copy", List.of(), files, Progress.none(), store().toString(), remote.path());
+    remote.upload(store(), files, Existing.REPLACE, Pace.IN_ORDER, Progress.none());
     String pack = Layout.select(files, file -> sizes.getOrDefault(file, 0L) > 4 << 20).getFirst();
     corrupt(mirror().resolve(pack + ".bin"));
     corrupt(mirror().resolve(RecordFile.key(2) + ".bin"));
     Notes notes = new Notes(new CopyOnWriteArrayList<>());
 
-    assertThatThrownBy(() -> restore(crypt("B", ""), notes)).hasMessageContaining("cannot read");
+    assertThatThrownBy(() -> restore(crypt("B"), notes)).hasMessageContaining("cannot read");
     assertThat(notes.texts()).as("a wrong password is not damage").isEmpty();
     assertThat(restore(remote, notes).isDamaged()).isTrue();
 
@@ -363,16 +378,15 @@ class MirrorFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"BucketBased", "BucketBased,UnWrap", "Move"})
   void doesNotMistakeADownloadCapForDamage(String features) throws IOException {
-    String refusePacks =
-        """
-        export RCLONE_CONFIG_FAR_TYPE=local
-        for word; do case $word in --files-from-raw=*)
-          pack=$(grep -m1 ^packs/ "${word#*=}") || break
-          echo '{"level":"error","msg":"cap exceeded","objectType":"Object","object":"'$pack'"}' >&2
-          exit 1
-        esac; done
-        """;
-    Remote remote = remote(Path.of("far:" + store()), withFeatures(features) + refusePacks);
+    SimulatedRclone far = new SimulatedRclone(new TreeMap<>(), true, true, new Random(1), _ -> {});
+    update(far.remote(), 0);
+    Backend backend =
+        Backend.of(
+            Json.parse(
+                "{\"Features\":{%s}}".formatted(features.replaceAll("\\w+", "\"$0\":true"))));
+    Fault refusePacks = Fault.refusing("(copy|read) .*/packs/.*", "cap exceeded");
+    Remote remote =
+        new Remote(RCLONE, SimulatedRclone.ROOT, _ -> new FaultySession(far, backend, refusePacks));
 
     assertThatThrownBy(() -> restore(remote, Progress.none()))
         .hasMessageContainingAll("cannot read", "packs/", "cap exceeded");
@@ -380,10 +394,16 @@ class MirrorFailureTest {
   }
 
   @Test
-  void doesNotMistakeALocalWriteErrorForDamage() {
-    String smallDisk = "trap '' XFSZ; ulimit -f 4";
+  void doesNotMistakeALocalWriteErrorForDamage() throws IOException {
+    String script = "#!/bin/sh\nPATH=${PATH#*:}\ntrap '' XFSZ; ulimit -f 4\nexec rclone \"$@\"\n";
+    Path wrapper = Files.writeString(directory.resolve("rclone"), script);
+    Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
+    Map<String, String> environment =
+        Map.of("PATH", directory + ":" + System.getenv("PATH"), "RCLONE_CONFIG", "");
+    Remote smallDisk =
+        new Remote(new Rclone(environment, Rclone.STALL), store().toString(), RateLimit.NONE);
 
-    assertThatThrownBy(() -> restore(remote(store(), smallDisk), Progress.none()))
+    assertThatThrownBy(() -> restore(smallDisk, Progress.none()))
         .hasMessageContaining("cannot download from");
     assertThat(directory.resolve("restored/store")).doesNotExist();
   }

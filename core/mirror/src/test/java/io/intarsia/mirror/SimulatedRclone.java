@@ -1,25 +1,26 @@
 package io.intarsia.mirror;
 
-import io.intarsia.bytes.security.MessageDigests;
-import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Random;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Interprets rclone's commands on files in memory. Like rclone, it takes a request for each file or
- * directory, works in any order unless it is given one, and skips files that do not exist.
+ * A remote in memory. Like rclone, it takes a request for each file or directory, and works in any
+ * order unless it is given one. {@link RemoteContractTest} compares the two.
  *
  * @param files by their full paths
  * @param isBucket whether a move is a copy and a deletion, instead of a rename
@@ -32,129 +33,152 @@ record SimulatedRclone(
     boolean mayDelete,
     Random random,
     Consumer<String> request)
-    implements Remote.Runner {
+    implements RemoteSession, RemoteSession.Requests {
   static final String ROOT = "far:mirror/";
 
   Remote remote() {
-    return new Remote(new Rclone(Map.of(), Rclone.STALL), ROOT, RateLimit.NONE, this);
+    return new Remote(new Rclone(Map.of(), Rclone.STALL), ROOT, _ -> this);
   }
 
   @Override
-  public Rclone.Outcome run(Rclone rclone, List<String> words, Progress progress)
-      throws IOException {
-    if (!mayDelete && words.getFirst().matches("delete|purge|move|moveto")) {
-      return new Rclone.Outcome(1, List.of(), "AccessDenied", Map.of());
+  public Backend backend() {
+    return new Backend(!isBucket, false, isBucket, !isBucket, false, null);
+  }
+
+  @Override
+  public Json configuration() {
+    return Json.EMPTY;
+  }
+
+  @Override
+  public Map<String, String> forEach(List<String> items, Pace pace, Progress progress, Task task) {
+    List<String> order = new ArrayList<>(items);
+    if (!pace.isOrdered()) {
+      Collections.sort(order);
+      Collections.shuffle(order, random);
     }
-    String from = words.get(words.indexOf("--") + 1);
-    String to = words.getLast();
-    List<String> output = new ArrayList<>();
-    switch (words.getFirst()) {
-      case "backend" ->
-          output.add(
-              isBucket
-                  ? "{\"Features\":{\"BucketBased\":true}}"
-                  : "{\"Features\":{\"Move\":true,\"IsLocal\":true}}");
-      case "config" -> output.add("{}");
-      case "rmdirs" -> {}
-      case "moveto" -> move(from, to, words);
-      case "purge" -> List.copyOf(below(Remote.join(from, "")).keySet()).forEach(this::delete);
-      default -> {
-        String depth = option(words, "--max-depth=");
-        if (depth.isEmpty()) {
-          for (String name : names(words)) {
-            runOn(name, Remote.join(from, name), Remote.join(to, name), words, output);
-          }
-        } else {
-          list(Remote.join(from, ""), "", Integer.parseInt(depth), words, output);
+    Map<String, String> errors = new LinkedHashMap<>();
+    for (String item : order) {
+      try {
+        if (errors.size() < (pace.isOrdered() ? 1 : MAX_ERRORS)) {
+          task.run(this, item);
         }
+      } catch (IOException e) {
+        errors.put(item, String.valueOf(e.getMessage()));
       }
     }
-    return new Rclone.Outcome(0, output, null, Map.of());
+    return errors;
   }
 
-  private List<String> names(List<String> words) throws IOException {
-    List<String> names = Files.readAllLines(Path.of(option(words, "--files-from-raw=")));
-    Collections.sort(names);
-    if (words.contains("--order-by=name,descending")) {
-      Collections.reverse(names);
-    } else if (!words.contains("--order-by=name")) {
-      Collections.shuffle(names, random);
+  @Override
+  public void refresh() {}
+
+  @Override
+  public void disconnect() {}
+
+  @Override
+  public List<Entry> list(String directory, boolean isRecursive, @Nullable String hash) {
+    String prefix = Remote.join(directory, "");
+    send("list", prefix);
+    Set<Entry> entries = new LinkedHashSet<>();
+    below(prefix)
+        .forEach((file, bytes) -> {
+          int end = file.indexOf('/', prefix.length()) + 1;
+          String name = file.substring(prefix.length(), end == 0 ? file.length() : end);
+          entries.add(new Entry(name, end == 0 ? bytes.length : -1, "", ""));
+        });
+    return List.copyOf(entries);
+  }
+
+  @Override
+  public @Nullable Entry lookUp(String file, @Nullable String hash) {
+    byte[] bytes = fetch(file);
+    return bytes == null
+        ? null
+        : new Entry(file.substring(file.lastIndexOf('/') + 1), bytes.length, "", "");
+  }
+
+  @Override
+  public List<Entry> listStorageClasses(String directory) throws IOException {
+    throw new IOException("not S3");
+  }
+
+  @Override
+  public boolean read(String file, long offset, OutputStream to) throws IOException {
+    byte[] bytes = fetch(file);
+    if (bytes != null) {
+      to.write(bytes, (int) offset, bytes.length - (int) offset);
     }
-    return names;
+    return bytes != null;
   }
 
-  private void runOn(String name, String from, String to, List<String> words, List<String> output)
-      throws IOException {
-    String verb = words.getFirst();
-    if (verb.equals("move")) {
-      move(from, to, words);
-    } else if (verb.equals("delete")) {
-      delete(from);
-    } else if (!from.startsWith(ROOT)) {
-      byte[] bytes = Files.readAllBytes(Path.of(from));
-      send("write", to);
-      files.put(to, bytes);
-    } else if (verb.equals("copy") && to.startsWith(ROOT)) {
-      send("write", to);
-      files.compute(to, (_, _) -> files.get(from));
-    } else {
-      send("read", from);
-      byte[] bytes = files.get(from);
-      if (bytes == null) {
-        return;
+  @Override
+  public boolean copy(String from, String to, Existing existing) throws IOException {
+    if (!to.startsWith(ROOT)) {
+      byte[] bytes = fetch(from);
+      if (bytes != null) {
+        Path.of(to).toFile().getParentFile().mkdirs();
+        Files.write(Path.of(to), bytes);
       }
-      switch (verb) {
-        case "lsf" -> output.add(bytes.length + ";" + name);
-        case "hashsum" ->
-            output.add(
-                HexFormat.of().formatHex(MessageDigests.of("MD5").digest(bytes)) + "  " + name);
-        case "copy" -> {
-          Files.createDirectories(Objects.requireNonNull(Path.of(to).getParent()));
-          Files.write(Path.of(to), bytes);
-        }
-        default -> throw new AssertionError(words);
-      }
+      return bytes != null;
     }
-  }
-
-  private void move(String from, String to, List<String> words) {
-    if (words.contains("--ignore-existing") && files.containsKey(to)) {
-      return;
-    }
+    byte[] local = Files.exists(Path.of(from)) ? Files.readAllBytes(Path.of(from)) : null;
     send("write", to);
-    byte[] bytes = isBucket ? files.get(from) : files.remove(from);
+    byte[] bytes = local == null ? files.get(from) : local;
     if (bytes != null) {
       files.put(to, bytes);
-      if (isBucket) {
-        delete(from);
-      }
+    }
+    return bytes != null;
+  }
+
+  @Override
+  public void downloadListed(String directory, List<String> names, Path to, int transfers)
+      throws IOException {
+    for (String name : names) {
+      copy(Remote.join(directory, name), to.resolve(name).toString(), Existing.KEEP_IF_SAME);
     }
   }
 
-  private void delete(String file) {
+  @Override
+  public boolean move(String from, String to, Existing existing) throws IOException {
+    requireDeletable();
+    if (existing == Existing.KEEP && files.containsKey(to)) {
+      return files.containsKey(from);
+    }
+    boolean exists = copy(from, to, existing);
+    if (exists && isBucket) {
+      send("delete", from);
+    }
+    files.remove(from);
+    return exists;
+  }
+
+  @Override
+  public void delete(String file) throws IOException {
+    requireDeletable();
     send("delete", file);
     files.remove(file);
   }
 
-  private void list(
-      String root, String folder, int depth, List<String> words, List<String> output) {
-    if (words.contains("--exclude=/" + folder + "**")) {
-      return;
+  @Override
+  public void purge(String directory) throws IOException {
+    for (String file : List.copyOf(below(Remote.join(directory, "")).keySet())) {
+      delete(file);
     }
-    String directory = root + folder;
-    send("list", directory);
-    Map<String, Integer> entries = new TreeMap<>();
-    below(directory)
-        .forEach((file, bytes) -> {
-          int end = file.indexOf('/', directory.length()) + 1;
-          entries.put(file.substring(root.length(), end == 0 ? file.length() : end), bytes.length);
-        });
-    entries.forEach((name, size) -> {
-      output.add((name.endsWith("/") ? -1 : size) + ";" + name);
-      if (name.endsWith("/") && depth > 1) {
-        list(root, name, depth - 1, words, output);
-      }
-    });
+  }
+
+  @Override
+  public void removeEmpty(String directory, boolean isRecursive) {}
+
+  private void requireDeletable() throws IOException {
+    if (!mayDelete) {
+      throw new IOException("AccessDenied");
+    }
+  }
+
+  private byte @Nullable [] fetch(String file) {
+    send("read", file);
+    return files.get(file);
   }
 
   private Map<String, byte[]> below(String directory) {
@@ -163,13 +187,5 @@ record SimulatedRclone(
 
   private void send(String verb, String path) {
     request.accept(verb + " " + path.substring(ROOT.length()));
-  }
-
-  private static String option(List<String> words, String prefix) {
-    return words.stream()
-        .filter(word -> word.startsWith(prefix))
-        .map(word -> word.substring(prefix.length()))
-        .findFirst()
-        .orElse("");
   }
 }

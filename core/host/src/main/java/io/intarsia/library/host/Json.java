@@ -30,7 +30,8 @@ public record Json(String text, List<Json> elements, Map<String, Json> members) 
     }
   }
 
-  private static Json read(JsonParser in) {
+  /** Reads the value that begins at the current token. */
+  public static Json read(JsonParser in) {
     if (in.currentToken().isScalarValue()) {
       return new Json(in.getString(), List.of(), Map.of());
     }
