@@ -16,6 +16,15 @@ function listingOf(files, warnings) {
   return { files: files.slice(0, MAX_FILES), isTruncated: files.length > MAX_FILES, warnings };
 }
 
+/**
+ * Gives a search hit its path in the guest, if it has one, so that it opens with the mounts below it.
+ * @param {ListedFile} hit
+ * @returns {ListedFile}
+ */
+function inGuest(hit) {
+  return hit.guestPath ? { ...hit, partition: '', path: hit.guestPath, pathBytes: hit.guestPathBytes ?? '' } : hit;
+}
+
 export class BackupFiles {
   #storeArguments;
 
@@ -75,7 +84,7 @@ export class BackupFiles {
     const glob = text.includes('*') ? escaped : `*${escaped}*`;
     /** @type {ListedFile[]} */
     const hits = await this.#query('search', `--max-results=${MAX_FILES + 1}`, `--image=${this.version}`, '-i', '--', glob);
-    return listingOf(hits.filter(hit => hit.path), hits.flatMap(hit => hit.notExamined ?? []));
+    return listingOf(hits.filter(hit => hit.path).map(inGuest), hits.flatMap(hit => hit.notExamined ?? []));
   }
 
   /**

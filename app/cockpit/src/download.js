@@ -8,10 +8,15 @@ import { cancelTask, dismissTask, followTask, newSocketPath, startTask } from '.
 /** @import { BackupFiles } from './backup-files.js' */
 /** @import { Badges } from './dom.js' */
 
-const MAX_WARNINGS = 10;
+const MAX_WARNINGS = 200;
+
+/** A larger archive waits for confirmation, because the table shows no size for a folder. */
+const LARGE_ARCHIVE_BYTES = 1e9;
 
 /** @type {Badges} */
 const STATES = {
+  preparing: ['info', 'Preparing'],
+  waiting: ['warning', 'Not started'],
   running: ['info', 'Sending'],
   done: ['good', 'Sent'],
   warned: ['warning', 'Sent with warnings'],
@@ -35,11 +40,11 @@ export class Download {
   root = element('div', { class: 'download stack tight' });
   #badge = element('span', { role: 'status' });
   #amount = element('span', { class: 'hint' });
+  #confirm = element('button', { class: 'confirm', hidden: '' });
+  #warnings = element('ul', {});
   #cancel = element('button', { class: 'link', hidden: '' }, 'Cancel');
   #name;
-  #isRequested = false;
   #isCancelled = false;
-  #warnings = 0;
 
   /**
    * @param {BackupFiles} backup
@@ -47,8 +52,8 @@ export class Download {
    */
   constructor(backup, file) {
     this.#name = printable(nameOf(file.path) || backup.version) + (file.type === 'dir' ? '.tar' : '');
-    this.root.append(element('div', { class: 'actions' }, this.#badge, element('bdi', {}, this.#name), this.#amount, this.#cancel));
-    this.#showState('running');
+    this.root.append(element('div', { class: 'actions' }, this.#badge, element('bdi', {}, this.#name), this.#amount, this.#confirm, this.#cancel));
+    this.#showState('preparing');
     this.#run(backup, file).catch(error => {
       this.#showError(error);
       this.#showState('failed');
@@ -69,17 +74,17 @@ export class Download {
     };
     await followTask(unit, event => {
       if (event.type === 'progress' && event.step === 'sending') {
-        this.#showProgress(event);
-        if (!this.#isRequested) {
-          this.#isRequested = true;
-          saveInBrowser(socket, this.#name);
+        if (this.root.dataset.state === 'preparing') {
+          this.#offer(file, socket, event.totalBytes ?? 0);
+        } else if (this.root.dataset.state === 'running') {
+          this.#showProgress(event);
         }
-      } else if (event.type === 'warning' && ++this.#warnings <= MAX_WARNINGS) {
-        this.root.append(alertBox('warning', event.message));
+      } else if (event.type === 'warning') {
+        this.#showWarning(event.message);
       } else if (event.type === 'error') {
         this.#showError(event.message);
       } else if (event.type === 'exit' && event.status === '0') {
-        this.#showState(this.#warnings ? 'warned' : 'done');
+        this.#showState(this.#warnings.childElementCount ? 'warned' : 'done');
       } else if (event.type === 'exit') {
         this.#showState(this.#isCancelled ? 'cancelled' : 'failed');
       }
@@ -87,6 +92,38 @@ export class Download {
     // Any other result stays among the page's tasks, because the dialog may have been closed.
     if (this.root.dataset.state === 'done') {
       await dismissTask(unit);
+    }
+  }
+
+  /**
+   * Starts the download, but asks first if a folder is incomplete or large.
+   * @param {ListedFile} file
+   * @param {string} socket
+   * @param {number} totalBytes
+   */
+  #offer(file, socket, totalBytes) {
+    const start = () => {
+      this.#showState('running');
+      saveInBrowser(socket, this.#name);
+    };
+    const hasWarnings = this.#warnings.childElementCount > 0;
+    this.#amount.textContent = totalBytes > 0 ? cockpit.format_bytes(totalBytes) : '';
+    if (file.type === 'dir' && (hasWarnings || totalBytes > LARGE_ARCHIVE_BYTES)) {
+      this.#confirm.textContent = hasWarnings ? 'Download anyway' : 'Download';
+      this.#confirm.onclick = start;
+      this.#showState('waiting');
+    } else {
+      start();
+    }
+  }
+
+  /** @param {string} message */
+  #showWarning(message) {
+    if (!this.#warnings.childElementCount) {
+      this.root.append(element('div', { class: 'alert warning' }, this.#warnings));
+    }
+    if (this.#warnings.childElementCount < MAX_WARNINGS) {
+      this.#warnings.append(element('li', {}, printable(message)));
     }
   }
 
@@ -101,10 +138,11 @@ export class Download {
     this.root.append(alertBox('bad', messageOf(error)));
   }
 
-  /** @param {'running' | 'done' | 'warned' | 'failed' | 'cancelled'} state */
+  /** @param {'preparing' | 'waiting' | 'running' | 'done' | 'warned' | 'failed' | 'cancelled'} state */
   #showState(state) {
     this.root.dataset.state = state;
     this.#badge.replaceChildren(badge(STATES, state));
-    this.#cancel.hidden = true;
+    this.#confirm.hidden = state !== 'waiting';
+    this.#cancel.hidden = state !== 'waiting' && state !== 'running';
   }
 }

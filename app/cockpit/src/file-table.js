@@ -27,7 +27,7 @@ function row(file, showsPath, actions) {
   const download = element('button', { class: 'link save', 'aria-label': `Download ${name}` }, 'Download');
   download.onclick = () => actions.download(file);
   const notes = [
-    showsPath && `on ${file.partition}`,
+    showsPath && file.partition && `on ${file.partition}`,
     file.target && `→ ${file.target}`,
     file.unreadable && `Contents unavailable (${file.unreadable})`,
     file.mountProblem,

@@ -142,7 +142,7 @@ export function openFiles(status, vmName, point) {
   find('p', '#files-point').textContent = `${formatTime(point.time)} (${point.version})`;
   controls.hidden = true;
   unread.replaceChildren();
-  downloads.replaceChildren(...downloads.querySelectorAll('[data-state=running]'));
+  downloads.replaceChildren(...downloads.querySelectorAll('[data-state=preparing], [data-state=waiting], [data-state=running]'));
   dialog.showModal();
   load('Opening the backup…', backup.details(), showSystems);
 }

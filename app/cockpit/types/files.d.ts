@@ -5,6 +5,8 @@ interface ListedFile {
   path: string;
   pathBytes?: string;
   partition?: string;
+  guestPath?: string;
+  guestPathBytes?: string;
   type: string;
   size: number;
   mtime: string;

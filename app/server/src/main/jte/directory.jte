@@ -9,7 +9,7 @@
 @param int from
 @param String next
 @param String problem
-@template.files(frame = frame, head = head, actions = @`<a class="button quiet" href="${head.raw().toString()}" download>Download as tar</a>`, content = @`
+@template.files(frame = frame, head = head, actions = @`<a class="button quiet" href="${head.archive().toString()}">Download as tar</a>`, content = @`
 @if(head.names().isEmpty() && head.parts().size() > 1)
 <nav class="bar" aria-label="File systems"><span class="muted">File systems:</span>
 <a href="${head.other("").toString()}" aria-current="${head.part().isEmpty() ? "page" : null}">root</a>

@@ -21,7 +21,7 @@
 <td class="wide"><span class="nowrap"><time>${Shown.time(row.oldest().created())}</time></span>@if(isRange) <span class="nowrap">to <time>${Shown.time(row.newest().created())}</time></span>@endif</td>
 <td class="number">@if(file != null)${file.size()}@endif</td>
 <td class="nowrap" data-label="modified">@if(file != null)<time>${Shown.time(file.entry().mtimeSeconds())}</time>@endif</td>
-<td class="nowrap wide">@if(file != null)<a href="${head.inVersion(newest, "files").toString()}">View</a>@if(file.isDirectory() || file.entry().type() == FileType.FILE) · <a href="${head.inVersion(newest, "raw").toString()}" download>Download</a>@endif@endif</td>
+<td class="nowrap wide">@if(file != null)<a href="${head.inVersion(newest, "files").toString()}">View</a>@if(file.isDirectory()) · <a href="${head.archive(newest).toString()}">Download</a>@elseif(file.entry().type() == FileType.FILE) · <a href="${head.inVersion(newest, "raw").toString()}" download>Download</a>@endif@endif</td>
 </tr>
 @endfor
 </tbody>

@@ -38,7 +38,7 @@
 <tbody>
 @for(SearchResult.FileHit hit : found.hits(SearchResult.FileHit.class))
 <tr>
-<th scope="row" class="name"><a href="${(found.hasAllVersions() && hit.versions() > 1 ? SearchResultView.history(hit.first()) : SearchResultView.address(hit.first())).toString()}">${Shown.name(NameBytes.decode(hit.first().file().path()))}@if(hit.first().file().type() == FileType.DIRECTORY)/@endif</a></th>
+<th scope="row" class="name"><a href="${(found.hasAllVersions() && hit.versions() > 1 ? SearchResultView.history(hit.first()) : SearchResultView.address(hit.first())).toString()}">${Shown.name(NameBytes.decode(hit.first().reference().path()))}@if(hit.first().file().type() == FileType.DIRECTORY)/@endif</a>@if(hit.first().guestPath() == null) <span class="muted">on ${Shown.name(hit.first().partition())}</span>@endif</th>
 <td class="name wide" data-label="in"><a href="${PageUrl.of("images", hit.first().image(), hit.first().version()).toString()}">${hit.first().image()}@${hit.first().version()}</a>@if(hit.versions() > 1) and <a class="nowrap" href="${found.all().with("of", hit.key()).toString()}">${found.others(hit.versions())}</a>@endif</td>
 <td class="number">@if(hit.first().file().type() == FileType.FILE)${Shown.size(hit.first().file().size())}@endif</td>
 <td class="nowrap">${Shown.time(hit.first().file().mtimeSeconds())}</td>

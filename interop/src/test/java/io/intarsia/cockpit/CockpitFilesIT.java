@@ -3,6 +3,7 @@ package io.intarsia.cockpit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,7 +143,7 @@ class CockpitFilesIT {
     page.click("#files-system option:first-child");
     page.fill("#files-path", "/" + Keys.ENTER);
     page.click(row("nfs") + ".save");
-    page.awaitText(DOWNLOAD + "[data-state=failed]", "the download was aborted");
+    page.awaitText(DOWNLOAD + "[data-state=failed]", "the archive would be empty");
     page.checkLayouts("files-failed");
 
     page.click(row("endless") + ".save");
@@ -167,6 +168,31 @@ class CockpitFilesIT {
 
   @Test
   @Order(7)
+  void searchHitsFollowMounts() {
+    page.fill("#files-search", "srv" + Keys.ENTER);
+    assertThat(download(row("/srv") + ".save", "srv.tar"))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("srv/page.html");
+    page.click(row("/srv") + ".open");
+    page.find(row("page.html"));
+  }
+
+  @Test
+  @Order(8)
+  void asksBeforeDownloadingIncompleteFolder() {
+    page.fill("#files-path", "/" + Keys.ENTER);
+    page.find(row("endless"));
+    page.click("#files-archive");
+    page.awaitText(DOWNLOAD + "[data-state=waiting]", "nas:/export");
+    assertThat(page.text(DOWNLOAD + " .hint")).endsWith("MB");
+    assertThat(saved()).isEmpty();
+    page.click(DOWNLOAD + " .confirm");
+    page.find(DOWNLOAD + "[data-state=warned]");
+    Wait.until("the archive", () -> saved().equals(List.of("web@1.tar")));
+  }
+
+  @Test
+  @Order(9)
   void explainsBackupWithoutListing() throws IOException {
     browse("opaque");
     page.awaitText("#files-notes", "no file listing");
@@ -181,7 +207,8 @@ class CockpitFilesIT {
   /** Takes only the end of the name, because the browser replaces some characters. */
   private Path download(String button, String suffix) {
     page.click(button);
-    assertThat(page.text(DOWNLOAD + ":not([data-state=running]) .badge")).isEqualTo("Sent");
+    assertThat(page.text(DOWNLOAD + ":not([data-state=preparing], [data-state=running]) .badge"))
+        .isEqualTo("Sent");
     Wait.until(
         suffix,
         () ->

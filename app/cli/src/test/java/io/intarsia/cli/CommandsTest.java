@@ -299,12 +299,12 @@ class CommandsTest {
   void searchGroupsVersionsWithTheSameFile() {
     assertThat(Run.good(home, "search", "os-rel*").text().lines())
         .satisfiesExactly(
-            line -> assertThat(line).contains("10 B  20").endsWith("  disk@1:p0:/etc/os-release"),
-            line -> assertThat(line).contains("20 B  20").endsWith("  disk@2:p0:/etc/os-release"));
+            line -> assertThat(line).contains("10 B  20").endsWith("  disk@1:/etc/os-release"),
+            line -> assertThat(line).contains("20 B  20").endsWith("  disk@2:/etc/os-release"));
     assertThat(Run.good(home, "search", "big").text())
         .hasLineCount(1)
         .contains("1.4 MiB  20")
-        .endsWith("  disk@2:p0:/usr/big  (also in 1)\n");
+        .endsWith("  disk@2:/usr/big  (also in 1)\n");
   }
 
   @Test

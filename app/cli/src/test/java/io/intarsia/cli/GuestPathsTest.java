@@ -64,6 +64,11 @@ class GuestPathsTest {
       touch big/etc/os-release; mkdir big/srv; head -c 70000 /dev/zero >big/etc/fstab
       mke2fs -q -t ext4 -L root -d root vda 2m; mke2fs -q -t ext4 -d big big.raw 2m
       mke2fs -q -t ext4 -L 'my data' -d data vdd 2m
+      mkdir -p mixed/docs; echo thesis >mixed/docs/thesis; for i in {1..103}; do echo >mixed/docs/x$i; done
+      mke2fs -q -t ext4 -O encrypt -d mixed mixed.raw 2m
+      printf 'sif docs/x%s flags 0x80800\\n' {1..103} | debugfs -w -f - mixed.raw
+      units=big/etc/systemd/system; mkdir -p $units/a.wants; mv big/etc/fstab $units/srv.mount
+      touch $units/a.wants/srv.mount; mke2fs -q -t ext4 -d big unit.raw 2m
       truncate -s 10M vdc
       printf 'label: gpt\\n,2M\\nsize=2M,name="EFI system"\\n,2M\\n,2M\\n' | sfdisk -q vdc
       mke2fs -q -t ext4 -d boot p1 2m; mkfs.fat -C p2 2048; echo efi >x; mcopy -i p2 x ::Loader
@@ -96,6 +101,7 @@ class GuestPathsTest {
     assertThat(process.waitFor()).as(output).isZero();
     library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
     checkIn("web", DOMAIN, backup("vda", "vdc", "vdd", "vde"), "vda", "vdc", "vdd", "vde");
+    checkIn("mixed", "", "", "mixed.raw");
     visitor = new PageVisitor(library, Principal.ofProcess());
   }
 
@@ -153,17 +159,17 @@ class GuestPathsTest {
   /** curl exits with 56 if the connection is reset. */
   @ParameterizedTest
   @CsvSource({
-    "false, /my%20data/www/index, 0, one",
-    "true, /boot, 0, boot/efi/Loader",
-    "false, /excluded, 56, excluded/",
-    "true, /lost, 56, ''"
+    "false, web:/my%20data/www/index, 0, one",
+    "true, web:/boot, 0, boot/efi/Loader",
+    "false, mixed:/docs, 0, docs/thesis",
+    "true, web:/lost, 56, ''"
   })
-  void completesDownloadOnlyIfNothingIsMissing(
+  void completesDownloadUnlessReadingFails(
       boolean remote, String path, int curlStatus, String content) throws Exception {
     Path socket = target.resolve("socket");
     CompletableFuture<Run> task =
         CompletableFuture.supplyAsync(
-            () -> run(remote, "extract", "--download", "web:" + path, socket.toString()));
+            () -> run(remote, "extract", "--download", path, socket.toString()));
     while (!task.isDone() && !Files.exists(socket)) {
       Thread.sleep(10);
     }
@@ -288,13 +294,71 @@ class GuestPathsTest {
   void ignoresMountsForAnExplicitPartition() {
     Run run = Run.good(home, "ls", "-R", "web:p0:/");
     assertThat(new String(run.out(), UTF_8)).contains("/srv/hidden").doesNotContain("vmlinuz");
-    assertThat(run.err()).isEmpty();
+    assertThat(run.err()).contains("d2/p0:/ at /srv").doesNotContain("/boot/efi");
+    assertThat(Run.good(home, "ls", "-R", "web:p0:/etc").err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "p0, /home, d3/p0:/@home at /home",
+    "vdc/p1, /efi, d1/p2:/ at /boot/efi",
+    "p0, /nfs, nas:/export"
+  })
+  void mountPointInAPartitionSaysWhereItsFilesAre(String part, String path, String where)
+      throws Exception {
+    String reference = "web:" + part + ":" + path;
+    assertThat(Run.good(home, "extract", reference, target.toString()).err())
+        .containsOnlyOnce(where);
+    Run download = run(true, "extract", "--download", reference, target + "/socket");
+    assertThat(download.status()).isOne();
+    assertThat(download.err()).contains("would be empty", where);
+    String page = "/images/web/1/files" + path + "?part=" + part;
+    assertThat(visitor.text(page)).contains(where);
+    assertThat(visitor.finishedPage(page + "&archive=tar")).contains(where).doesNotContain("/raw/");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "srv, /srv",
+    "efi, /boot/efi",
+    "Loader, /boot/efi/Loader",
+    "anna, /home/anna",
+    "/whole/www/index, /whole/www/index",
+    "/manual/@home/anna, /home/anna",
+    "hidden, p0:/srv/hidden"
+  })
+  void searchPrintsThePathInTheGuestIfThereIsOne(String pattern, String path) {
+    assertThat(new String(run(true, "search", pattern, "--image", "web").out(), UTF_8))
+        .endsWith(" web@1:" + path + "\n");
   }
 
   @Test
-  void reportsAnUnreadableFstab() throws IOException {
-    checkIn("big", "", "", "big.raw", "vdd");
-    assertThat(run(false, "ls", "big:/srv").err()).contains("/etc/fstab is unreadable");
+  void searchPageLinksToThePathInTheGuest() throws Exception {
+    assertThat(visitor.finishedPage("/search?q=anna&in=files")).contains("/files/home/anna\"");
+  }
+
+  @Test
+  void namesUnavailableFilesFirstAndDeliversTheRest() throws Exception {
+    String warning = "skipping a file whose data is encrypted: /docs/x1";
+    Run tar = run(true, "extract", "mixed:/docs", "-");
+    assertThat(tar.status()).isOne();
+    assertThat(tar.err()).containsSubsequence(warning, "skipping 3 more", "an archive of 2.5 KiB");
+    assertThat(visitor.finishedPage("/images/mixed/1/files/docs?archive=tar"))
+        .contains(warning, "Download 2.5", "/images/mixed/1/raw/docs");
+    for (String address : List.of("/images/mixed/1/raw/docs", "/api/images/mixed/1/tar/docs")) {
+      var response = visitor.get(address);
+      assertThat(response.headers().allValues("Intarsia-Not-Examined")).contains(warning);
+      assertThat(response.body()).contains("thesis\n").isEqualTo(new String(tar.out(), UTF_8));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"big, /etc/fstab is unreadable", "unit, a mount unit or setting is unreadable"})
+  void warnsIfMountsCannotBeDetermined(String image, String warning) throws IOException {
+    checkIn(image, "", "", image + ".raw", "vdd");
+    assertThat(run(false, "ls", image + ":/srv").err()).contains(warning);
+    assertThat(run(false, "extract", image + ":p0:/", "-").err()).contains(warning);
+    assertThat(run(false, "search", "srv", "--image", image).err()).contains(warning);
   }
 
   /** Without a disk vdb in the definition, the guest's /dev/vdb is the disk with the target vdc. */

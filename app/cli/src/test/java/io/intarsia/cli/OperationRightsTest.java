@@ -340,6 +340,13 @@ class OperationRightsTest {
             user.library
                 .inspection()
                 .differencesBelow(path("open:/"), path("secret:/"), List.of(), _ -> {}));
+    addRule(
+        READER,
+        "Inspection.previewExtraction(List,Progress)",
+        user ->
+            user.library
+                .inspection()
+                .previewExtraction(List.of(path("secret:/")), Progress.none()));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
     addRule(

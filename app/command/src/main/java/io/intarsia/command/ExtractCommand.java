@@ -1,5 +1,7 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.text.SizeText;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
@@ -8,11 +10,14 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ListedFile;
+import io.intarsia.remote.protocol.RemoteDamageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +25,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
@@ -46,6 +53,8 @@ final class ExtractCommand extends LibraryCommand {
               .description(
                   "Serve one URL-encoded path once on the Unix socket DIR, for the Cockpit page."));
 
+  private final Set<String> warnings = new HashSet<>();
+
   ExtractCommand(Intarsia program) {
     super(
         program,
@@ -53,7 +62,8 @@ final class ExtractCommand extends LibraryCommand {
         "Directories are copied recursively, and paths may contain the wildcards *, ? and"
             + " [...]. Ownership, device files and attributes are preserved as far as your"
             + " privileges allow. Nothing is written outside DIR.",
-        "Files that cannot be extracted are reported and skipped. The exit status is 1 if a"
+        "Files that cannot be extracted are reported and skipped; placeholders and missing mounts"
+            + " are named first. The exit status is 1 if a"
             + " file could not be written, and 3 if a file is damaged in the store.");
     withoutOtherStoreWarning();
     synopsis("NAME[@V]:[PART:]/path... DIR");
@@ -109,12 +119,16 @@ final class ExtractCommand extends LibraryCommand {
       expanded.addAll(library.expand(each));
     }
     if (directory().equals(ARCHIVE)) {
+      if (!program.isRunByServer()) {
+        announce(library, expanded);
+      }
       return library.extractTar(expanded, program.streams().out(), program.progress());
     }
     Path directory = HostFiles.path(directory());
     if (toFile.get()) {
       return extractFile(library, expanded, directory);
     }
+    announce(library, expanded);
     ExtractResult result = new ExtractResult(List.of(), 0, List.of(), 0);
     boolean isNew = !Files.exists(directory);
     for (PathReference each : expanded) {
@@ -124,6 +138,25 @@ final class ExtractCommand extends LibraryCommand {
       explainDirectory(directory);
     }
     return result;
+  }
+
+  /** Says what will be missing, and how large an archive will be. */
+  private void announce(LibraryServices library, List<PathReference> paths) throws IOException {
+    try {
+      ExtractPreview preview = library.inspection().previewExtraction(paths, program.progress());
+      preview.warnings().forEach(this::warnOnce);
+      if (directory().equals(ARCHIVE) && preview.isKnown()) {
+        program.hint("writing an archive of " + SizeText.of(preview.archiveBytes()));
+      }
+    } catch (DamagedVersionException | RemoteDamageException e) {
+      DebugLog.ignored("cannot preview the extraction", e); // it saves what precedes the damage
+    }
+  }
+
+  private void warnOnce(String warning) {
+    if (warnings.add(warning)) {
+      program.note(warning);
+    }
   }
 
   /** Extracts into a directory beside the file, so that a rename keeps the metadata. */
@@ -174,16 +207,22 @@ final class ExtractCommand extends LibraryCommand {
     }
   }
 
-  /** Sends a file as it is, or a directory as an archive that must lack nothing. */
+  /** Sends a file as it is, or a directory as an archive that lacks only what was announced. */
   private int download(LibraryServices library) throws IOException {
     PathReference source = EncodedPaths.decode(path.get());
-    unexamined(library).of(source).withoutMounts().warn();
+    unexamined(library).of(source).withoutMounts().withoutAbsentData().warn();
     ListedFile file = describe(library, source);
-    long totalBytes = file.type() == FileType.FILE ? file.size() : -1;
+    ExtractPreview preview =
+        library.inspection().previewExtraction(List.of(source), Progress.none());
+    if (preview.refusal() != null) {
+      throw new LibraryException(preview.refusal());
+    }
+    preview.warnings().forEach(this::warnOnce);
+    long totalBytes = file.type() == FileType.DIRECTORY ? preview.archiveBytes() : file.size();
     try (SocketDownload out =
         SocketDownload.accept(HostFiles.path(directory()), program.progress(), totalBytes)) {
       if (file.type() == FileType.DIRECTORY) {
-        requireComplete(library.extractTar(List.of(source), out, Progress.none()));
+        requireAsAnnounced(preview, library.extractTar(List.of(source), out, Progress.none()));
       } else {
         library.cat(source, out);
       }
@@ -192,10 +231,13 @@ final class ExtractCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private void requireComplete(ExtractResult result) throws LibraryException {
-    result.notKept().forEach(notKept -> program.note(notKept.toString()));
+  private void requireAsAnnounced(ExtractPreview preview, ExtractResult result)
+      throws LibraryException {
+    if (!preview.isKnown()) {
+      result.notKept().forEach(notKept -> warnOnce(notKept.toString()));
+    }
     noteDamagedFiles(result);
-    if (result.missing() > 0 || !result.damaged().isEmpty()) {
+    if (!result.damaged().isEmpty() || (result.missing() > 0 && !preview.isKnown())) {
       throw new LibraryException(
           "some files could not be read, so the download was aborted; download the others"
               + " separately, or copy them with 'intarsia extract'");
@@ -224,13 +266,14 @@ final class ExtractCommand extends LibraryCommand {
       return download(library);
     }
     ExtractResult result = extract(library);
-    result.notKept().forEach(notKept -> program.note(notKept.toString()));
+    result.notKept().forEach(notKept -> warnOnce(notKept.toString()));
     printIfJson(json -> json(json, result));
     if (!result.damaged().isEmpty()) {
       noteDamage(result);
       return ExitStatus.DAMAGE_FOUND;
     }
-    if (result.missing() > 0) {
+    // The server has named these files in its headers, and an error would cut off the archive.
+    if (result.missing() > 0 && !program.isRunByServer()) {
       throw new LibraryException(
           Counts.text(result.missing(), "file", "files")
               + " could not be extracted to '"

@@ -269,6 +269,9 @@ public final class SearchCommand extends LibraryCommand {
         .put("image", hit.image())
         .put("version", hit.version())
         .put("partition", hit.partition());
+    if (hit.guestPath() != null) {
+      json.putName("guestPath", hit.guestPath());
+    }
     return FileReport.json(json, hit.file());
   }
 

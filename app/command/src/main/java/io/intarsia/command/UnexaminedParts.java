@@ -103,6 +103,12 @@ public final class UnexaminedParts {
     return this;
   }
 
+  /** Removes the general warning about absent data, for a command that names each such file. */
+  UnexaminedParts withoutAbsentData() {
+    parts.removeIf(part -> part.kind() == Kind.ABSENT_DATA);
+    return this;
+  }
+
   /** A server of an earlier release reports only the problems that {@code show} lists. */
   private void addFromDetails(ImageReference version, @Nullable String only) throws IOException {
     VersionDetails details = library.show(version);

@@ -3,6 +3,7 @@ package io.intarsia.command.report;
 import io.intarsia.bytes.work.Budget;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.view.ListedFile;
 import java.io.IOException;
@@ -30,7 +31,12 @@ public final class SearchReport implements AutoCloseable {
 
   /** The attributes that identify the same file in different versions. */
   private record Key(
-      String partition, String path, long size, long seconds, int nanos, @Nullable String sha256) {}
+      @Nullable String partition,
+      String path,
+      long size,
+      long seconds,
+      int nanos,
+      @Nullable String sha256) {}
 
   private record Found(ListedFile file, List<Integer> versions) {}
 
@@ -49,10 +55,11 @@ public final class SearchReport implements AutoCloseable {
       image = hit.image();
     }
     ListedFile file = hit.file();
+    PathReference path = hit.reference();
     Key key =
         new Key(
-            hit.partition(),
-            new String(file.path(), StandardCharsets.ISO_8859_1),
+            path.partition(),
+            new String(path.path(), StandardCharsets.ISO_8859_1),
             file.size(),
             file.mtimeSeconds(),
             file.mtimeNanos(),
@@ -63,11 +70,13 @@ public final class SearchReport implements AutoCloseable {
 
   private void print() throws IOException {
     for (Map.Entry<Key, Found> each : files.entrySet()) {
+      Key key = each.getKey();
       Found found = each.getValue();
       List<Integer> older = found.versions.subList(0, found.versions.size() - 1);
       FileReport.sizeAndTime(text, found.file)
-          .print(image + "@" + found.versions.getLast() + ":" + each.getKey().partition + ":")
-          .name(found.file.path())
+          .print(image + "@" + found.versions.getLast() + ":")
+          .print(key.partition == null ? "" : key.partition + ":")
+          .name(key.path.getBytes(StandardCharsets.ISO_8859_1))
           .line(older.isEmpty() ? "" : "  (also in " + VersionNumbers.text(older) + ")");
     }
     files.clear();

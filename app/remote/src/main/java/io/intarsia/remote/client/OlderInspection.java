@@ -3,7 +3,9 @@ package io.intarsia.remote.client;
 import io.intarsia.library.Library;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.inspection.Inspection;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.packages.InstalledSoftware;
@@ -14,11 +16,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** Emulates {@link Inspection} for servers up to 0.4.0. */
+/** Emulates {@link Inspection} for servers that lack an operation. */
 record OlderInspection(Library library) implements Inspection {
   @Override
   public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return library.software(version);
+  }
+
+  @Override
+  public ExtractPreview previewExtraction(List<PathReference> paths, Progress progress) {
+    return ExtractPreview.UNKNOWN;
   }
 
   @Override

@@ -136,6 +136,7 @@ public enum Operation {
   QUICK_SOFTWARE(Inspection.class),
   DIFFERENCES(Inspection.class),
   DIFFERENCES_BELOW(Inspection.class),
+  PREVIEW_EXTRACTION(Inspection.class),
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),
 

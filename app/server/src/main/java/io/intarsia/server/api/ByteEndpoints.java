@@ -4,7 +4,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.DiskCopy;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
@@ -69,7 +71,9 @@ final class ByteEndpoints {
   static void beginArchive(ApiRequest request, LocalServices library) throws IOException {
     PathReference path = path(request, details(request, library).summary());
     DownloadCoverage.requireMounted(library, path);
-    DownloadCoverage.addHeaders(library, path, request.response());
+    ExtractPreview preview =
+        library.inspection().previewExtraction(library.expand(path), Progress.none());
+    DownloadCoverage.addHeaders(library, path, preview, request.response());
   }
 
   private static PathReference path(ApiRequest request, VersionSummary version) throws IOException {

@@ -4,12 +4,14 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.jetty.server.Response;
 
 /**
@@ -28,12 +30,26 @@ public final class DownloadCoverage {
   /** Adds a header for each part that was not examined and may affect the path. */
   public static void addHeaders(LocalServices library, PathReference path, Response response)
       throws IOException {
-    List<Unexamined> parts = library.coverage().ofPath(path);
-    parts.stream()
+    addWarnings(library.coverage().ofPath(path).stream().map(Unexamined::text).toList(), response);
+  }
+
+  /** The same for an archive, followed by the mounts and files that it lacks. */
+  public static void addHeaders(
+      LocalServices library, PathReference path, ExtractPreview preview, Response response)
+      throws IOException {
+    Stream<String> parts =
+        library.coverage().ofPath(path).stream()
+            .filter(part -> !part.isMount())
+            .map(Unexamined::text);
+    addWarnings(Stream.concat(parts, preview.warnings().stream()).toList(), response);
+  }
+
+  private static void addWarnings(List<String> warnings, Response response) {
+    warnings.stream()
         .limit(MAX_HEADERS)
-        .forEach(part -> response.getHeaders().add(HEADER, encode(part.text())));
-    if (parts.size() > MAX_HEADERS) {
-      response.getHeaders().add(HEADER, "and " + (parts.size() - MAX_HEADERS) + " more");
+        .forEach(text -> response.getHeaders().add(HEADER, encode(text)));
+    if (warnings.size() > MAX_HEADERS) {
+      response.getHeaders().add(HEADER, "and " + (warnings.size() - MAX_HEADERS) + " more");
     }
   }
 

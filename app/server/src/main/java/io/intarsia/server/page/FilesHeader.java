@@ -2,6 +2,7 @@ package io.intarsia.server.page;
 
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.view.UnreadPlace;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -69,6 +70,24 @@ public record FilesHeader(
   /** The download URL of this file, or of this directory as an archive. */
   public PageUrl raw() {
     return in("raw", path());
+  }
+
+  /** The page that describes this directory's archive. */
+  public PageUrl archive() {
+    return archive(image.version());
+  }
+
+  public PageUrl archive(int version) {
+    return inVersion(version, "files").with("archive", "tar");
+  }
+
+  /** Drops the warnings that an archive's preview gives in more detail. */
+  FilesHeader forArchive() {
+    List<Unexamined> others =
+        unexamined.stream()
+            .filter(each -> !each.isMount() && each.kind() != UnreadPlace.Kind.ABSENT_DATA)
+            .toList();
+    return new FilesHeader(image, part, parts, names, others, versions);
   }
 
   /** The root of another part. */

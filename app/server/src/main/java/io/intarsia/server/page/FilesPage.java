@@ -3,7 +3,11 @@ package io.intarsia.server.page;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.inspection.Inspection;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
@@ -16,6 +20,7 @@ import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 /** The file browser: directory listings and file previews. */
 final class FilesPage {
   private static final int PAGE_SIZE = 500;
+  private static final int WAIT_MILLIS = 2000;
 
   /** The time budget for joining single subdirectories, which is only a convenience. */
   private static final long TIME_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -49,6 +55,15 @@ final class FilesPage {
     return new PathReference(visit.version(), part.isEmpty() ? null : part, path);
   }
 
+  /** The requested path without symbolic links, in a version that a check-in cannot change. */
+  static PathReference resolved(Visit visit, StoredVersion version, StoredPath path)
+      throws IOException {
+    return new PathReference(
+        ImageReference.parse(version.name()),
+        requested(visit).partition(),
+        NameBytes.encode("/" + path.text()));
+  }
+
   static void show(Visit visit) throws IOException {
     try (OpenTrees trees = visit.library().openTrees()) {
       StoredVersion version = trees.version(visit.version());
@@ -72,10 +87,12 @@ final class FilesPage {
       parts.addAll(version.inFiles());
       List<Unexamined> unexamined = visit.library().coverage().ofPath(requested(visit));
       var head = new FilesHeader(image, asked.part(), parts, path.names(), unexamined, versions);
-      if (path.entry().type() == FileType.DIRECTORY) {
+      if (path.entry().type() != FileType.DIRECTORY) {
+        showFile(visit, head, path);
+      } else if (visit.query("archive") == null) {
         showDirectory(visit, head, path);
       } else {
-        showFile(visit, head, path);
+        showArchive(visit, head.forArchive(), resolved(visit, version, path));
       }
     }
   }
@@ -95,6 +112,22 @@ final class FilesPage {
     FileRow file = new FileRow(path.names().getLast(), path.entry());
     var values = Map.of("head", head, "file", file, "preview", FilePreview.of(path));
     visit.show(head.title(), "file.jte", values);
+  }
+
+  /** Shows the size of a directory's archive and what it lacks, and offers the download. */
+  private static void showArchive(Visit visit, FilesHeader head, PathReference directory)
+      throws IOException {
+    Inspection inspection = visit.library().inspection();
+    Map<String, Object> values = new HashMap<>(Map.of("head", head));
+    values.put(
+        "preview",
+        BackgroundTasks.await(
+            visit,
+            ExtractPreview.class,
+            head.archive().toString(),
+            WAIT_MILLIS,
+            () -> inspection.previewExtraction(List.of(directory), Progress.none())));
+    visit.show(head.title(), "archive.jte", values);
   }
 
   private static void showDirectory(Visit visit, FilesHeader head, StoredPath path)

@@ -3,10 +3,11 @@ package io.intarsia.server.page;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.text.ControlCharacters;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.server.api.ByteResponse;
 import io.intarsia.server.api.DownloadCoverage;
 import io.intarsia.server.http.RequestMethod;
@@ -29,10 +30,7 @@ final class RawFile {
   static void send(Visit visit) throws IOException {
     FilesPage.open(
         visit,
-        (_, path) -> {
-          PathReference requested = FilesPage.requested(visit);
-          DownloadCoverage.requireMounted(visit.library(), requested);
-          DownloadCoverage.addHeaders(visit.library(), requested, visit.response());
+        (version, path) -> {
           HttpFields.Mutable headers = visit.response().getHeaders();
           headers
               .put("X-Content-Type-Options", "nosniff")
@@ -40,7 +38,7 @@ final class RawFile {
               .put("Cross-Origin-Resource-Policy", "same-origin");
           switch (path.entry().type()) {
             case FILE -> sendFile(visit, path, headers);
-            case DIRECTORY -> sendDirectory(visit, path, headers);
+            case DIRECTORY -> sendDirectory(visit, version, path, headers);
             case SYMLINK, CHARACTER_DEVICE, BLOCK_DEVICE, FIFO, SOCKET ->
                 throw new LibraryException("not a regular file, so there is nothing to download");
           }
@@ -49,6 +47,7 @@ final class RawFile {
 
   private static void sendFile(Visit visit, StoredPath path, HttpFields.Mutable headers)
       throws IOException {
+    DownloadCoverage.addHeaders(visit.library(), FilesPage.requested(visit), visit.response());
     try (ByteSource file = path.tree().open(path.entry())) {
       byte[] head = new byte[(int) Math.min(HEAD_BYTES, file.size())];
       file.read(0, head, 0, head.length);
@@ -63,24 +62,28 @@ final class RawFile {
     }
   }
 
-  private static void sendDirectory(Visit visit, StoredPath path, HttpFields.Mutable headers)
+  private static void sendDirectory(
+      Visit visit, StoredVersion version, StoredPath path, HttpFields.Mutable headers)
       throws IOException {
+    PathReference directory = FilesPage.resolved(visit, version, path);
+    DownloadCoverage.requireMounted(visit.library(), directory);
+    ExtractPreview preview =
+        visit.library().inspection().previewExtraction(List.of(directory), Progress.none());
+    if (preview.refusal() != null) {
+      throw new LibraryException(preview.refusal());
+    }
+    DownloadCoverage.addHeaders(visit.library(), directory, preview, visit.response());
+    headers.put(HttpHeader.CONTENT_LENGTH, preview.archiveBytes());
     String name = path.names().isEmpty() ? visit.part("image") : path.names().getLast();
     headers.put(HttpHeader.CONTENT_TYPE, "application/x-tar");
     headers.put("Content-Disposition", disposition(false, name + ".tar"));
     if (RequestMethod.isHead(visit.request())) {
-      Content.Sink.asOutputStream(visit.response())
-          .flush(); // otherwise Jetty reports a length of 0
       return;
     }
-    String part = visit.value("part");
-    PathReference directory =
-        new PathReference(
-            visit.version(), part.isEmpty() ? null : part, NameBytes.encode("/" + path.text()));
     OutputStream out = Content.Sink.asOutputStream(visit.response());
     ExtractResult result = visit.library().extractTar(List.of(directory), out, Progress.none());
     if (!result.damaged().isEmpty()) {
-      // leave the archive unterminated, so that it cannot be mistaken for a complete one
+      // the response is shorter than announced, so it cannot be mistaken for a complete one
       throw new LibraryException("some files in this directory are damaged");
     }
     out.close();

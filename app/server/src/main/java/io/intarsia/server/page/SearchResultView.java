@@ -1,6 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.library.reference.NameBytes;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.server.search.Kind;
 import io.intarsia.server.search.SearchResult;
@@ -46,9 +47,12 @@ public record SearchResultView(
   }
 
   public static PageUrl history(SearchHit hit) {
-    return PageUrl.of("images", hit.image(), "history")
-        .path(NameBytes.decode(hit.file().path()))
-        .with("part", hit.partition());
+    return withPath(PageUrl.of("images", hit.image(), "history"), hit.reference());
+  }
+
+  private static PageUrl withPath(PageUrl base, PathReference path) {
+    PageUrl address = base.path(NameBytes.decode(path.path()));
+    return path.partition() == null ? address : address.with("part", path.partition());
   }
 
   /** The page with all hits of a kind, or with the top hits of each kind for null. */
@@ -61,9 +65,7 @@ public record SearchResultView(
   }
 
   public static PageUrl address(SearchHit hit) {
-    return PageUrl.of("images", hit.image(), hit.version(), "files")
-        .path(NameBytes.decode(hit.file().path()))
-        .with("part", hit.partition());
+    return withPath(PageUrl.of("images", hit.image(), hit.version(), "files"), hit.reference());
   }
 
   /** The text for a hit that other versions have too. Default versions count as images. */

@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredCoverage(Workspaces workspaces) implements Coverage {
   /** Increment the number when the rules or the messages change. */
-  private static final String KIND = "unread-5";
+  private static final String KIND = "unread-6";
+
+  /** A search answers from the index, so it would not meet the damage itself. */
+  private static final UnreadPlace UNKNOWN_MOUNTS =
+      UnreadPlace.ofMount("/", "the guest's mounts cannot be determined; run 'intarsia verify'");
 
   @Override
   public List<Unexamined> ofVersion(ImageReference version) throws IOException {
@@ -58,7 +62,7 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
       DerivedFacts facts = workspace.facts();
       List<Unexamined> all = new ArrayList<>();
       for (VersionFinder.Found version : SearchedVersions.of(workspace, image, allVersions)) {
-        all.addAll(describe(version, () -> cached(workspace, facts, version)));
+        all.addAll(describe(version, () -> cached(workspace, facts, version), UNKNOWN_MOUNTS));
       }
       facts.save();
       return all;
@@ -108,15 +112,17 @@ public record StoredCoverage(Workspaces workspaces) implements Coverage {
     List<UnreadPlace> find() throws IOException;
   }
 
-  private static List<Unexamined> describe(VersionFinder.Found version, Places places)
-      throws IOException {
+  private static List<Unexamined> describe(
+      VersionFinder.Found version, Places places, UnreadPlace... ifUnreadable) throws IOException {
+    List<UnreadPlace> found;
     try {
-      return places.find().stream().map(each -> Unexamined.of(version.reference(), each)).toList();
+      found = places.find();
     } catch (DamagedException
         | MissingChunkException
         | InvalidObjectException
         | LibraryException e) {
-      return List.of(); // not cached, because a repair may make the version readable
+      found = List.of(ifUnreadable); // not cached, because a repair may make the version readable
     }
+    return found.stream().map(each -> Unexamined.of(version.reference(), each)).toList();
   }
 }

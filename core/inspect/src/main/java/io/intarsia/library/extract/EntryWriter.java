@@ -1,8 +1,6 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.EntryNames;
-import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -117,13 +115,9 @@ final class EntryWriter {
   }
 
   private boolean file(DirectoryEntry entry) throws IOException {
-    if (entry.content().kind() == ContentId.Kind.UNKNOWN) {
-      Absence absence = entry.content().absence();
-      missing(
-          absence == null
-              ? "files were skipped because they were unreadable at check-in (see 'intarsia show')"
-              : "files were skipped because their " + absence.reason(),
-          entry);
+    Omission omission = Omission.of(entry);
+    if (omission != null) {
+      missing(omission.summary(), entry);
       return false;
     }
     int descriptor = posix.createFile(directories.current(), entry.name());
@@ -167,7 +161,7 @@ final class EntryWriter {
   private boolean symlink(DirectoryEntry entry) throws IOException {
     byte[] target = entry.target();
     if (target != null && target.length == 0) {
-      missing("symbolic links were skipped because their targets are encrypted", entry);
+      missing(Omission.ENCRYPTED_LINK.summary(), entry);
       return false;
     }
     if (target == null || target.length > MAX_TARGET_BYTES || HostPath.hasZero(target)) {

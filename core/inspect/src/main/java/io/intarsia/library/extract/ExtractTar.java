@@ -33,14 +33,20 @@ public final class ExtractTar {
     OutputStream out = new BufferedOutputStream(target, BUFFER_BYTES);
     progress.begin("extracting", -1);
     for (PathReference path : paths) {
-      StoredOrigin.read(
-          workspace,
-          path,
-          origin -> new TarExtraction(origin.reader(), out, notes, progress).write(origin.place()));
+      StoredOrigin.read(workspace, path, origin -> write(origin, out, progress));
     }
-    out.write(new byte[2 * TarHeader.BLOCK]);
+    out.write(new byte[TarHeader.END_BYTES]);
     out.flush();
     progress.end();
     return notes.result();
+  }
+
+  private void write(StoredOrigin origin, OutputStream out, Progress progress) throws IOException {
+    origin.mountNotes().forEach(note -> note.addTo(notes));
+    TarExtraction tar = new TarExtraction(origin.reader(), notes);
+    try (PlannedContents contents =
+        new PlannedContents(origin.reader(), entries -> tar.list(origin.place(), entries))) {
+      tar.write(origin.place(), new TarOutput(contents, out, progress));
+    }
   }
 }

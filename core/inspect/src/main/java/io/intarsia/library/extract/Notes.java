@@ -12,8 +12,12 @@ final class Notes {
   /** Names of damaged files that are kept, about 100 bytes each. */
   private static final int MAX_DAMAGED = 500_000;
 
+  private static final int MAX_NAMED = 100;
+
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
   private final List<byte[]> damaged = new ArrayList<>();
+  private final List<String> omissions = new ArrayList<>();
+  private long omitted;
   private long missing;
   private long damagedLeftOut;
 
@@ -38,6 +42,26 @@ final class Notes {
   void addMissing(String what, Supplier<byte[]> path) {
     missing++;
     add(what, path);
+  }
+
+  /** Counts a missing entry, and names it if it is among the first. */
+  void addOmitted(Omission omission, Supplier<byte[]> path) {
+    addMissing(omission.summary(), path);
+    if (omitted++ < MAX_NAMED) {
+      omissions.add(new NotKept(omission.warning(), 1, path.get()).toString());
+    }
+  }
+
+  /** A warning for each named entry, and one that counts the others. */
+  List<String> omissions() {
+    List<String> all = new ArrayList<>(omissions);
+    if (omitted > MAX_NAMED) {
+      all.add(
+          "skipping "
+              + (omitted - MAX_NAMED)
+              + " more; 'intarsia ls -R' marks placeholders and encrypted files");
+    }
+    return all;
   }
 
   /** Records a file or directory with lost data. */

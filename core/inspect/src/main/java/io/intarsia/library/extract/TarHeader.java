@@ -4,6 +4,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -19,6 +20,7 @@ import java.util.Arrays;
  */
 final class TarHeader {
   static final int BLOCK = 512;
+  static final int END_BYTES = 2 * BLOCK;
 
   private static final int NAME_BYTES = 100;
   private static final int MAX_SMALL = 07777777;
@@ -42,10 +44,43 @@ final class TarHeader {
             isLink ? HARD_LINK : type(entry.type()),
             isLink || target == null ? link : target,
             isLink ? 0 : entry.size());
-    for (Xattr xattr : entry.xattrs()) {
-      header.attribute(xattr);
+    return header.complete(last, entry);
+  }
+
+  /** The headers and the map of a sparse file. */
+  static byte[] ofSparse(byte[] name, DirectoryEntry entry, SparseMap sparse) {
+    TarHeader header = new TarHeader();
+    header.record("GNU.sparse.major", bytes("1"));
+    header.record("GNU.sparse.minor", bytes("0"));
+    header.record("GNU.sparse.name", name);
+    header.record("GNU.sparse.realsize", bytes(Long.toString(sparse.fileBytes())));
+    // A reader that ignores these records must not create a wrong file under the right name.
+    byte[] alias = Arrays.copyOf(joined(bytes("GNUSparseFile.0/"), entry.name()), NAME_BYTES);
+    byte[] map = sparse.encode();
+    long size = map.length + sparse.data().bytes();
+    byte[] last =
+        header.block(alias, entry, type(FileType.FILE), new byte[0], Math.min(size, MAX_LARGE));
+    if (size > MAX_LARGE) {
+      // Base 256, because Python's tarfile misreads a sparse member that has a size record.
+      ByteBuffer.wrap(last).putInt(124, 1 << 31).putLong(128, size);
     }
-    return header.records.size() == 0 ? last : header.withRecords(last);
+    return joined(header.complete(finished(last), entry), map);
+  }
+
+  /** The number of zeros that fill the last block of some data. */
+  static int padding(long dataBytes) {
+    return (int) (-dataBytes & (BLOCK - 1));
+  }
+
+  private static byte[] joined(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
+  }
+
+  private byte[] complete(byte[] last, DirectoryEntry entry) {
+    for (Xattr xattr : entry.xattrs()) {
+      attribute(xattr);
+    }
+    return records.size() == 0 ? last : withRecords(last);
   }
 
   private static byte type(FileType type) {

@@ -1,6 +1,8 @@
 package io.intarsia.library.inspection;
 
 import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.extract.ExtractPreview;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.packages.InstalledSoftware;
@@ -15,6 +17,9 @@ public interface Inspection {
    * there are many files to search.
    */
   InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException;
+
+  /** Tells what an extraction of these paths will lack, and its size as an archive. */
+  ExtractPreview previewExtraction(List<PathReference> paths, Progress progress) throws IOException;
 
   /** Visits the differences of each set of kinds in turn, in the byte order of their paths. */
   void differences(

@@ -2,6 +2,9 @@ package io.intarsia.library.inspection;
 
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.extract.ExtractPreview;
+import io.intarsia.library.extract.PreviewExtraction;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.software.VersionSoftware;
@@ -18,6 +21,12 @@ public record StoredInspection(Workspaces workspaces) implements Inspection {
   public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return workspaces.call(workspace ->
         new VersionSoftware(workspace).quickly(VersionFinder.version(workspace, version)));
+  }
+
+  @Override
+  public ExtractPreview previewExtraction(List<PathReference> paths, Progress progress)
+      throws IOException {
+    return workspaces.call(workspace -> PreviewExtraction.run(workspace, paths, progress));
   }
 
   @Override

@@ -105,12 +105,10 @@ public final class FileSearch {
     Owners owners = new Owners(workspace.store().reader(), index, query.conditions().owner());
     Map<Long, Matches> byOwner = new HashMap<>();
     DerivedFacts facts = workspace.facts();
-    boolean needsMounts =
-        (glob != null && glob.matchesWholePath()) || query.conditions().owner() != null;
+
     for (VersionFinder.Found found : versions) {
       IndexedVersion version = index.version(found.manifest());
-      GuestMounts mounts =
-          needsMounts ? GuestMounts.of(workspace, facts, found.manifest()) : GuestMounts.NONE;
+      GuestMounts mounts = GuestMounts.of(workspace, facts, found.manifest());
       Long owner = version == null ? null : owners.in(version, mounts);
       if (version != null && owner != null) {
         Matches matches =
@@ -120,8 +118,7 @@ public final class FileSearch {
                     new Matches(
                         index, new Matches.Condition(query, glob, contents, owner, _ -> true)));
         for (IndexedVersion.Root root : version.roots()) {
-          GuestPaths paths = mounts.paths(root.partition());
-          new Walk(found, root.partition(), paths, index, matches, lister).run(root.directory());
+          new Walk(found, root.partition(), mounts, index, matches, lister).run(root.directory());
         }
       }
     }
@@ -160,6 +157,7 @@ public final class FileSearch {
   private final class Walk {
     private final VersionFinder.Found version;
     private final String partition;
+    private final GuestMounts mounts;
     private final GuestPaths paths;
     private final FileIndex index;
     private final Matches matches;
@@ -169,13 +167,14 @@ public final class FileSearch {
     Walk(
         VersionFinder.Found version,
         String partition,
-        GuestPaths paths,
+        GuestMounts mounts,
         FileIndex index,
         Matches matches,
         FileLister lister) {
       this.version = version;
       this.partition = partition;
-      this.paths = paths;
+      this.mounts = mounts;
+      this.paths = mounts.paths(partition);
       this.index = index;
       this.matches = matches;
       this.lister = lister;
@@ -211,12 +210,10 @@ public final class FileSearch {
 
     private void hit(byte[] path, int entry) throws IOException {
       if (paths.matches(glob, path)) {
-        int number = version.number();
         DirectoryEntry file = index.entry(entry);
         if (query.sha256() == null || query.sha256().equals(sha256(file))) {
           visitor.hit(
-              new SearchHit(version.image().name(), number, partition, lister.describe(path, file)),
-              file.content());
+              mounts.hit(version, partition, lister.describe(path, file), glob), file.content());
         }
       }
     }

@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 record GuestPaths(List<Alias> aliases) {
 
   /** A directory and its mount point. Both have one character for each byte, and end in a slash. */
-  record Alias(String source, String point) {}
+  record Alias(String source, String point) {
+    /** The guest's path for one that begins with the source. */
+    String apply(String path) {
+      return point + path.substring(source.length());
+    }
+  }
 
   /** Whether any name of a file matches. Patterns without a slash are left to {@link Matches}. */
   boolean matches(@Nullable Glob glob, byte[] path) {
@@ -50,9 +55,12 @@ record GuestPaths(List<Alias> aliases) {
     String full = withSlash(path);
     return aliases.stream()
         .filter(each -> full.startsWith(each.source))
-        .map(each -> each.point + full.substring(each.source.length()))
-        .map(each -> each.substring(0, Math.max(1, each.length() - 1)).getBytes(ISO_8859_1))
+        .map(each -> withoutSlash(each.apply(full)))
         .toList();
+  }
+
+  static byte[] withoutSlash(String path) {
+    return path.substring(0, Math.max(1, path.length() - 1)).getBytes(ISO_8859_1);
   }
 
   static String withSlash(byte[] path) {

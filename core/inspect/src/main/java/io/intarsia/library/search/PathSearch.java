@@ -7,6 +7,7 @@ import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.index.IndexedVersion;
 import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.FileLister;
+import io.intarsia.library.view.ListedFile;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.FingerprintSet;
@@ -30,11 +31,12 @@ public final class PathSearch {
   private final SearchQuery query;
   private final PathRanking ranking;
   private final int limit;
+  private final @Nullable Glob glob;
   private final List<Root> roots = new ArrayList<>();
   private final TreeSet<Candidate> best = new TreeSet<>(BEST_FIRST);
   private int total;
 
-  private record Root(VersionFinder.Found version, String partition) {}
+  private record Root(VersionFinder.Found version, String partition, GuestMounts mounts) {}
 
   private record Candidate(int rank, int versions, byte[] path, int root, int entry) {}
 
@@ -44,6 +46,7 @@ public final class PathSearch {
     this.query = query;
     this.ranking = ranking;
     this.limit = limit;
+    this.glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
   }
 
   /** Searches, once. */
@@ -71,7 +74,6 @@ public final class PathSearch {
   private void walk(
       FileIndex index, List<VersionFinder.Found> versions, @Nullable FingerprintSet contents)
       throws IOException {
-    Glob glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
     FingerprintSet unhashed = FileSearch.unhashedMatches(workspace, query, index, versions);
     Matches matches =
         new Matches(index, new Matches.Condition(query, glob, contents, -1, unhashed::contains));
@@ -81,11 +83,10 @@ public final class PathSearch {
       VersionFinder.Found found = versions.get(i);
       IndexedVersion version = index.version(found.manifest());
       if (version != null) {
-        GuestMounts mounts =
-            glob == null ? GuestMounts.NONE : GuestMounts.of(workspace, facts, found.manifest());
+        GuestMounts mounts = GuestMounts.of(workspace, facts, found.manifest());
         for (IndexedVersion.Root root : version.roots()) {
           walk.addRoot(i, roots.size(), root.directory(), mounts.paths(root.partition()));
-          roots.add(new Root(found, root.partition()));
+          roots.add(new Root(found, root.partition(), mounts));
         }
       }
     }
@@ -106,12 +107,8 @@ public final class PathSearch {
     List<RankedPaths.Found> found = new ArrayList<>();
     for (Candidate each : best) {
       Root root = roots.get(each.root);
-      SearchHit hit =
-          new SearchHit(
-              root.version.image().name(),
-              root.version.number(),
-              root.partition,
-              lister.describe(each.path, index.entry(each.entry)));
+      ListedFile file = lister.describe(each.path, index.entry(each.entry));
+      SearchHit hit = root.mounts.hit(root.version, root.partition, file, glob);
       found.add(new RankedPaths.Found(hit, each.versions));
     }
     return found;

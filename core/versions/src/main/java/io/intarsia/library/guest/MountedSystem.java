@@ -128,7 +128,7 @@ public final class MountedSystem {
   }
 
   /** Whether mounts may be missing because of damage in the store. */
-  boolean metDamage() {
+  public boolean metDamage() {
     return metDamage;
   }
 
@@ -150,7 +150,9 @@ public final class MountedSystem {
   private void mountAll(StoredImage image) throws IOException {
     fstab = readFstab(image);
     List<Fstab.Line> lines = new ArrayList<>(fstab);
-    for (Fstab.Line other : new OtherMounts(reader, image, root).read()) {
+    List<Fstab.Line> others = new ArrayList<>();
+    boolean hasAllOthers = new OtherMounts(reader, image, root).addTo(others);
+    for (Fstab.Line other : others) {
       if (lines.stream().noneMatch(line -> line.directory().equals(other.directory()))) {
         lines.add(other);
       }
@@ -169,6 +171,19 @@ public final class MountedSystem {
     for (Fstab.Line line : deferred) {
       mount(line, devices, true);
     }
+    if (!hasAllOthers) {
+      noteUnreadable(image, "a mount unit or setting");
+    }
+  }
+
+  private void noteUnreadable(StoredImage image, String what) {
+    metDamage = true;
+    if (image.places().size() > 1 && root.problem() == null) {
+      String problem =
+          what + " is unreadable, so other file systems may only be available as NAME:PART:/path";
+      root = new MountedPath(root.path(), root.fileSystem(), mounts, problem);
+      diskProblems.add(problem);
+    }
   }
 
   private List<Fstab.Line> readFstab(StoredImage image) throws IOException {
@@ -181,13 +196,7 @@ public final class MountedSystem {
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
-      metDamage = true;
-      if (image.places().size() > 1) {
-        String problem =
-            "/etc/fstab is unreadable, so other file systems are only available as NAME:PART:/path";
-        root = new MountedPath(root.path(), root.fileSystem(), mounts, problem);
-        diskProblems.add(problem);
-      }
+      noteUnreadable(image, "/etc/fstab");
       return List.of();
     }
   }

@@ -41,20 +41,23 @@ record OtherMounts(ChunkReader reader, StoredImage image, MountedPath root) {
   /** Snaps are not examined. */
   private static final Pattern SNAP = Pattern.compile("(/var|/var/lib/snapd)?/snap/.*");
 
-  /** Where several entries have the same mount point, the first takes precedence. */
-  List<Fstab.Line> read() throws IOException {
-    List<Fstab.Line> lines = new ArrayList<>();
+  /**
+   * Adds the entries. Where several have the same mount point, the first takes precedence.
+   *
+   * @return false if some may be missing, because a file is unreadable
+   */
+  boolean addTo(List<Fstab.Line> lines) throws IOException {
     try {
       addUnits(lines);
       addOpenWrt(lines);
       addDiscoverable(lines);
+      return true;
     } catch (LibraryException
         | DamagedException
         | MissingChunkException
         | InvalidObjectException e) {
-      // The files that are intact stay readable, and reading the others reports the damage.
+      return false;
     }
-    return lines;
   }
 
   private void addUnits(List<Fstab.Line> lines) throws IOException {

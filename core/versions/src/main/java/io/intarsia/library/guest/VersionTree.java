@@ -18,7 +18,9 @@ import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up paths in the file trees of one version. */
@@ -27,6 +29,7 @@ public final class VersionTree {
   private final VersionFinder.Found found;
   private final StoredImage image;
   private final GuestFileSystems fileSystems;
+  private final Map<String, MountedPath> tops = new ConcurrentHashMap<>();
   private volatile @Nullable MountedSystem system;
 
   public VersionTree(Workspace workspace, VersionFinder.Found found) throws IOException {
@@ -118,8 +121,9 @@ public final class VersionTree {
   /** The ways to resolve a path, in order. Absolute links always start at the system's root. */
   private List<PathWalk> walks(PathReference path) throws IOException {
     StoredFileSystems.Named named = fileSystems.require(path.partition());
-    MountedPath top = MountedPath.top(named);
     GuestFileSystems.Root root = fileSystems.systemRoot();
+    MountedPath top =
+        root == null || path.partition() == null ? MountedPath.top(named) : markedTop(named);
     if (root == null || !root.named().partition().equals(named.partition())) {
       return List.of(walk(top, top));
     }
@@ -133,6 +137,15 @@ public final class VersionTree {
     return isInside
         ? List.of(walk(mounted, mounted), walk(top, mounted))
         : List.of(walk(mounted, mounted));
+  }
+
+  private MountedPath markedTop(StoredFileSystems.Named named) throws IOException {
+    MountedPath top = tops.get(named.partition());
+    if (top == null) {
+      top = PartitionMounts.top(reader::readObject, system().root(), named);
+      tops.put(named.partition(), top);
+    }
+    return top;
   }
 
   private PathWalk walk(MountedPath start, MountedPath root) {

@@ -16,6 +16,18 @@ import org.jspecify.annotations.Nullable;
 public final class MountTable {
   private final NavigableMap<String, MountedPath> sources = new TreeMap<>();
   private final NavigableMap<String, String> problems = new TreeMap<>();
+  private boolean isOfPartition;
+
+  /** A table for a partition that the user has asked to read without its mounts. */
+  public static MountTable ofPartition() {
+    MountTable table = new MountTable();
+    table.isOfPartition = true;
+    return table;
+  }
+
+  public boolean isOfPartition() {
+    return isOfPartition;
+  }
 
   public void mount(byte[] point, MountedPath source) {
     problems.remove(key(point));
