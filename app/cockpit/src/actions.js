@@ -2,9 +2,10 @@
 
 import { element, find, showDialog } from './dom.js';
 import { sentence } from './format.js';
-import { runChange } from './intarsia.js';
+import { planJob, runChange } from './intarsia.js';
 import { isJobRunning, jobEvents } from './job.js';
 import { reportFailure, showProblems } from './problems.js';
+import { describeNarrowing } from './retention.js';
 import { currentStatus, refreshStatus } from './status.js';
 import { isRunning, launch, taskEvents } from './tasks.js';
 
@@ -76,6 +77,17 @@ export async function applyChange(words) {
   }
 }
 
+/** Shows what the settings alone would remove, and lets them replace the inherited retention. */
+export async function reviewRetention() {
+  const { inherited, errors } = await planJob();
+  if (!inherited) {
+    showProblems('action', errors);
+    await refreshStatus();
+  } else if (await isConfirmed('Keep fewer backups', '', describeNarrowing(inherited.changes), 'danger')) {
+    await applyChange(['nightly', `--set=replace-retention=${inherited.ids.join(',')}`]);
+  }
+}
+
 /**
  * @param {string} name
  * @param {string[]} words
@@ -100,7 +112,9 @@ export function remedyButton({ action, label, arguments: words }, target) {
   const isBackup = action === 'back-up' || action === 'adopt';
   const consequence = CONSEQUENCES[action];
   const button = actionButton(`${action} modifies`, label, name || reason, async () => {
-    if (!consequence || (await isConfirmed(label, name, `${reason}\n\n${consequence}`.trim()))) {
+    if (action === 'review-retention') {
+      await reviewRetention();
+    } else if (!consequence || (await isConfirmed(label, name, `${reason}\n\n${consequence}`.trim()))) {
       await (isBackup ? backUp(name, words) : applyChange(words));
     }
   });

@@ -56,6 +56,11 @@ export async function testSettings() {
   return JSON.parse(await runInUnit(['nightly', '--test', '--json']).catch(reportOf));
 }
 
+/** @returns {Promise<JobPlan>} */
+export async function planJob() {
+  return JSON.parse(await runInUnit(['nightly', '--dry-run', '--json']).catch(reportOf));
+}
+
 /**
  * @param {HostStatus} status
  * @param {string} version

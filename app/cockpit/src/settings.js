@@ -1,5 +1,6 @@
 // Saves and tests the settings.
 
+import { reviewRetention } from './actions.js';
 import { badge, element, find, showDialog, spinner } from './dom.js';
 import { saveSettings, testSettings } from './intarsia.js';
 import { messageOf, showProblems } from './problems.js';
@@ -86,6 +87,11 @@ async function save(destination) {
   const status = await refreshStatus();
   if (status) {
     showSettings(status);
+  }
+  const inheritsMore = status?.notices.some(notice => notice.actions.some(({ action }) => action === 'review-retention'));
+  if (inheritsMore && Object.keys(changes).some(key => /^(store|manual-days|keep-.*)$/.test(key))) {
+    showActivity('Saved. Comparing the retention with that of the store…');
+    await reviewRetention();
   }
 }
 

@@ -46,6 +46,20 @@ interface OffsiteCopy {
 }
 
 /** A problem or warning that has a remedy. */
+/** `nightly --dry-run` */
+interface JobPlan {
+  errors: string[];
+  inherited?: { ids: string[]; changes: RetentionChange[] };
+}
+
+interface RetentionChange {
+  subject: string;
+  before: string;
+  after: string;
+  /** Missing for a destination. */
+  removed?: { version: string; time: string }[];
+}
+
 interface Notice {
   message: string;
   actions: Remedy[];

@@ -119,7 +119,8 @@ class CockpitRecoveryIT {
     page.fill("#recover-key", key);
     page.checkLayouts("recover-dialog");
     page.click("#recover-open");
-    assertThat(page.text("#recover")).contains(MIRROR, STORE, "3 yearly");
+    assertThat(page.text("#recover")).contains(MIRROR, STORE);
+    assertThat(page.text("#problems")).contains("3 yearly");
     page.checkLayouts("recover-steps");
   }
 

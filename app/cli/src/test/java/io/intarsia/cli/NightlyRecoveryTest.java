@@ -101,10 +101,10 @@ class NightlyRecoveryTest {
   }
 
   @Test
-  void takesOnlyTheRetentionFromTheLostHost() {
+  void keepsWhatTheLostHostKeptWithoutChangingTheSettings() {
     json(set(home, Map.of("recover-from", mirror, "recovery-key", key)));
-    assertThat(settings(home).retentionText(SimulatedHost.vm("web"))).isEqualTo("3 yearly");
-    assertThat(settings(home).retentionText(SimulatedHost.vm("db"))).isEqualTo("50 last");
+    assertThat(settings(home).retentionText(SimulatedHost.vm("db"))).isEqualTo("7 daily");
+    assertThat(status().get("warnings").toString()).contains("(db: 50 last)");
     assertThat(config(home)).content().doesNotContain("after-job", "mirror =");
   }
 

@@ -207,7 +207,12 @@ final class BackupsCommand extends LibraryCommand {
   }
 
   private int forget(LibraryServices library, String vm) throws IOException {
+    boolean isJob = vm.contains(":/"); // libvirt allows no slash in a VM's name
     library.backups().forget(vm);
+    if (isJob) {
+      program.hint(
+          "other jobs may now remove what this one kept; check with 'intarsia nightly --dry-run'");
+    }
     printResult(
         json -> json.object().put("vm", vm).endObject(),
         text -> text.line("forgot " + MessageLine.of(vm) + "; its backups are kept"));

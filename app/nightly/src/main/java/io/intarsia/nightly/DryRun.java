@@ -10,11 +10,14 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.RetentionPlan;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.AttachedDisks;
+import io.intarsia.nightly.settings.Kept;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.remote.protocol.Failure;
@@ -39,6 +42,7 @@ public final class DryRun {
   private final List<Plan> plans = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private @Nullable NarrowingPreview narrowing;
 
   public DryRun(NightlySettings settings, NightlyHost host) throws IOException {
     this.settings = settings;
@@ -100,13 +104,30 @@ public final class DryRun {
       check.run(vms);
       check.warnOfSharedDisk(vms, warnings::add);
       if (hasStore) {
-        check.respectOtherJobs(vms, false);
+        check.respectOtherJobs(vms);
+        previewNarrowing(store, vms, check.listed());
         new RecentBackups(settings, host, store, vms).find(List.of()).forEach(this::report);
       }
       return vms;
     } catch (IOException e) {
       errors.add(Failure.of(e).message());
       return List.of();
+    }
+  }
+
+  private void previewNarrowing(StoreConnection store, List<Vm> defined, List<BackupStatus> listed)
+      throws IOException {
+    Takeover takeover = new Takeover(settings, host.name());
+    var wider = settings.otherJobs().wider(takeover.expectedVms(defined, listed));
+    if (!wider.isEmpty()) {
+      List<Vm> vms = settings.included(Vm.known(defined, listed));
+      narrowing =
+          new NarrowingPreview(
+              settings,
+              takeover.otherJobs(store, vms),
+              wider,
+              vms,
+              (vm, kept) -> store.call(library -> predict(library, vm, kept)));
     }
   }
 
@@ -122,13 +143,25 @@ public final class DryRun {
       String why = "it is off, and its newest backup came from " + other;
       return new Plan(vm, plan.retention(), why, List.of());
     }
+    List<Integer> numbers =
+        predict(library, vm, settings.otherJobs().kept(vm)).stream()
+            .map(VersionSummary::version)
+            .toList();
+    warnOfNeededBases(library, image, numbers);
+    List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();
+    return new Plan(vm, plan.retention(), null, removed);
+  }
+
+  private List<VersionSummary> predict(LibraryServices library, Vm vm, Kept kept)
+      throws IOException {
+    String image = ImageName.of(library, vm);
     try {
       List<Integer> numbers =
           JobRetention.predict(
               library,
               image,
-              settings.retention(vm),
-              settings.manualDays(vm),
+              kept.retention(),
+              kept.manualDays(),
               policy ->
                   RetentionPlan.afterBackup(
                       library.versions(image),
@@ -138,11 +171,12 @@ public final class DryRun {
                       Set.copyOf(settings.of(vm).excludedDisks()),
                       policy,
                       Instant.now()));
-      warnOfNeededBases(library, image, numbers);
-      List<String> removed = numbers.stream().map(number -> image + "@" + number).toList();
-      return new Plan(vm, plan.retention(), null, removed);
+      Set<Integer> expired = Set.copyOf(numbers);
+      return library.versions(image).stream()
+          .filter(each -> expired.contains(each.version()))
+          .toList();
     } catch (NotFoundException e) {
-      return plan; // this would be its first backup
+      return List.of(); // this would be its first backup
     }
   }
 
@@ -183,6 +217,9 @@ public final class DryRun {
                   plan.skipped() == null ? "back up" : MessageLine.of("skip: " + plan.skipped()))
           .print(text, plans);
     }
+    if (narrowing != null) {
+      narrowing.text(text);
+    }
   }
 
   public void json(JsonOutput json) {
@@ -198,6 +235,10 @@ public final class DryRun {
           .put("removed", plan.removed())
           .endObject();
     }
-    json.endArray().endObject();
+    json.endArray();
+    if (narrowing != null) {
+      narrowing.json(json);
+    }
+    json.endObject();
   }
 }

@@ -214,7 +214,7 @@ public final class NightlyJob {
     if (isPartial()) {
       new VmSteps(vms, settings, host, store, recorder, () -> isCancelled).run();
     } else if (isStoreOpen) {
-      List<Vm> included = vms.stream().filter(vm -> !settings.of(vm).skip()).toList();
+      List<Vm> included = settings.included(vms);
       List<Runnable> planned = plan(storeSteps.beforeBackups(), store);
       VmSteps backups = new VmSteps(included, settings, host, store, recorder, () -> isCancelled);
       Duration limit = settings.general().timeout();
@@ -320,8 +320,8 @@ public final class NightlyJob {
     new RecentBackups(settings, host, store, vms).rememberTransientVms(step);
     SettingsCheck check = new SettingsCheck(settings, host, store);
     check.run(vms).remember(step::note);
-    check.respectOtherJobs(
-        vms, isPartial() || recorder.wasRecorded() || !settings.store().isRemote());
+    check.respectOtherJobs(vms);
+    recorder.setVms(settings.included(vms));
     if (check.isFirstUse()) {
       check.warnOfSharedDisk(vms, step::note);
     }

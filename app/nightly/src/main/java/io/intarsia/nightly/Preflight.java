@@ -64,9 +64,13 @@ public final class Preflight {
           "the connection works",
           _ -> "start libvirt, run the command as root, or change the setting 'connect'",
           step -> listVms(step, vms))) {
-        new SettingsCheck(settings, host, store).run(vms);
+        SettingsCheck check = new SettingsCheck(settings, host, store);
+        check.run(vms);
         if (hasStore && settings.store().isRemote()) {
           checkRetention(store, vms);
+        }
+        if (hasStore && !isStoreNew) {
+          check.respectOtherJobs(vms);
         }
         if (hasStore) {
           checkDisks(store, vms);

@@ -9,15 +9,16 @@ import io.intarsia.library.backup.NightlyRun.State;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.backup.NightlyStep.Outcome;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.StorePolicies;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the steps of a run, and records them in the store. Thread-safe. */
@@ -35,6 +36,9 @@ final class RunRecorder {
   private volatile State state = State.RUNNING;
   private volatile boolean wasRecorded;
   private volatile boolean hasFailed;
+  private volatile List<Vm> vms = List.of();
+  private volatile @Nullable StorePolicies policies;
+  private volatile @Nullable StoreConnection policiesSource;
 
   /**
    * @param isPartial such a run records only its progress, so that the whole job's result stands
@@ -56,6 +60,11 @@ final class RunRecorder {
   /** Only for the job's own report. The store dates the record by its clock. */
   private static Instant now() {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** From now on, the run also records the policies that these VMs bring from other hosts. */
+  void setVms(List<Vm> included) {
+    vms = included;
   }
 
   Step add(String name) {
@@ -84,7 +93,12 @@ final class RunRecorder {
             .toList();
     boolean hasFailure = all.stream().anyMatch(step -> step.outcome() == Outcome.FAILED);
     State result = now == State.SUCCEEDED && hasFailure ? State.FAILED : now;
-    var inForce = Stream.concat(settings.inForce(false).stream(), cockpit.stream()).toList();
+    List<NightlyRun.Setting> inForce = new ArrayList<>(settings.inForce(false));
+    inForce.addAll(cockpit);
+    StorePolicies found = policies;
+    if (found != null) {
+      inForce.addAll(found.toRecord(vms));
+    }
     return new NightlyRun(id, host, process, started, now(), result, next, inForce, all);
   }
 
@@ -109,10 +123,17 @@ final class RunRecorder {
     if (isPartial) {
       return;
     }
+    Takeover takeover = new Takeover(settings, host);
     store.call(library -> {
+      // The record replaces the previous run's. A hook may have mounted another store meanwhile.
+      if (!store.equals(policiesSource)) {
+        policies = takeover.policies(library.backups().latestRuns());
+        policiesSource = store;
+      }
       library.backups().recordRun(snapshot());
       return true;
     });
+    takeover.end();
     wasRecorded = true;
     hasFailed = false;
   }

@@ -7,6 +7,8 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.nightly.settings.JobSettings;
 import io.intarsia.nightly.settings.NightlySettings;
+import io.intarsia.nightly.settings.OtherJobs;
+import io.intarsia.remote.client.UnknownOperationException;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.util.List;
@@ -32,18 +34,19 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
     return tables;
   }
 
-  /**
-   * Makes retention keep what other jobs keep.
-   *
-   * @param mustRead false if the store may be behind a server that is too old to record runs
-   */
-  void respectOtherJobs(List<Vm> vms, boolean mustRead) {
+  /** Makes retention keep what the store's recorded policies keep. */
+  void respectOtherJobs(List<Vm> defined) {
+    Takeover takeover = new Takeover(settings, host.name());
+    List<Vm> vms = takeover.expectedVms(defined, defined.isEmpty() ? listed() : List.of());
     try {
-      settings.respect(store.call(library -> library.backups().latestRuns()), host.name(), vms);
+      OtherJobs jobs = takeover.otherJobs(store, vms);
+      settings.respect(jobs);
+      jobs.warnings(vms).forEach(settings::addWarning);
+      takeover.warnings(jobs, vms).forEach(settings::addWarning);
+    } catch (UnknownOperationException e) {
+      DebugLog.ignored("the server is too old to record policies", e);
     } catch (IOException e) {
-      if (mustRead) {
-        settings.addProblem("cannot read what other jobs keep: " + Failure.of(e).message());
-      }
+      settings.addProblem("cannot read what other jobs keep: " + Failure.of(e).message());
     }
   }
 
@@ -70,7 +73,7 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
         : "move the store to another disk, unless one of its copies is already on one";
   }
 
-  private List<BackupStatus> listed() {
+  List<BackupStatus> listed() {
     try {
       return store.call(it -> StoredBackups.listBriefly(it.backups()));
     } catch (IOException e) {

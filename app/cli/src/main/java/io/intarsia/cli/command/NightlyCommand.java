@@ -115,7 +115,8 @@ final class NightlyCommand extends Subcommand {
         "If a setting is wrong, the VMs are still backed up, but nothing is removed. The exit status is 1 if a"
             + " setting is wrong, a step failed, or a VM that has vanished or is skipped has no recent backup. It is"
             + " 3 if any step found damage.",
-        "Each settings file is a job of its own. A job does not remove backups that another job would keep.",
+        "Each settings file is a job of its own. A job does not remove backups that another job would keep. A host that"
+            + " takes over a store also keeps what the store's recorded policies keep; --dry-run shows how to replace them.",
         "The store is the first of --store, $INTARSIA_STORE, the setting 'store', the store in"
             + " /etc/intarsia/config.toml, and /var/lib/intarsia.");
     examples(

@@ -3,6 +3,7 @@ package io.intarsia.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.nightly.DryRun;
 import io.intarsia.nightly.JobOutput;
 import io.intarsia.nightly.NightlyJob;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -19,7 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,24 +30,57 @@ import tools.jackson.databind.json.JsonMapper;
 /** A simulated host, used only through the commands that the Cockpit page runs. */
 final class ManagedHost {
   final SimulatedHost libvirt;
+  private final Path home;
+  private final String store;
   private final Path file;
   private final Map<String, String> environment;
 
   ManagedHost(Path directory, String name, Function<Path, StoreLocation> stores, String toml)
       throws IOException {
-    Path home = Files.createDirectory(directory.resolve(name));
-    String store = "store = '%s'\nverify = false\n".formatted(directory.resolve("store"));
+    this.home = Files.createDirectory(directory.resolve(name));
+    this.store = "store = '%s'\nverify = false\n".formatted(directory.resolve("store"));
     this.libvirt = new SimulatedHost(name, stores);
     this.file = Files.writeString(home.resolve("nightly.toml"), store + toml);
     this.environment = Map.of("HOME", home.toString());
   }
 
-  private NightlySettings settings() {
+  NightlySettings settings() {
     return new NightlySettings(file, null, environment);
   }
 
   NightlyJob.Result runJob() {
     return libvirt.job(settings()).run();
+  }
+
+  /** Runs a job with another settings file. */
+  void runSecondJob(String toml) throws IOException {
+    Path second = Files.writeString(home.resolve("hourly.toml"), store + toml);
+    libvirt.job(new NightlySettings(second, null, environment)).run();
+  }
+
+  /** The host keeps only its name and its VMs. */
+  void reinstall(String toml) throws IOException {
+    lose(home);
+    Files.createDirectory(home);
+    Files.writeString(file, store + toml);
+  }
+
+  /** Loses the host and the store, puts the settings back, and recovers from a mirror. */
+  void recover(Path mirror) throws IOException {
+    run("mirror", mirror.toString());
+    String toml = Files.readString(file);
+    lose(settings().store().path());
+    reinstall("");
+    Files.writeString(file, toml);
+    set(List.of("recover-from=" + mirror));
+    libvirt.openMirrors.closeMirrors();
+    run("mirror", "--restore", mirror.toString());
+    set(List.of("recover-from="));
+    assertThat(file).content().isEqualToIgnoringNewLines(toml);
+  }
+
+  private static void lose(Path directory) throws IOException {
+    Files.move(directory, directory.resolveSibling("lost-" + UUID.randomUUID()));
   }
 
   /** Cancels the job when it is about to back up a VM. */
@@ -89,6 +125,13 @@ final class ManagedHost {
     List<String> words = action.get("arguments").valueStream().map(JsonNode::asString).toList();
     if (!words.getFirst().equals("nightly")) {
       run(words.toArray(String[]::new));
+    } else if (words.contains("--dry-run")) {
+      set(
+          dryRun()
+              .at("/inherited/ids")
+              .valueStream()
+              .map(id -> "replace-retention=" + id.asString())
+              .toList());
     } else if (words.contains("--")) {
       assertThat(backUp(words.getLast())).as("%s", libvirt.log).isTrue();
     } else {
@@ -99,9 +142,18 @@ final class ManagedHost {
 
   JsonNode status(boolean isBrief, String... vms) throws IOException {
     NightlySettings settings = settings();
+    return parse(new JobStatus(settings, libvirt.with(settings), List.of(vms), isBrief)::json);
+  }
+
+  JsonNode dryRun() throws IOException {
+    NightlySettings settings = settings();
+    return parse(new DryRun(settings, libvirt.with(settings))::json);
+  }
+
+  private static JsonNode parse(Consumer<JsonOutput> report) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (JsonOutput json = new JsonOutput(out)) {
-      new JobStatus(settings, libvirt.with(settings), List.of(vms), isBrief).json(json);
+      report.accept(json);
     }
     return JsonMapper.shared().readTree(out.toByteArray());
   }

@@ -87,6 +87,7 @@ public final class SimulatedHost implements VmHost {
   public volatile Interceptor interceptor = _ -> {};
   public volatile boolean isStartedByHand;
 
+  final StoreLocator openMirrors = new StoreLocator();
   private final String name;
   private final Function<Path, StoreLocation> stores;
 
@@ -155,6 +156,15 @@ public final class SimulatedHost implements VmHost {
                     settings.store().keyPath(),
                     Streams.silent(OutputStream.nullOutputStream(), Map.of())),
                 Principal.ofProcess()));
+      }
+
+      @Override
+      public StoreLocation openMirror(MirrorAddress mirror) throws IOException {
+        Streams streams = Streams.silent(OutputStream.nullOutputStream(), settings.environment());
+        Intarsia program = new Intarsia(streams, openMirrors);
+        String[] words = {"nightly"};
+        ProgramCommands.ALL.line(program, words).parseArgs(words);
+        return openMirrors.find(mirror, program);
       }
 
       @Override

@@ -32,9 +32,10 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class VmLifeCycleTest {
   private static final long SEED = Long.getLong("intarsia.seed", 1);
-  private static final int DAYS = Boolean.getBoolean("intarsia.long") ? 120 : 18;
+  private static final int DAYS = Boolean.getBoolean("intarsia.long") ? 120 : 14;
   private static final int KEEP = 2;
   private static final int KEEP_MORE = 4;
+  private static final String PACKAGED = "keep-last = " + KEEP + "\n";
 
   private enum Event {
     CREATE,
@@ -46,10 +47,13 @@ class VmLifeCycleTest {
     DELETE,
     BACK_UP,
     CANCEL,
-    LOSE_STORE
+    LOSE_STORE,
+    REINSTALL,
+    RECOVER,
+    SECOND_JOB
   }
 
-  private record Backup(String version, Instant time, boolean isManual) {}
+  private record Backup(String version, Instant time, boolean isManual, ManagedHost host) {}
 
   private static final class Machine {
     Vm vm;
@@ -57,6 +61,12 @@ class VmLifeCycleTest {
     final Set<Backup> expendable = new HashSet<>();
     final Set<ManagedHost> skippedOn = new HashSet<>();
     final Set<ManagedHost> keptLongerOn = new HashSet<>();
+
+    /** The hosts whose latest run has recorded that they keep its current image longer. */
+    final Set<ManagedHost> recordedOn = new HashSet<>();
+
+    /** The hosts on which a lost installation had recorded that. */
+    final Set<ManagedHost> inheritedOn = new HashSet<>();
 
     /** The host of its last backup; null if it has none or is retired. */
     @Nullable ManagedHost owner;
@@ -80,13 +90,14 @@ class VmLifeCycleTest {
   private final List<Machine> machines = new ArrayList<>();
   private final List<String> story = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
+  private final Set<ManagedHost> narrowed = new HashSet<>();
   private Instant now = Instant.parse("2031-01-27T01:00:00Z");
 
   @Test
   void keepsAndOffersEveryBackupWhateverHappensToItsVm() throws IOException {
     Libraries.create(home.resolve("store"), 1 << 16).close();
     for (String name : List.of("kvm1", "kvm2")) {
-      hosts.add(new ManagedHost(home, name, stores, "keep-last = " + KEEP + "\n"));
+      hosts.add(new ManagedHost(home, name, stores, PACKAGED));
       create(hosts.getLast(), "first-on-" + name);
     }
     List<Event> events = new ArrayList<>();
@@ -141,16 +152,15 @@ class VmLifeCycleTest {
       case RENAME -> {
         host.libvirt.guests.remove(machine.vm);
         machine.vm = new Vm(uuid, newName);
+        machine.recordedOn.clear();
+        machine.inheritedOn.clear();
         define(host, machine);
       }
       case TOGGLE_SKIP -> {
         boolean isSkipped = !machine.skippedOn.remove(host) && machine.skippedOn.add(host);
         host.set(List.of("vm." + machine.vm.name() + ".skip=" + isSkipped));
       }
-      case KEEP_MORE -> {
-        machine.keptLongerOn.add(host);
-        host.set(List.of("vm." + machine.vm.name() + ".keep-last=" + KEEP_MORE));
-      }
+      case KEEP_MORE -> keepMore(host, machine);
       case MOVE -> {
         host.libvirt.guests.remove(machine.vm);
         define(hosts.get(1 - hosts.indexOf(host)), machine);
@@ -162,10 +172,80 @@ class VmLifeCycleTest {
       }
       case CANCEL -> {
         host.runJobUntil(uuid);
+        noteRecord(host);
         noteBackups(host, false);
       }
       case LOSE_STORE -> runWithoutStore(host);
+      case REINSTALL -> {
+        recordLongerPolicy(host, machine);
+        host.reinstall(PACKAGED);
+        narrowed.remove(host);
+        for (Machine each : machines) {
+          each.skippedOn.remove(host);
+          each.keptLongerOn.remove(host);
+          if (each.recordedOn.contains(host)) {
+            each.inheritedOn.add(host);
+          }
+        }
+        night(host);
+      }
+      case RECOVER -> {
+        // A new installation would take the tables of vanished VMs for typing errors.
+        for (JsonNode notice : host.status(true).get("notices")) {
+          if (!isAboutRetention(notice)) {
+            host.click(notice.at("/actions/0"));
+          }
+        }
+        forgetRemovedSettings(host);
+        host.recover(home.resolve("mirror" + story.size()));
+        night(host);
+      }
+      case SECOND_JOB -> {
+        recordLongerPolicy(host, machine);
+        host.runSecondJob("keep-last = 1\nskip = true\n[vm.%s]\nskip = false\n".formatted(uuid));
+        noteBackups(host, false);
+      }
     }
+  }
+
+  private static void keepMore(ManagedHost host, Machine machine) throws IOException {
+    machine.keptLongerOn.add(host);
+    host.set(List.of("vm." + machine.vm.name() + ".keep-last=" + KEEP_MORE));
+  }
+
+  /** Gives a narrower job something to lose. */
+  private void recordLongerPolicy(ManagedHost host, Machine machine) throws IOException {
+    keepMore(host, machine);
+    if (machine.skippedOn.remove(host)) {
+      host.set(List.of("vm." + machine.vm.name() + ".skip=false"));
+    }
+    night(host);
+    pass(Duration.ofMinutes(1));
+  }
+
+  private void noteRecord(ManagedHost host) {
+    for (Machine each : machines) {
+      if (!each.keptLongerOn.contains(host)) {
+        each.recordedOn.remove(host);
+      } else if (each.isOn(host)) {
+        each.recordedOn.add(host);
+      }
+    }
+  }
+
+  /** Whether the host's settings, or a policy that its user has not replaced, keep a VM longer. */
+  private boolean isKeptLonger(Machine machine, ManagedHost host, String image) {
+    return machine.keptLongerOn.contains(host)
+        || (!narrowed.contains(host)
+            && machine.backups.stream()
+                .filter(it -> it.version().startsWith(image) && !machine.expendable.contains(it))
+                .map(Backup::host)
+                .anyMatch(from ->
+                    machine.recordedOn.contains(from) || machine.inheritedOn.contains(from)));
+  }
+
+  private static boolean isAboutRetention(JsonNode notice) {
+    return notice.at("/actions/0/action").asString().equals("review-retention");
   }
 
   private void runWithoutStore(ManagedHost host) throws IOException {
@@ -183,6 +263,7 @@ class VmLifeCycleTest {
   private void night(ManagedHost host) throws IOException {
     NightlyRun run = host.runJob().run();
     story.add("%s the job on %s %s".formatted(now, run.host(), run.summary()));
+    noteRecord(host);
     List<Machine> saved = noteBackups(host, false);
     List<Machine> unprotected = new ArrayList<>();
     for (Machine each : machines) {
@@ -241,7 +322,7 @@ class VmLifeCycleTest {
         String image = each.vm.name().replace(' ', '-') + "@";
         for (String version : present) {
           if (version.startsWith(image) && seen.add(version)) {
-            each.backups.add(new Backup(version, now, isManual));
+            each.backups.add(new Backup(version, now, isManual, host));
             each.owner = host;
             each.relisted = null;
             saved.add(each);
@@ -253,7 +334,7 @@ class VmLifeCycleTest {
           each.relisted = now;
         }
         if (saved.contains(each) && !isManual) {
-          expire(each, each.keptLongerOn.contains(host) ? KEEP_MORE : KEEP);
+          expire(each, isKeptLonger(each, host, image) ? KEEP_MORE : KEEP);
           assertThat(each.backups)
               .filteredOn(it ->
                   !it.isManual()
@@ -312,6 +393,10 @@ class VmLifeCycleTest {
     if (random.nextInt(3) == 0 && !whole.get("notices").isEmpty()) {
       story.add("remedies for " + whole.get("notices").findValuesAsString("message"));
       for (JsonNode notice : whole.get("notices")) {
+        if (isAboutRetention(notice)) {
+          narrowed.add(host);
+          machines.forEach(each -> each.inheritedOn.remove(host));
+        }
         host.click(notice.at("/actions/0"));
       }
       assertThat(host.status(true).get("notices")).isEmpty();

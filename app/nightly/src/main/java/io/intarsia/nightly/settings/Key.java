@@ -27,6 +27,7 @@ public enum Key {
   VERIFY(Scope.JOB, "5%", Values::sample),
   GC(Scope.JOB, Values.NO, Values::yesOrNo),
   TIME_ZONE(Scope.JOB, "UTC", Values::zone),
+  REPLACE_RETENTION(Scope.JOB, "", Values::policyId),
 
   MANUAL_DAYS(Scope.BOTH, "14", Values::count),
   KEEP_LAST(Scope.BOTH, "", Values::count),
@@ -128,7 +129,7 @@ public enum Key {
   }
 
   boolean isList() {
-    return this == EXCLUDE_DISKS || this == DROP || this == MAIL;
+    return this == EXCLUDE_DISKS || this == DROP || this == MAIL || this == REPLACE_RETENTION;
   }
 
   /** Whether it has any number of values, which may contain commas. */

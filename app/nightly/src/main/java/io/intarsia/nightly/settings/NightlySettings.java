@@ -1,6 +1,7 @@
 package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyRun.Setting;
@@ -40,7 +41,7 @@ public final class NightlySettings {
   private final String job;
   private final Map<Vm, VmSettings> byVm = new ConcurrentHashMap<>();
   private volatile JobSettings general;
-  private volatile OtherJobs otherJobs = new OtherJobs(List.of());
+  private volatile OtherJobs otherJobs = new OtherJobs(this, "", List.of(), List.of());
 
   /**
    * Reads the settings. A missing file is empty.
@@ -88,6 +89,25 @@ public final class NightlySettings {
   /** The name that identifies this job: its settings file, and any unusual variables file. */
   public String job() {
     return job;
+  }
+
+  /** The command {@code nightly} for this job, without the program's name. */
+  public List<String> command(List<String> arguments) {
+    List<String> words = new ArrayList<>(List.of("nightly"));
+    if (!job.equals(NightlyRun.DEFAULT_JOB)) {
+      String[] files = job.split("\\+(?=/)", 2);
+      words.add("--config=" + files[0]);
+      Stream.of(files).skip(1).forEach(file -> words.add("--env-file=" + file));
+    }
+    words.addAll(arguments);
+    return words;
+  }
+
+  /** The {@link #command} as a user would type it. */
+  public String commandLine(String... arguments) {
+    return command(List.of(arguments)).stream()
+        .map(ShellQuoting::of)
+        .collect(Collectors.joining(" ", "intarsia ", ""));
   }
 
   /** A warning if the caller's environment has variables that a scheduled run lacks, or null. */
@@ -153,6 +173,10 @@ public final class NightlySettings {
   /** Notes a mistake that was found elsewhere. */
   public void addProblem(String text) {
     problems.add(text);
+  }
+
+  public void addWarning(String text) {
+    warnings.add(text);
   }
 
   /** The names and UUIDs that have settings of their own. */
@@ -311,17 +335,18 @@ public final class NightlySettings {
     }
   }
 
-  /**
-   * From now on, the policies also keep what other jobs keep.
-   *
-   * @param latest the latest run of each job
-   * @param vms those of this host
-   */
-  public void respect(List<NightlyRun> latest, String host, List<Vm> vms) {
-    otherJobs = new OtherJobs(latest, host, job);
-    Map<Vm, Retention> own = new HashMap<>();
-    vms.stream().filter(vm -> !isOn(Key.SKIP, vm)).forEach(vm -> own.put(vm, ownRetention(vm)));
-    warnings.addAll(otherJobs.warnings(own, destinations(Key.PUSH), ownPushRetention()));
+  /** From now on, the policies also keep what other jobs keep. */
+  public void respect(OtherJobs jobs) {
+    otherJobs = jobs;
+  }
+
+  public OtherJobs otherJobs() {
+    return otherJobs;
+  }
+
+  /** Those of some VMs that are not skipped. */
+  public List<Vm> included(List<Vm> vms) {
+    return vms.stream().filter(vm -> !isOn(Key.SKIP, vm)).toList();
   }
 
   /** What is wrong, each with its file and line or its variable. */
@@ -427,51 +452,38 @@ public final class NightlySettings {
 
   /** The policy to apply to a VM; {@link Retention#NOTHING} keeps every backup. */
   public Retention retention(Vm vm) {
-    return otherJobs.widen(ownRetention(vm), vm);
+    return otherJobs.kept(vm).retention();
   }
 
   /** A VM's own rules replace the general policy as a whole. A wrong setting suspends both. */
-  private Retention ownRetention(Vm vm) {
+  Kept ownKept(Vm vm) {
     boolean hasOwn = Key.KEEP.stream().anyMatch(key -> !own(key, vm).isEmpty());
-    return retention(
-        Key.KEEP.stream().map(key -> hasOwn && own(key, vm).isEmpty() ? "" : get(key, vm)));
+    var counts = Key.KEEP.stream().map(key -> hasOwn && own(key, vm).isEmpty() ? "" : get(key, vm));
+    return new Kept(retention(counts), number(get(Key.MANUAL_DAYS, vm)));
   }
 
   /** For how many days a VM's manual backups are kept, by this job or by another. */
   public int manualDays(Vm vm) {
-    return otherJobs.jobs().stream()
-        .filter(other -> other.backsUp(vm))
-        .mapToInt(other -> other.manualDays(vm))
-        .reduce(number(get(Key.MANUAL_DAYS, vm)), Math::max);
+    return otherJobs.kept(vm).manualDays();
   }
 
   /** Like {@link #manualDays}, for all VMs in one of the stores that {@link Key#PUSH} names. */
   public int pushManualDays(String destination) {
-    return otherJobs.jobs().stream()
-        .filter(other -> other.pushesTo(destination))
-        .mapToInt(other -> other.pushManualDays(destination))
-        .reduce(number(get(Key.MANUAL_DAYS)), Math::max);
+    return otherJobs.pushed(destination).manualDays();
   }
 
   /** A VM's policy in words, such as {@code 7 daily, 4 weekly}. */
   public String retentionText(Vm vm) {
-    Retention kept = retention(vm);
-    if (kept.equals(Retention.NOTHING)) {
-      return problems.isEmpty() ? "all" : "all (wrong setting)";
-    }
-    return Stream.concat(Stream.of(kept), kept.otherZones().stream())
-        .flatMap(each -> each.counts().entrySet().stream())
-        .map(rule -> rule.getValue() + " " + rule.getKey())
-        .collect(Collectors.joining(", "));
+    return problems.isEmpty() ? otherJobs.kept(vm).text() : "all (wrong setting)";
   }
 
   /** The policy for one of the stores that {@link Key#PUSH} names. */
   public Retention pushRetention(String destination) {
-    return otherJobs.widen(ownPushRetention(), destination);
+    return otherJobs.pushed(destination).retention();
   }
 
-  private Retention ownPushRetention() {
-    return retention(Key.PUSH_KEEP.stream().map(this::get));
+  Kept ownPushed() {
+    return new Kept(retention(Key.PUSH_KEEP.stream().map(this::get)), number(get(Key.MANUAL_DAYS)));
   }
 
   private Retention retention(Stream<String> values) {

@@ -2,82 +2,42 @@ package io.intarsia.nightly.settings;
 
 import io.intarsia.backup.take.Vm;
 import io.intarsia.library.backup.NightlyRun;
-import io.intarsia.library.backup.NightlyRun.Setting;
 import io.intarsia.library.backup.NightlyStep;
-import io.intarsia.library.history.Retention;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What another job keeps, according to the settings that its latest run recorded. */
+/** What another job keeps, according to its recorded policy. */
 final class OtherJob {
-  private final NightlyRun run;
-  private final boolean isOnThisHost;
+  final RecordedPolicy policy;
   private final NightlySettings settings;
+  private final @Nullable NightlyRun localRun;
 
-  OtherJob(NightlyRun run, boolean isOnThisHost) {
-    this.run = run;
-    this.isOnThisHost = isOnThisHost;
-    this.settings = new NightlySettings(run.job(), retentionSettings(run));
+  /**
+   * @param localRun the job's latest run if this installation made it; null for an inherited policy
+   */
+  OtherJob(RecordedPolicy policy, @Nullable NightlyRun localRun) {
+    this.policy = policy;
+    this.settings = policy.parse();
+    this.localRun = localRun;
   }
 
-  /** With a problem, the job counts as keeping everything. */
-  private static Assignments retentionSettings(NightlyRun run) {
-    Assignments found = new Assignments();
-    for (Setting each : run.settings()) {
-      int dot = each.name().lastIndexOf('.');
-      String vm = dot > "vm".length() ? each.name().substring("vm.".length(), dot) : null;
-      String key = each.name().substring(dot + 1);
-      if (key.contains("keep-")
-          || key.equals(Key.MANUAL_DAYS.text())
-          || key.equals(Key.SKIP.text())
-          || key.equals(Key.TIME_ZONE.text())) {
-        found.add(vm, key, List.of(each.value()), each.source());
-      }
-    }
-    if (run.failures().stream().anyMatch(step -> step.name().equals("settings"))) {
-      found.problem(run.job(), "a setting is wrong");
-    }
-    return found;
+  /**
+   * On this host the settings decide, because the run may have failed before it listed the VMs. An
+   * inherited policy also covers the backups that a VM had before it was skipped.
+   */
+  boolean appliesTo(Vm vm, String host) {
+    boolean isLeftOut =
+        settings.isOn(Key.SKIP, vm) && (localRun != null || settings.isOn(Key.SKIP));
+    return policy.vms().contains(vm.uuid()) || (policy.host().equals(host) && !isLeftOut);
   }
 
-  /** As {@code HOST:FILE}. */
-  String name() {
-    return run.qualifiedJob();
-  }
-
-  /** On this host the settings decide, because the run may have failed before it listed the VMs. */
-  boolean backsUp(Vm vm) {
-    NightlyStep step = run.stepOf(vm.uuid());
-    return isOnThisHost
-        ? step != null || !settings.isOn(Key.SKIP, vm)
-        : step != null && step.outcome() != NightlyStep.Outcome.SKIPPED;
-  }
-
-  Retention retention(Vm vm) {
-    return settings.retention(asKnown(vm));
-  }
-
-  int manualDays(Vm vm) {
-    return settings.manualDays(asKnown(vm));
-  }
-
-  int pushManualDays(String destination) {
-    return settings.pushManualDays(destination);
-  }
-
-  private Vm asKnown(Vm vm) {
-    NightlyStep step = run.stepOf(vm.uuid());
+  Kept kept(Vm vm) {
+    NightlyStep step = localRun == null ? null : localRun.stepOf(vm.uuid());
     // The job's settings know a renamed VM by the name that it had then.
     String name = step == null ? vm.name() : step.name().replaceFirst("^backup ", "");
-    return new Vm(vm.uuid(), name);
+    return settings.ownKept(new Vm(vm.uuid(), name));
   }
 
-  boolean pushesTo(String destination) {
-    String recorded = new Setting("", destination, "").value();
-    return run.settings().stream()
-        .anyMatch(each -> each.name().equals(Key.PUSH.text()) && each.value().equals(recorded));
-  }
-
-  Retention pushRetention(String destination) {
-    return settings.pushRetention(destination);
+  Kept pushed() {
+    return settings.ownPushed();
   }
 }

@@ -73,6 +73,13 @@ public final class Values {
     return Integer.toString(Integer.parseInt(text));
   }
 
+  static String policyId(String text) {
+    if (!text.matches("[0-9a-f]{8}")) {
+      throw expected("an ID from 'nightly --dry-run'", text);
+    }
+    return text;
+  }
+
   static String positive(String text) {
     if (count(text).equals("0")) {
       throw expected("a number of at least 1", text);

@@ -3,14 +3,12 @@ package io.intarsia.nightly.setup;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.command.lifecycle.VmLife;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.StaleTable;
 import io.intarsia.nightly.settings.VmSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that remedy what the status reports. */
@@ -79,16 +77,16 @@ record Actions(NightlySettings settings, String libvirtUri) {
       return new Action(
           "rename-settings",
           "Update settings",
-          nightly(List.of(setSkip(vm.uuid(), table.skips()))));
+          settings.command(List.of(setSkip(vm.uuid(), table.skips()))));
     }
     List<Key> keys = table.keys().isEmpty() ? List.of(Key.SKIP) : table.keys();
     var words =
         keys.stream().distinct().map(key -> "--set=vm." + table.name() + "." + key.text() + "=");
-    return new Action("remove-settings", "Remove settings", nightly(words.toList()));
+    return new Action("remove-settings", "Remove settings", settings.command(words.toList()));
   }
 
   private Action backUp(VmLife vm) {
-    return new Action("back-up", "Back up now", nightly(List.of("--", vm.uuid())));
+    return new Action("back-up", "Back up now", settings.command(List.of("--", vm.uuid())));
   }
 
   private Action adopt(VmLife vm) {
@@ -104,7 +102,7 @@ record Actions(NightlySettings settings, String libvirtUri) {
   }
 
   private Action skip(VmLife vm) {
-    return new Action("skip", "Skip", nightly(List.of(setSkip(vm.uuid(), true))));
+    return new Action("skip", "Skip", settings.command(List.of(setSkip(vm.uuid(), true))));
   }
 
   private static String setSkip(String uuid, boolean isSkipped) {
@@ -117,15 +115,8 @@ record Actions(NightlySettings settings, String libvirtUri) {
     return new Action("retire", "Retire", words);
   }
 
-  /** A job's name is its settings file, followed by any unusual file of variables. */
-  private List<String> nightly(List<String> arguments) {
-    List<String> words = new ArrayList<>(List.of("nightly"));
-    if (!settings.job().equals(NightlyRun.DEFAULT_JOB)) {
-      String[] files = settings.job().split("\\+(?=/)", 2);
-      words.add("--config=" + files[0]);
-      Stream.of(files).skip(1).forEach(file -> words.add("--env-file=" + file));
-    }
-    words.addAll(arguments);
-    return words;
+  Action reviewRetention() {
+    return new Action(
+        "review-retention", "Review retention", settings.command(List.of("--dry-run")));
   }
 }

@@ -30,6 +30,7 @@ import io.intarsia.nightly.HostRuns;
 import io.intarsia.nightly.HostVms;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
+import io.intarsia.nightly.Takeover;
 import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -80,6 +81,7 @@ public final class JobStatus {
   private final List<Destination> copies = new ArrayList<>();
   private final List<Destination> overdueCopies = new ArrayList<>();
   private final List<NightlyRun> runs = new ArrayList<>();
+  private final List<String> inherited = new ArrayList<>();
   private Schedule schedule = Schedule.NONE;
   private String storeState = "unavailable";
   private boolean isEncrypted;
@@ -106,6 +108,7 @@ public final class JobStatus {
         new StoreConnection(host, settings.store().location(), STORE_TIMEOUT)) {
       attempt(() -> readStore(store));
       checkTables(store);
+      attempt(this::checkRetention);
       attempt(() -> schedule = Schedule.of(settings));
       readRuns();
       DueTimes due = new DueTimes(latest, name -> store.call(it -> it.backups().runsOn(name)));
@@ -179,6 +182,16 @@ public final class JobStatus {
       tables.check();
     } else {
       tables.follow();
+    }
+  }
+
+  /** Reads no backups, so the policy of a VM's former host may appear only after the next run. */
+  private void checkRetention() throws IOException {
+    if (storeState.equals("ready") && libvirt != null) {
+      Takeover takeover = new Takeover(settings, host.name());
+      List<Vm> vms = takeover.expectedVms(libvirt.defined(), backups);
+      inherited.addAll(takeover.warnings(takeover.policies(latest).otherJobs(), vms));
+      inherited.forEach(settings::addWarning);
     }
   }
 
@@ -335,6 +348,10 @@ public final class JobStatus {
       json.array("actions", List.of(actions.of(table)), Actions.Action::json).endObject();
     }
     boolean hasStore = !storeState.equals("unavailable") && !settings.isOn(Key.RECOVER_FROM);
+    for (String message : hasStore ? inherited : List.<String>of()) {
+      json.object().put("message", message);
+      json.array("actions", List.of(actions.reviewRetention()), Actions.Action::json).endObject();
+    }
     json.endArray()
         .array("vms", rows, (out, row) -> row.json(out, actions, copies, hasStore))
         .endObject();

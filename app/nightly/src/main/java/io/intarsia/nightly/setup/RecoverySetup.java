@@ -139,9 +139,6 @@ record RecoverySetup(
         String name = "recovery-" + library.backups().storeId() + ".key";
         draft.set(Key.KEY_FILE, draft.path().resolveSibling(name).toString());
       }
-      if (draft.hasChanged(Key.RECOVER_FROM)) {
-        new RecoveredPolicy(draft, request, warnings).copyFrom(library);
-      }
     }
   }
 

@@ -1,10 +1,13 @@
 package io.intarsia.nightly.setup;
 
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
+import io.intarsia.nightly.Takeover;
 import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -15,6 +18,7 @@ import io.intarsia.nightly.setup.SshDestination.HostKey;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.ssh.SshAddress;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +35,8 @@ public record Setup(
     SetupRequest request,
     Function<NightlySettings, NightlyHost> hosts,
     Consumer<String> warnings) {
+
+  private static final Duration WARNING_TIMEOUT = Duration.ofSeconds(10);
 
   public SetupReport run() throws IOException {
     StoreSetup.requireNoMirror(request.text(Key.STORE.text()));
@@ -51,6 +57,13 @@ public record Setup(
     List<SshDestination> destinations = sshDestinations(settings);
     Map<SshDestination, HostKey> hostKeys = confirmedHostKeys(destinations);
 
+    boolean takesOver =
+        !createsStore
+            && (draft.hasChanged(Key.STORE)
+                || (draft.hasChanged(Key.RECOVER_FROM) && settings.isOn(Key.RECOVER_FROM)));
+    if (takesOver) {
+      new Takeover(settings, hosts.apply(settings).name()).begin();
+    }
     List<String> changed = new ArrayList<>();
     for (Map.Entry<SshDestination, HostKey> each : hostKeys.entrySet()) {
       each.getKey().accept(each.getValue());
@@ -88,7 +101,34 @@ public record Setup(
                   : "the store was created, but the settings were not saved: ")
               + (e instanceof IOException ? Failure.of(e).message() : Failure.internalError(e));
     }
+    if (!createsStore && concernsRetention()) {
+      warnOfInheritedRetention(settings);
+    }
     return new SetupReport(changed, created, recoveryKey, logins, error);
+  }
+
+  private boolean concernsRetention() {
+    List<Key> keys =
+        new ArrayList<>(
+            List.of(Key.STORE, Key.RECOVER_FROM, Key.REPLACE_RETENTION, Key.MANUAL_DAYS));
+    keys.addAll(Key.KEEP);
+    keys.addAll(Key.PUSH_KEEP);
+    return request.settings().stream().map(Setting::key).anyMatch(keys::contains);
+  }
+
+  private void warnOfInheritedRetention(NightlySettings settings) {
+    NightlyHost host = hosts.apply(settings);
+    Takeover takeover = new Takeover(settings, host.name());
+    try (StoreConnection store =
+        new StoreConnection(host, settings.store().location(), WARNING_TIMEOUT)) {
+      var listed = store.call(library -> StoredBackups.listBriefly(library.backups()));
+      List<Vm> defined = host.vms();
+      new VmTables(settings, defined, listed, store).follow();
+      List<Vm> vms = takeover.expectedVms(defined, listed);
+      takeover.warnings(takeover.otherJobs(store, vms), vms).forEach(warnings);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot read the store's policies", e); // the job and its test warn too
+    }
   }
 
   /** Settings can be removed for any name, but a table for an unknown VM would fail the job. */

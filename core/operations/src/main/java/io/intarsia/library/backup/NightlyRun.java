@@ -152,6 +152,12 @@ public record NightlyRun(
     return null;
   }
 
+  /** Whether the run may have had more settings than it could record. */
+  @Internal
+  public boolean mayLackSettings() {
+    return settings.size() == MAX_ITEMS;
+  }
+
   /** The job as {@code HOST:FILE}, which {@link BackupRecords#forget} accepts. */
   public String qualifiedJob() {
     return host + ":" + (job().isEmpty() ? DEFAULT_JOB : job());

@@ -48,20 +48,35 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
       Consumer<VersionSummary> unreadable)
       throws IOException {
     for (VersionSummary each : versions(library, image)) {
-      try {
-        VersionDetails version = library.show(new ImageReference(image, each.version()));
-        StoredMachine machine = StoredMachine.of(library, version);
-        if (machine != null && isWanted.test(Vm.of(machine))) {
-          return new LastBackup(version, machine);
-        }
-      } catch (NoSuchVersionException e) {
-        // It has just been removed.
-      } catch (IOException e) {
-        DebugLog.ignored("cannot read an earlier backup", e);
-        // Damage in an old backup must not stop the next one. An unreachable store does.
-        library.image(image);
-        unreadable.accept(each);
+      LastBackup backup = read(library, each, isWanted, unreadable);
+      if (backup != null) {
+        return backup;
       }
+    }
+    return null;
+  }
+
+  /** Null unless the version is a readable backup of a VM that is wanted. */
+  static @Nullable LastBackup read(
+      LibraryServices library,
+      VersionSummary summary,
+      Predicate<Vm> isWanted,
+      Consumer<VersionSummary> unreadable)
+      throws IOException {
+    String image = summary.image();
+    try {
+      VersionDetails version = library.show(new ImageReference(image, summary.version()));
+      StoredMachine machine = StoredMachine.of(library, version);
+      if (machine != null && isWanted.test(Vm.of(machine))) {
+        return new LastBackup(version, machine);
+      }
+    } catch (NoSuchVersionException e) {
+      // It has just been removed.
+    } catch (IOException e) {
+      DebugLog.ignored("cannot read an earlier backup", e);
+      // Damage in an old backup must not stop the next one. An unreachable store does.
+      library.image(image);
+      unreadable.accept(summary);
     }
     return null;
   }

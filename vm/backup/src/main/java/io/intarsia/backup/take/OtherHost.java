@@ -7,8 +7,10 @@ import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +84,22 @@ public final class OtherHost {
       }
     }
     return stored;
+  }
+
+  /** The hosts that took the readable backups in a VM's image. */
+  public static List<String> origins(LibraryServices library, Vm vm) throws IOException {
+    String image = ImageName.of(library, vm);
+    if (LastBackup.versions(library, image).isEmpty()) {
+      return List.of();
+    }
+    Set<String> hosts = new HashSet<>();
+    for (VersionSummary each : library.versions(image)) {
+      LastBackup backup = LastBackup.read(library, each, _ -> true, _ -> {});
+      if (backup != null) {
+        hosts.add(backup.machine().origin().host());
+      }
+    }
+    return List.copyOf(hosts);
   }
 
   /** Whether the newest readable backup is the listed one, or is newer. */
