@@ -6,11 +6,13 @@ import io.intarsia.store.error.StoreFileLimitException;
 import io.intarsia.store.error.StoreFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /** A reserve held as a preallocated file. */
@@ -56,13 +58,15 @@ record FileReserve(Path file) implements Reserve {
 
   private void write() throws IOException {
     // not zeros, which a file system might not really store
-    byte[] bytes = new byte[LENGTH];
-    new SplittableRandom(1).nextBytes(bytes);
+    long[] words = new long[LENGTH / Long.BYTES];
+    SplittableRandom random = new SplittableRandom(1);
+    Arrays.setAll(words, _ -> random.nextLong());
+    ByteBuffer buffer = ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    buffer.asLongBuffer().put(words);
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       DirectoryOwner.give(file);
       long length = channel.size();
-      ByteBuffer buffer = ByteBuffer.wrap(bytes);
       for (int at = (int) Math.min(length, LENGTH); at < LENGTH; at = buffer.position()) {
         buffer.limit(Math.min(LENGTH, at + STEP)).position(at);
         channel.write(buffer, at);

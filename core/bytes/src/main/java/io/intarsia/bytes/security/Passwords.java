@@ -23,17 +23,19 @@ public final class Passwords {
   private static final Pattern PARAMETER =
       Pattern.compile("(?i)([?&;][\\w.-]*(?:password|secret|token|signature|sig)=)[^&;\\s'\"]+");
 
+  private static final Pattern LINK = Pattern.compile("link-[0-9a-f]{16,}");
+
   private Passwords() {}
 
   /** Replaces only the secret links in URLs. */
   public static String withoutLinks(String text) {
-    return text.replaceAll("link-[0-9a-f]{16,}", HIDDEN_LINK);
+    return LINK.matcher(text).replaceAll(HIDDEN_LINK);
   }
 
   /** Replaces passwords, tokens and secret links in URLs with dots. */
   public static String hidden(String text) {
-    return PARAMETER
-        .matcher(withoutLinks(USER.matcher(text).replaceAll("...@")))
-        .replaceAll(parameter -> parameter.group(1) + "...");
+    // These patterns are slow, and most texts lack the character that each requires.
+    String rest = withoutLinks(text.contains("@") ? USER.matcher(text).replaceAll("...@") : text);
+    return rest.contains("=") ? PARAMETER.matcher(rest).replaceAll("$1...") : rest;
   }
 }

@@ -2,7 +2,6 @@ package io.intarsia.library.backup;
 
 import io.intarsia.bytes.security.Passwords;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +67,7 @@ public record BackupAttempt(
 
   static String line(String text, int maxLength) {
     var line = text.codePoints().limit(maxLength).map(c -> Character.isISOControl(c) ? ' ' : c);
-    return line.mapToObj(Character::toString).collect(Collectors.joining());
+    int[] codePoints = line.toArray();
+    return new String(codePoints, 0, codePoints.length);
   }
 }

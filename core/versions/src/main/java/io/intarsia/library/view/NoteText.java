@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 public final class NoteText {
   /** Follows a clause. Rows match whole clauses, which spares other messages and file names. */
   private static final String END = "(?=\\.?(?:$|; )|\\. | \\(and \\d|(?<=:) )";
+
+  private static final Map<String, List<Row>> TABLES = new ConcurrentHashMap<>();
+
+  /** A row without a type applies to all file systems. */
+  private record Row(Pattern clause, String replacement, @Nullable String type) {}
 
   private NoteText() {}
 
@@ -39,14 +48,25 @@ public final class NoteText {
   }
 
   private static String apply(String table, String note, String type) {
+    for (Row row : TABLES.computeIfAbsent(table, NoteText::load)) {
+      if (row.type == null || row.type.equals(type)) {
+        note = row.clause.matcher(note).replaceAll(row.replacement);
+      }
+    }
+    return note;
+  }
+
+  private static List<Row> load(String table) {
+    List<Row> rows = new ArrayList<>();
     try (InputStream in = Objects.requireNonNull(NoteText.class.getResourceAsStream(table))) {
       for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
         String[] row = line.replace("#", "(-?\\d+)").split(" \\| ", -1);
-        if (row.length == 2 || (row.length == 3 && row[2].equals(type))) {
-          note = note.replaceAll("(?s)(?<=^|[:;] )" + row[0] + END, row[1]);
+        if (row.length == 2 || row.length == 3) {
+          Pattern clause = Pattern.compile("(?s)(?<=^|[:;] )" + row[0] + END);
+          rows.add(new Row(clause, row[1], row.length == 3 ? row[2] : null));
         }
       }
-      return note;
+      return rows;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
