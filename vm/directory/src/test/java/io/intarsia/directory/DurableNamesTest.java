@@ -8,10 +8,12 @@ import io.intarsia.directory.names.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Names are durable when {@link Names#sync} returns. */
+@Tag("disk")
 class DurableNamesTest {
   @TempDir private Path temporary;
 

@@ -6,11 +6,13 @@ import io.intarsia.bytes.linux.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("disk")
 class HostFileSystemTest {
   private static final int EXT4 = 0xEF53;
   private static final int NFS = 0x6969;

@@ -15,10 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Extracts malicious trees that try to write outside the destination. */
+@Tag("disk")
 class ExtractHostileTest {
   @TempDir private Path temporary;
 

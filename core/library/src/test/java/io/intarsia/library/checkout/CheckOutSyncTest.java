@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("disk")
 class CheckOutSyncTest {
   private static final List<String> FORMATS = List.of("raw", "vhd", "vmdk-stream", "qcow2");
 

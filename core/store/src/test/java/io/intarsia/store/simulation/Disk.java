@@ -27,6 +27,17 @@ final class Disk {
     durable.put("/", root);
   }
 
+  /** Adds the files of another disk, as if they had been written and synced. */
+  void copyFrom(Disk other) {
+    other.names.forEach((name, node) -> {
+      Node copy = new Node(node.isDirectory());
+      copy.write(0, other.bytes(name, Integer.MAX_VALUE));
+      copy.sync();
+      names.put(name, copy);
+    });
+    durable.putAll(names);
+  }
+
   static String parent(String name) {
     int slash = name.lastIndexOf('/');
     return slash <= 0 ? "/" : name.substring(0, slash);
@@ -55,11 +66,12 @@ final class Disk {
   /** The names in a directory, sorted. */
   List<String> children(String directory) {
     List<String> children = new ArrayList<>();
-    for (String name : names.tailMap(directory + "/", false).keySet()) {
-      if (!name.startsWith(directory + "/")) {
+    String prefix = directory + "/";
+    for (String name : names.tailMap(prefix, false).keySet()) {
+      if (!name.startsWith(prefix)) {
         break;
       }
-      if (parent(name).equals(directory)) {
+      if (name.indexOf('/', prefix.length()) < 0) {
         children.add(name);
       }
     }

@@ -181,16 +181,18 @@ class NoDamageTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void gcAtAnyPointOfVerifyCausesNoDamage(boolean hasLeftovers) throws IOException {
+    if (hasLeftovers) {
+      createWithLeftovers(1);
+    } else {
+      createWithVersions();
+      retireAllPacks();
+    }
+    Disk prepared = world.disk();
     boolean collected = true;
     for (int operation = 1; collected; operation++) {
       world.dispose();
       world = new World(new Random(1), Defect.NONE);
-      if (hasLeftovers) {
-        createWithLeftovers(1);
-      } else {
-        createWithVersions();
-        retireAllPacks();
-      }
+      world.disk().copyFrom(prepared);
       SimFileSystem process = world.process(null);
       StoreKeys opened = keys.held(1).open(process);
       process.pauseBefore(operation, this::collect);

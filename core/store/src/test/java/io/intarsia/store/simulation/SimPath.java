@@ -17,6 +17,7 @@ final class SimPath implements Path {
   private final SimFileSystem system;
   private final boolean isAbsolute;
   private final List<String> parts;
+  private @Nullable String text;
 
   private SimPath(SimFileSystem system, boolean isAbsolute, List<String> parts) {
     this.system = system;
@@ -171,6 +172,9 @@ final class SimPath implements Path {
 
   @Override
   public String toString() {
-    return (isAbsolute ? "/" : "") + String.join("/", parts);
+    if (text == null) {
+      text = (isAbsolute ? "/" : "") + String.join("/", parts);
+    }
+    return text;
   }
 }

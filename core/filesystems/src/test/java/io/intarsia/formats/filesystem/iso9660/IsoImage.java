@@ -36,7 +36,7 @@ final class IsoImage {
         "-report_about",
         "SORRY",
         "-outdev",
-        file,
+        "stdio:" + file, // without the prefix, xorriso refuses files below /dev
         "-map",
         plain,
         "/compressed",
