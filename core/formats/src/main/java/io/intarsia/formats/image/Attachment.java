@@ -2,8 +2,9 @@ package io.intarsia.formats.image;
 
 import java.util.Arrays;
 
-/** A file of up to {@link #MAX_BYTES} that accompanies an image, such as an OVF descriptor. */
+/** A small file that accompanies an image, such as an OVF descriptor. */
 public record Attachment(String name, byte[] bytes) {
+  /** The limit for all but the unknown members of an archive, which are never parsed. */
   public static final int MAX_BYTES = 1 << 20;
 
   @Override

@@ -5,6 +5,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import io.intarsia.formats.image.archive.Archives;
+import io.intarsia.formats.image.archive.ExtraMembers;
 import io.intarsia.formats.image.archive.Member;
 import io.intarsia.formats.image.archive.TarReader;
 import io.intarsia.formats.image.archive.ZipReader;
@@ -150,7 +151,11 @@ public final class DiskImages {
     }
     List<String> around =
         ignored == 0 ? List.of() : List.of(ignored + " bytes after the compressed data");
-    return unpacked(file, new BackingFiles.Backing(plain, files), () -> around, depth);
+    return unpacked(
+        file,
+        new BackingFiles.Backing(plain, files),
+        () -> new ExtraMembers(List.of(), around),
+        depth);
   }
 
   /** Opens the disk in an archive, or the appliance if it has a descriptor. */
@@ -168,7 +173,7 @@ public final class DiskImages {
     ArchiveFiles files = ArchiveFiles.around(file.description(), members, disk);
     files.opened().add(disk);
     BackingFiles.Backing inside = new BackingFiles.Backing(disk.open(), files);
-    return unpacked(file, inside, () -> files.leftOut(Set.of()), depth);
+    return unpacked(file, inside, () -> ExtraMembers.of(files, Set.of()), depth);
   }
 
   private static void checkNesting(ByteSource packed, int depth) throws UnsupportedException {
@@ -182,9 +187,9 @@ public final class DiskImages {
     }
   }
 
-  /** Describes what an opened image leaves out of the file around it, or rejects that. */
+  /** Describes what an opened image does not use of the file around it, or rejects that. */
   private interface Surroundings {
-    List<String> leftOut() throws IOException;
+    ExtraMembers extras() throws IOException;
   }
 
   private DiskImage unpacked(
@@ -193,7 +198,7 @@ public final class DiskImages {
     BackingOpener opener = (each, f) -> open(each.source(), f, each.files(), depth + NESTING_DEPTH);
     DiskImage image = opener.openOrClose(inside, null);
     try {
-      return new UnpackedImage(image, file, around.leftOut());
+      return new UnpackedImage(image, file, around.extras());
     } catch (IOException | RuntimeException e) {
       try (image) {
         throw e;

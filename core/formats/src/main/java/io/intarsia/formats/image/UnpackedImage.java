@@ -1,13 +1,14 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.image.archive.ExtraMembers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An image from an archive or compressed file, whose other contents are {@code around}. */
-record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) implements DiskImage {
+record UnpackedImage(DiskImage image, ByteSource packed, ExtraMembers around) implements DiskImage {
 
   @Override
   public String format() {
@@ -31,13 +32,13 @@ record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) im
 
   @Override
   public List<Attachment> attachments() {
-    return image.attachments();
+    return around.addedTo(image.attachments());
   }
 
   @Override
   public List<String> leftOut() {
     List<String> phrases = new ArrayList<>(image.leftOut());
-    phrases.addAll(around);
+    phrases.addAll(around.leftOut());
     return phrases;
   }
 

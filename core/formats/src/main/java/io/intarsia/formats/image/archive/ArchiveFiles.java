@@ -3,7 +3,6 @@ package io.intarsia.formats.image.archive;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.formats.MalformedException;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.FileReferences;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ArchiveFiles(String where, List<Member> members, String directory, Set<Member> opened)
     implements BackingFiles {
-  private static final int MAX_LEFT_OUT = 100;
 
   /** The opener for the files that one member refers to. */
   public static ArchiveFiles around(String where, List<Member> members, Member image) {
@@ -51,33 +49,6 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
       }
     }
     return new Backing(new JoinedDisks(where + " > " + name, pieces), this);
-  }
-
-  /**
-   * The members that were not opened, one phrase each.
-   *
-   * @param exempt members that the caller knows to be safe to leave out
-   * @throws UnsupportedException if another one may hold disk data
-   */
-  public List<String> leftOut(Set<Member> exempt) throws IOException {
-    List<Member> unused = members.stream().filter(member -> !opened.contains(member)).toList();
-    List<Member> lost = new ArrayList<>();
-    for (Member member : unused) {
-      if (!exempt.contains(member) && MemberKind.of(member) != MemberKind.NOT_A_DISK) {
-        lost.add(member);
-      }
-    }
-    if (!lost.isEmpty()) {
-      List<Member> used = members.stream().filter(opened::contains).toList();
-      throw new UnsupportedException(
-          where,
-          "besides %s, the archive contains %s, which may hold disk data; %s"
-              .formatted(Archives.names(used), Archives.names(lost), Archives.CHECK_IN_EACH));
-    }
-    return unused.stream()
-        .limit(MAX_LEFT_OUT)
-        .map(member -> "the member " + member.name() + " of the archive")
-        .toList();
   }
 
   /** The members that hold a file: none, one, or OVF chunks such as {@code disk.vmdk.000000000}. */

@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.archive;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.formats.image.FileReferences;
@@ -40,36 +41,71 @@ public final class Archives {
 
   /**
    * The only member that can be the archive's disk; otherwise the exception lists the files. Once
-   * it is open, {@link ArchiveFiles#leftOut} checks that it has used all disk data.
+   * it is open, {@link ExtraMembers#of} checks that it has used all disk data.
    */
   public static Member disk(String where, List<Member> members) throws IOException {
     List<Member> disks = new ArrayList<>();
-    List<Member> likely = new ArrayList<>();
     for (Member member : withoutVmdkParts(members)) {
-      switch (MemberKind.of(member)) {
-        case DISK -> disks.add(member);
-        case LIKELY_DISK -> likely.add(member);
-        case UNKNOWN, NOT_A_DISK -> {}
+      MemberKind kind = MemberKind.of(member);
+      if (kind == MemberKind.DISK || kind == MemberKind.LIKELY_DISK) {
+        disks.add(member);
       }
     }
-    if (disks.size() == 1) {
-      return disks.getFirst();
+    disks = narrow(narrow(disks, ExtraMembers::canKeep), Member::isBlank);
+    List<Member> certain = without(disks, member -> MemberKind.of(member) != MemberKind.DISK);
+    if (certain.size() == 1) {
+      return certain.getFirst();
     }
-    disks.addAll(likely);
     if (disks.size() > 1) {
       throw new UnsupportedException(
           where,
           "the archive contains %d disk images (%s); %s; %s"
               .formatted(disks.size(), names(disks), CHECK_IN_EACH, NO_ARCHIVE));
     }
-    // An archive of a directory tree may happen to contain one such name.
-    long total = members.stream().mapToLong(Member::size).sum();
-    if (disks.isEmpty() || disks.getFirst().size() < total - disks.getFirst().size()) {
+    if (disks.isEmpty() || !outweighsTheRest(disks.getFirst(), members)) {
       String others = members.isEmpty() ? "" : ", only " + names(members);
       throw new UnsupportedException(
           where, "the archive contains no disk image" + others + "; " + NO_ARCHIVE);
     }
     return disks.getFirst();
+  }
+
+  /** An archive of a directory tree may happen to contain one name that suits a disk. */
+  private static boolean outweighsTheRest(Member disk, List<Member> members) throws IOException {
+    List<Member> rest = without(members, disk::equals);
+    return disk.size() >= size(rest)
+        || (rest.size() <= ExtraMembers.MAX_EXAMINED
+            && disk.size()
+                >= size(
+                    without(
+                        rest,
+                        member ->
+                            MemberKind.of(member) == MemberKind.BOOT_FILE || member.isBlank())));
+  }
+
+  private static long size(List<Member> members) {
+    return members.stream().mapToLong(Member::size).sum();
+  }
+
+  /** Drops the unlikely ones of several candidates, unless none would remain. */
+  private static List<Member> narrow(
+      List<Member> candidates, IoFunction<Member, Boolean> isUnlikely) throws IOException {
+    if (candidates.size() < 2 || candidates.size() > ExtraMembers.MAX_EXAMINED) {
+      return candidates;
+    }
+    List<Member> rest = without(candidates, isUnlikely);
+    return rest.isEmpty() ? candidates : rest;
+  }
+
+  private static List<Member> without(List<Member> members, IoFunction<Member, Boolean> isDropped)
+      throws IOException {
+    List<Member> rest = new ArrayList<>();
+    for (Member member : members) {
+      if (!isDropped.apply(member)) {
+        rest.add(member);
+      }
+    }
+    return rest;
   }
 
   /** Omits extents and parents, which leaves the newest disk of each snapshot chain. */

@@ -14,6 +14,9 @@ public interface Member {
   /** Its first bytes; none if it is encrypted or cannot be decompressed. */
   byte[] head(int maxBytes) throws IOException;
 
+  /** Whether it is empty or has only zeros; false if it cannot be decompressed. */
+  boolean isBlank() throws IOException;
+
   /** Opens it; the caller closes it. */
   ByteSource open() throws IOException;
 }

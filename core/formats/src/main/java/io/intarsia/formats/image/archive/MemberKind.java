@@ -1,9 +1,7 @@
 package io.intarsia.formats.image.archive;
 
-import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.formats.image.DescriptorText;
-import io.intarsia.formats.image.compressed.Compression;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -14,8 +12,10 @@ public enum MemberKind {
   DISK,
   /** Its name suits a raw disk or a nested archive, but also other files. */
   LIKELY_DISK,
+  /** It is named like the kernel or initrd of a disk, as in {@code NAME.vmlinuz}. */
+  BOOT_FILE,
   UNKNOWN,
-  /** The only kind that an image may leave out. */
+  /** An image leaves it out. {@link ExtraMembers} decides about unused members of other kinds. */
   NOT_A_DISK;
 
   private static final int SECTOR = 512;
@@ -42,6 +42,9 @@ public enum MemberKind {
   private static final Pattern FORMATTED_MACHINE_FILE_NAME =
       Pattern.compile("(?i).*\\.vmgs|autoinst\\.(flp|iso)");
 
+  private static final Pattern BOOT_FILE_NAME =
+      Pattern.compile("(?i).*[-._](vmlinu[xz]|kernel|initrd|initramfs|loader)(\\.(gz|xz|zst))?");
+
   private static final Pattern OTHER_MAGIC =
       Pattern.compile(
           String.join(
@@ -65,7 +68,9 @@ public enum MemberKind {
   public static MemberKind of(Member member) throws IOException {
     String name = Archives.baseName(member.name());
     byte[] head = member.head(SECTOR);
-    if (ContainerSignatures.isContainer(head) || DISK_NAME.matcher(name).matches()) {
+    if (member.size() == 0) {
+      return NOT_A_DISK;
+    } else if (ContainerSignatures.isContainer(head) || DISK_NAME.matcher(name).matches()) {
       return DISK;
     } else if (FORMATTED_MACHINE_FILE_NAME.matcher(name).matches()) {
       return NOT_A_DISK;
@@ -74,6 +79,8 @@ public enum MemberKind {
     boolean isMachineFile = MACHINE_FILE_NAME.matcher(name).matches();
     if (isMachineFile && !(hasWholeSectors && isBootSector(head) && !hasOtherMagic(head))) {
       return NOT_A_DISK;
+    } else if (BOOT_FILE_NAME.matcher(name).matches()) {
+      return BOOT_FILE;
     } else if (LIKELY_NAME.matcher(name).matches()) {
       return LIKELY_DISK;
     } else if (hasOtherMagic(head) && !isBootSector(head)) {
@@ -86,9 +93,7 @@ public enum MemberKind {
     boolean isText = head.length > 0 && DescriptorText.isText(head);
     boolean isDocument =
         DOCUMENT_NAME.matcher(name).matches() ? isText || !hasDiskSize : isText && !hasDiskSize;
-    boolean isTooSmall =
-        member.size() < SECTOR && Compression.of(new MemorySource(name, head), null) == null;
-    return isDocument || isTooSmall ? NOT_A_DISK : UNKNOWN;
+    return isDocument ? NOT_A_DISK : UNKNOWN;
   }
 
   private static boolean hasOtherMagic(byte[] head) {

@@ -1,10 +1,12 @@
 package io.intarsia.formats.image.archive;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 
 /** A file in a tar archive; closing its source does nothing. */
 record TarMember(String name, ByteSource source) implements Member {
+  private static final int BLOCK_BYTES = 1 << 16;
 
   @Override
   public long size() {
@@ -14,6 +16,20 @@ record TarMember(String name, ByteSource source) implements Member {
   @Override
   public byte[] head(int maxBytes) throws IOException {
     return source.read(0, (int) Math.min(maxBytes, source.size()));
+  }
+
+  @Override
+  public boolean isBlank() throws IOException {
+    byte[] block = new byte[BLOCK_BYTES];
+    for (long at = source.nextData(0); at < size(); ) {
+      int length = (int) Math.min(block.length, size() - at);
+      source.read(at, block, 0, length);
+      if (!Zeros.isZero(block, 0, length)) {
+        return false;
+      }
+      at = source.nextData(at + length);
+    }
+    return true;
   }
 
   @Override

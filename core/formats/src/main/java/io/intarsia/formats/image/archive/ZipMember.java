@@ -2,7 +2,9 @@ package io.intarsia.formats.image.archive;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Unpacking;
@@ -31,10 +33,11 @@ record ZipMember(
   static final int ENCRYPTED = -1;
 
   private static final int LOCAL_BYTES = 30;
+  private static final int BLOCK_BYTES = 1 << 16;
 
   @Override
   public byte[] head(int maxBytes) throws IOException {
-    if (method == ENCRYPTED || !ZipMethods.isKnown(method)) {
+    if (isEmpty() || !isReadable()) {
       return new byte[0];
     }
     try (PlainStream in = stream()) {
@@ -42,9 +45,36 @@ record ZipMember(
     }
   }
 
+  /** An empty member need not have a compressed stream. */
+  private boolean isEmpty() {
+    return size == 0 && crc == 0;
+  }
+
+  private boolean isReadable() {
+    return method != ENCRYPTED && ZipMethods.isKnown(method);
+  }
+
+  @Override
+  public boolean isBlank() throws IOException {
+    if (isEmpty() || !isReadable()) {
+      return isEmpty();
+    }
+    try (PlainStream in = stream()) {
+      byte[] block = new byte[BLOCK_BYTES];
+      for (int length = in.read(block); length >= 0; length = in.read(block)) {
+        if (!Zeros.isZero(block, 0, length)) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
   @Override
   public ByteSource open() throws IOException {
-    if (method == ENCRYPTED || !ZipMethods.isKnown(method)) {
+    if (isEmpty()) {
+      return new MemorySource(archive.description() + " > " + name, new byte[0]);
+    } else if (!isReadable()) {
       throw new UnsupportedException(
           archive.description(),
           "member "

@@ -5,6 +5,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.archive.ArchiveFiles;
+import io.intarsia.formats.image.archive.ExtraMembers;
 import io.intarsia.formats.image.archive.Member;
 import io.intarsia.formats.image.archive.MemberKind;
 import java.io.IOException;
@@ -86,12 +87,13 @@ record ApplianceArchive(
   }
 
   /**
-   * Call it when the disks are open; see {@link ArchiveFiles#leftOut}. The descriptor's word is
-   * taken for CDs, and for unrecognized files that it lists as something other than a disk.
+   * Call it when the disks are open; see {@link ExtraMembers#of}. The descriptor's word is taken
+   * for CDs, and for unrecognized files that it lists as something other than a disk.
    */
-  List<String> leftOut(Set<Member> kept) throws IOException {
+  ExtraMembers extras(Set<Member> kept) throws IOException {
     files.members().stream().filter(ApplianceArchive::isAttachment).forEach(files.opened()::add);
-    Set<Member> exempt = new HashSet<>(kept);
+    files.opened().addAll(kept);
+    Set<Member> exempt = new HashSet<>();
     for (String name : descriptor.otherFiles()) {
       for (Member part : files.parts(name)) {
         if (hasSuffix(name, ".iso") || MemberKind.of(part) == MemberKind.UNKNOWN) {
@@ -99,6 +101,6 @@ record ApplianceArchive(
         }
       }
     }
-    return files.leftOut(exempt);
+    return ExtraMembers.of(files, exempt);
   }
 }

@@ -10,6 +10,7 @@ import io.intarsia.formats.image.FileReferences;
 import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import io.intarsia.formats.image.archive.Archives;
+import io.intarsia.formats.image.archive.ExtraMembers;
 import io.intarsia.formats.image.archive.Member;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public record ApplianceImage(
   public static ApplianceImage openArchive(
       ByteSource file, List<Member> members, BackingOpener opener, boolean checksFiles)
       throws IOException {
-    return openArchive(file, members, opener, checksFiles, Set.of());
+    return openArchive(file, members, opener, checksFiles, null);
   }
 
   private static ApplianceImage openArchive(
@@ -59,7 +60,7 @@ public record ApplianceImage(
       List<Member> members,
       BackingOpener opener,
       boolean checksFiles,
-      Set<Member> kept)
+      @Nullable VagrantBox box)
       throws IOException {
     ApplianceArchive archive = ApplianceArchive.read(file.description(), members);
     List<String> notes = new ArrayList<>();
@@ -68,15 +69,22 @@ public record ApplianceImage(
       archive.files().opened().clear(); // verifying a member does not store it
     }
     List<String> leftOut = new ArrayList<>();
+    List<Attachment> attachments = new ArrayList<>();
     ApplianceDisks disks =
         ApplianceDisks.of(
             file.description(),
             opener,
             all -> {
               notes.addAll(all.openAll(archive.descriptor(), archive.files(), !checksFiles));
-              leftOut.addAll(archive.leftOut(kept));
+              ExtraMembers extras = archive.extras(box == null ? Set.of() : boxFiles(members));
+              leftOut.addAll(extras.leftOut());
+              attachments.addAll(extras.addedTo(box == null ? archive.attachments() : box.files()));
             });
-    return new ApplianceImage(OVA, file, disks, archive.attachments(), leftOut, notes);
+    return new ApplianceImage(OVA, file, disks, attachments, leftOut, notes);
+  }
+
+  private static Set<Member> boxFiles(List<Member> members) {
+    return Set.copyOf(members.stream().filter(VagrantBox::isAttachment).toList());
   }
 
   /** Opens an archive like {@link #openArchive} if it is a Vagrant box; else returns null. */
@@ -87,14 +95,14 @@ public record ApplianceImage(
     if (box == null) {
       return null;
     }
-    Set<Member> kept = Set.copyOf(members.stream().filter(VagrantBox::isAttachment).toList());
     if (box.isKeptWhole() && isAppliance(members)) {
-      ApplianceImage ova = openArchive(file, members, opener, checksFiles, kept);
-      return new ApplianceImage(BOX, file, ova.opened, box.files(), List.of(), ova.ownNotes);
+      ApplianceImage ova = openArchive(file, members, opener, checksFiles, box);
+      return new ApplianceImage(BOX, file, ova.opened, ova.attachments, List.of(), ova.ownNotes);
     }
     String where = file.description();
     var names = box.isKeptWhole() ? List.of(Archives.disk(where, members).name()) : box.disks();
-    ArchiveFiles files = new ArchiveFiles(where, members, "", new HashSet<>());
+    ArchiveFiles files = new ArchiveFiles(where, members, "", new HashSet<>(boxFiles(members)));
+    List<Attachment> attachments = new ArrayList<>();
     ApplianceDisks disks =
         ApplianceDisks.of(
             where,
@@ -103,9 +111,9 @@ public record ApplianceImage(
               for (String name : names) {
                 all.add(files.open(name));
               }
-              files.leftOut(kept);
+              attachments.addAll(ExtraMembers.of(files, Set.of()).addedTo(box.files()));
             });
-    return new ApplianceImage(BOX, file, disks, box.files(), List.of(), List.of());
+    return new ApplianceImage(BOX, file, disks, attachments, List.of(), List.of());
   }
 
   /**
@@ -174,7 +182,12 @@ public record ApplianceImage(
   @Override
   public List<String> leftOut() {
     List<String> phrases = new ArrayList<>(unusedMembers);
-    opened.images.forEach(image -> phrases.addAll(image.leftOut()));
+    for (DiskImage image : opened.images) {
+      phrases.addAll(image.leftOut());
+      image
+          .attachments()
+          .forEach(file -> phrases.add("the member " + file.name() + " of a nested archive"));
+    }
     return phrases;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.DiskImages;
@@ -17,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -248,8 +251,8 @@ class ArchivesTest {
   })
   void rejectsAMemberThatMayBeASecondDisk(String first, String second, @Nullable String provider)
       throws IOException {
-    write(first, new byte[3 << 20]);
-    write(second, new byte[2 << 20]);
+    write(first, endingInData(6 << 20));
+    write(second, endingInData(5 << 20));
     if (provider != null) {
       write("metadata.json", "{\"provider\": \"" + provider + "\"}");
     }
@@ -282,6 +285,86 @@ class ArchivesTest {
     write("disk.img", new byte[1 << 16]);
     try (DiskImage image = open(tar())) {
       assertThat(image.leftOut()).containsExactly("the member " + name + " of the archive");
+    }
+  }
+
+  private static byte[] endingInData(int size) {
+    byte[] bytes = new byte[size];
+    bytes[size - 1] = 1;
+    return bytes;
+  }
+
+  /** A tar and a zip of all files. Like Info-ZIP, it does not compress empty ones. */
+  private List<byte[]> tarAndZip() throws IOException {
+    Path root = directory.resolve("files");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(out);
+        Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        ZipEntry entry = new ZipEntry(root.relativize(file).toString());
+        if (Files.size(file) == 0) {
+          entry.setMethod(ZipEntry.STORED);
+          entry.setSize(0);
+          entry.setCrc(0);
+        }
+        zip.putNextEntry(entry);
+        Files.copy(file, zip);
+      }
+    }
+    return List.of(tar("-S"), out.toByteArray());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web.vmsd, 0, 0, '', omitted",
+    "empty.vmdk, 0, 0, '', omitted",
+    "pad, 1536, 0, '', omitted",
+    "blank.raw, 5242880, 0, '', omitted",
+    "disk.initrd, 5000000, 0, 1f8b08, omitted",
+    "disk.vmlinuz, 5242880, 510, 55aaeb6648647253, omitted",
+    "disk.initrd, 9000, 0, 1f8b08, kept",
+    "cloudimg-floppy, 1474560, 510, 55aa, kept",
+    "efi_vars.bin, 540672, 540671, ff, kept",
+    "state, 16, 0, 01, kept",
+    "data, 65536, 1080, 53ef, rejected",
+    "data.bin, 65536, 510, 55aa, rejected",
+    "data.kernel, 5242880, 1080, 53ef, rejected",
+    "data.bin, 5242880, 5242879, 01, rejected",
+    "disk.img.001, 512, 0, 01, rejected"
+  })
+  void losesNoDataOfAnExtraMember(String name, int size, int offset, String hex, String outcome)
+      throws IOException {
+    byte[] content = new byte[size];
+    byte[] data = HexFormat.of().parseHex(hex);
+    System.arraycopy(data, 0, content, offset, data.length);
+    write(name, content);
+    write("disk.img", endingInData(2 << 20));
+    for (byte[] archive : tarAndZip()) {
+      if (outcome.equals("rejected")) {
+        assertThatThrownBy(() -> open(archive)).hasMessageContainingAll(name, "check in each");
+        continue;
+      }
+      try (DiskImage image = open(archive)) {
+        assertThat(image.disk().size()).isEqualTo(2 << 20);
+        if (outcome.equals("kept")) {
+          assertThat(image.attachments()).containsExactly(new Attachment(name, content));
+          assertThat(image.leftOut()).isEmpty();
+        } else {
+          assertThat(image.leftOut()).singleElement().asString().contains(name);
+        }
+      }
+    }
+  }
+
+  @Test
+  void numbersKeptMembersWhoseNamesAreTaken() throws IOException {
+    for (String name : List.of("disk.raw", "a/state", "b/state", "domain.xml")) {
+      write(name, endingInData(600));
+    }
+    try (DiskImage image = open(tar())) {
+      assertThat(image.attachments())
+          .extracting(Attachment::name)
+          .containsExactly("state", "2-state", "2-domain.xml");
     }
   }
 

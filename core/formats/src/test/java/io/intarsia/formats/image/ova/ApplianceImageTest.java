@@ -120,7 +120,7 @@ class ApplianceImageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"other.vmdk", "other", "other.iso", "disk"})
+  @ValueSource(strings = {"other.vmdk", "other.img", "other.iso", "disk"})
   void rejectsADiskThatOnlyTheManifestLists(String name) throws Exception {
     String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(filled(1)));
     byte[] archive =
@@ -131,6 +131,20 @@ class ApplianceImageTest {
             .add(name, filled(1))
             .bytes();
     assertThatThrownBy(() -> open(archive)).hasMessageContaining(name + ", which may hold disk");
+  }
+
+  @Test
+  void omitsPaddingAndKeepsSmallUnknownMembers() throws IOException {
+    TestAppliance appliance =
+        new TestAppliance()
+            .add("vm.ovf", TestAppliance.descriptor("disk"))
+            .add("pad", filled(0))
+            .add("disk", filled(1))
+            .add("other", filled(2));
+    try (DiskImage image = open(appliance.bytes())) {
+      assertThat(image.leftOut()).containsExactly("the member pad of the archive (only zeros)");
+      assertThat(image.attachments()).hasSize(2).contains(new Attachment("other", filled(2)));
+    }
   }
 
   @Test
