@@ -3,6 +3,7 @@ package io.intarsia.command.terminal;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
+import io.intarsia.store.crypt.TypedKey;
 import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +79,21 @@ public final class KeyInput implements KeySource {
               + variable
               + ", or run the command in a terminal to be prompted");
     }
-    return secret(typed);
+    return secret(withRestOfKey(new String(typed)).toCharArray());
+  }
+
+  /** Otherwise, the second line of a pasted recovery key would go to the shell. */
+  private String withRestOfKey(String firstLine) throws IOException {
+    StringBuilder text = new StringBuilder(firstLine);
+    boolean isKey = new TypedKey(firstLine).isUnfinished();
+    while (isKey && new TypedKey(text.toString()).isShort()) {
+      char[] line = SecretPrompt.ask("Rest of the recovery key (Enter if none): ", streams);
+      if (line == null || line.length == 0) {
+        break;
+      }
+      text.append(line);
+    }
+    return text.toString();
   }
 
   /** Whether a key file or a key command is configured. */

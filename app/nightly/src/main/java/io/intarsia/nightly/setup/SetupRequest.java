@@ -36,7 +36,8 @@ public final class SetupRequest {
 
   /** At least half of a recovery key, or most of any key alone, however it is grouped. */
   private static final Pattern KEY =
-      Pattern.compile("(\\p{XDigit}{8}[-\\s]){3}\\p{XDigit}{8}|^[-\\s\\p{XDigit}]{48,}$");
+      Pattern.compile(
+          "(\\p{XDigit}{8}[\\p{Pd}\\h\\v]+){3}\\p{XDigit}{8}|^[\\p{Pd}\\h\\v\\p{XDigit}]{48,}$");
 
   /** Most of a key without hyphens, pasted before or after other text. */
   private static final Pattern ATTACHED_KEY = Pattern.compile("^\\p{XDigit}{48}|\\p{XDigit}{48}$");

@@ -51,13 +51,17 @@ public final class KeyRing implements StoreKeys {
     byte[] storeId = header == null ? null : header.idBytes();
     KeyCopies copies = KeyCopies.forOpening(raw, storeId);
     copies.requireUsable(); // before a key is asked for
-    for (Secret secret : source.secret().variants()) {
+    Secret given = source.secret();
+    for (Secret secret : given.variants()) {
       KeyRing keys = copies.open((name, file) -> open(raw, storeId, name, file, secret));
       if (keys != null) {
         return keys;
       }
     }
-    throw new KeyException("wrong passphrase or key: no key slot of the store matches");
+    String mistake = given.typed().mistake();
+    throw new KeyException(
+        "wrong passphrase or key: "
+            + (mistake == null ? "no key slot of the store matches" : mistake));
   }
 
   private static @Nullable KeyRing open(

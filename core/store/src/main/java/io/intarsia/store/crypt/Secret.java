@@ -81,11 +81,23 @@ public final class Secret {
     return text.chars().anyMatch(one -> one < ' ' && one != '\n' && one != '\r' && one != '\t');
   }
 
-  /** The variants to try: the trimmed text first, then with what a key file may have added. */
+  /**
+   * The variants to try: the trimmed text first, then with what a key file may have added, then as
+   * a key in any grouping. That comes last, because such text is a valid passphrase too.
+   */
   List<Secret> variants() {
     List<Secret> all = new ArrayList<>(List.of(this));
     all.addAll(legacyForms);
+    byte[] key = typed().key();
+    if (key != null) {
+      all.add(new Secret(key, true));
+    }
     return all;
+  }
+
+  /** Bytes that are not UTF-8, such as the dashes of Windows-1252, count as separators. */
+  TypedKey typed() {
+    return new TypedKey(new String(bytes, StandardCharsets.UTF_8));
   }
 
   /** Uses the bytes unchanged, except for one trailing line ending. */

@@ -88,6 +88,31 @@ class KeyChangesTest {
         .containsExactly("1 random true", "2 recovery false", "3 passphrase false");
   }
 
+  @Test
+  void acceptsTheRecoveryKeyInAnyGrouping() throws IOException {
+    String digits = recoveryKey.replace("-", "");
+    for (String separator :
+        List.of(" ", "-\r\n", " \u2013 ", "\u2212", "\u00A0", "\u00AD", "\u200B", ":")) {
+      for (int group : new int[] {2, 5, 8}) {
+        String typed = digits.replaceAll(".{" + group + "}", "$0" + separator);
+        assertThat(open(passphrase(typed)).slotId()).isEqualTo(2);
+        assertThat(open(Secret.of(("\uFEFF" + typed).getBytes(UTF_16LE))).slotId()).isEqualTo(2);
+      }
+    }
+    assertThatThrownBy(() -> open(passphrase(recoveryKey.substring(1))))
+        .hasMessageEndingWith("has 64 digits, but this one has 63");
+    assertThatThrownBy(() -> open(passphrase("O" + recoveryKey.substring(1))))
+        .hasMessageContaining("only the digits 0-9 and a-f");
+  }
+
+  @Test
+  void aPassphraseThatResemblesAKeyStaysAPassphrase() throws IOException {
+    assertThat(passphrase("0123abcd ".repeat(8)).isRandom()).isFalse();
+    assertThat(new TypedKey(recoveryKey.substring(0, 36)).isUnfinished()).isTrue();
+    assertThat(List.of(recoveryKey, "0123abcd".repeat(4), "11111111-2222-3333-4444-555555555555"))
+        .noneMatch(text -> new TypedKey(text).isUnfinished());
+  }
+
   /** Older releases treated a file's byte order mark and whitespace as part of the key. */
   @Test
   void opensLegacySlotWithRawFileOrPassphrase() throws IOException {
