@@ -41,7 +41,8 @@ final class TrainingVm {
                 live,
                 false);
         ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
-        NbdServer _ = NbdServer.start(listener, exports, null, _ -> {});
+        NbdServer _ =
+            NbdServer.start(listener, exports, socket.resolveSibling("clients"), null, _ -> {});
         // Without a query of the block status, which would make these the reads of a copy.
         RemoteDisk disk = RemoteDisk.openUnchanged(address, () -> {})) {
       ByteSource uncached = disk.direct(() -> 0);

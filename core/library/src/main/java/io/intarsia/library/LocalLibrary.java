@@ -195,6 +195,11 @@ final class LocalLibrary implements LocalServices {
   }
 
   @Override
+  public VersionFinder.Found version(ImageReference image) throws IOException {
+    return workspaces.call(workspace -> VersionFinder.version(workspace, image));
+  }
+
+  @Override
   public StoreHosts hosts() {
     return new StoreHosts(workspaces);
   }

@@ -9,11 +9,13 @@ import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.LocalPublications;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.StoredFindings;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
@@ -63,6 +65,9 @@ public interface LocalServices extends LibraryServices {
   void renameUser(String from, String to) throws IOException;
 
   Boots boots();
+
+  /** Looks a version up in the catalog. Unlike {@link #show}, it reads nothing of its disks. */
+  VersionFinder.Found version(ImageReference image) throws IOException;
 
   StoreHosts hosts();
 

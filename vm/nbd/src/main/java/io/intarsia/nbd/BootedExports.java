@@ -55,6 +55,16 @@ public final class BootedExports implements Exports, AutoCloseable {
   }
 
   @Override
+  public Disk resolve(String name) throws IOException {
+    return exports.resolve(name);
+  }
+
+  @Override
+  public @Nullable Disk find(String name, String id) throws IOException {
+    return exports.find(name, id);
+  }
+
+  @Override
   public boolean areReadOnly() {
     return exports.areReadOnly();
   }

@@ -29,6 +29,7 @@ final class ClientChannel implements Closeable {
   private Input input;
   private DataInputStream in;
   private @Nullable Socket encrypted;
+  private @Nullable Peer peer;
   private volatile long sendingSince;
   private volatile long receivingSince;
 
@@ -61,6 +62,14 @@ final class ClientChannel implements Closeable {
         ? address.getHostString() + ":" + address.getPort()
         : "a process of user "
             + channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
+  }
+
+  /** Only for the thread that runs the handshake. */
+  Peer peer() throws IOException {
+    if (peer == null) {
+      peer = Peer.of(channel);
+    }
+    return peer;
   }
 
   /** Switches to TLS. Bytes received earlier are unauthenticated and are dropped. */

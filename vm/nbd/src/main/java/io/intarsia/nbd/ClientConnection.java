@@ -1,5 +1,6 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ClientHandshake.ExportInfo;
 import io.intarsia.nbd.ClientRequest.Extent;
@@ -132,16 +133,7 @@ final class ClientConnection implements Closeable {
     long cookie = cookies.incrementAndGet();
     pending.put(cookie, request);
     try {
-      synchronized (out) {
-        out.writeInt(Protocol.REQUEST_MAGIC);
-        out.writeShort(0);
-        out.writeShort(command);
-        out.writeLong(cookie);
-        out.writeLong(request.offset());
-        out.writeInt(request.length());
-        out.write(data);
-        out.flush();
-      }
+      write(command, cookie, request.offset(), request.length(), data);
     } catch (IOException e) {
       watch.close(); // the receiver fails all requests once it has stopped writing to their arrays
     }
@@ -150,6 +142,32 @@ final class ClientConnection implements Closeable {
       throw failure;
     }
     request.await();
+    pending.remove(cookie); // the receiver may do so only after the caller has disconnected
+  }
+
+  private void write(int command, long cookie, long offset, int length, byte[] data)
+      throws IOException {
+    synchronized (out) {
+      out.writeInt(Protocol.REQUEST_MAGIC);
+      out.writeShort(0);
+      out.writeShort(command);
+      out.writeLong(cookie);
+      out.writeLong(offset);
+      out.writeInt(length);
+      out.write(data);
+      out.flush();
+    }
+  }
+
+  /** Tells the server that this client will not reconnect, unless that could block. */
+  void requestDisconnect() {
+    try {
+      if (pending.isEmpty()) {
+        write(Protocol.CMD_DISC, 0, 0, 0, NO_DATA);
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("the NBD connection has already ended", e);
+    }
   }
 
   private void receive() {

@@ -46,7 +46,7 @@ final class Connection {
     try {
       transmitting.run();
     } finally {
-      exports.release(session.export());
+      exports.release(session.handle(), transmitting.disconnect());
     }
   }
 

@@ -142,14 +142,15 @@ final class Handshake {
       wantsBlockSize |= wanted == Protocol.INFO_BLOCK_SIZE;
     }
     data.end();
-    Export export = open(name);
+    OpenExports.Handle handle = open(name);
+    Export export = handle.export();
     boolean kept = false;
     try {
       ByteBuffer size = information(Protocol.INFO_EXPORT, Long.BYTES + Short.BYTES);
       size.putLong(export.size()).putShort((short) export.flags(structured));
       reply(option, Protocol.REP_INFO, size);
       if (wantsName) {
-        byte[] bytes = text(export.name());
+        byte[] bytes = text(name.isEmpty() ? export.name() : name);
         reply(option, Protocol.REP_INFO, information(Protocol.INFO_NAME, bytes.length).put(bytes));
       }
       if (wantsBlockSize) {
@@ -159,20 +160,20 @@ final class Handshake {
       }
       acknowledge(option);
       if (option == Protocol.OPT_GO) {
-        choose(export, name);
+        choose(handle, name);
         kept = true;
       }
     } finally {
       if (!kept) {
-        exports.release(export);
+        exports.release(handle, Disconnect.REQUESTED);
       }
     }
   }
 
-  private Export open(String name) throws OptionException {
+  private OpenExports.Handle open(String name) throws OptionException {
     timer.stop();
     try {
-      return exports.acquire(name, wire.client());
+      return exports.acquire(name, wire);
     } catch (IOException | RuntimeException e) {
       throw new OptionException(Protocol.REP_ERR_UNKNOWN, String.valueOf(e.getMessage()));
     } finally {
@@ -180,8 +181,8 @@ final class Handshake {
     }
   }
 
-  private void choose(Export export, String name) {
-    chosen = new Session(export, structured, structured && name.equals(allocationOf));
+  private void choose(OpenExports.Handle handle, String name) {
+    chosen = new Session(handle, structured, structured && name.equals(allocationOf));
   }
 
   private static ByteBuffer information(int type, int length) {
@@ -228,13 +229,18 @@ final class Handshake {
     }
     try {
       String name = new OptionData(data).rest();
-      Export export = open(name);
-      choose(export, name);
-      send(
-          ByteBuffer.allocate(Long.BYTES + Short.BYTES + (padded ? OLD_STYLE_PADDING : 0))
-              .putLong(export.size())
-              .putShort((short) export.flags(structured))
-              .put(new byte[padded ? OLD_STYLE_PADDING : 0]));
+      OpenExports.Handle handle = open(name);
+      try {
+        send(
+            ByteBuffer.allocate(Long.BYTES + Short.BYTES + (padded ? OLD_STYLE_PADDING : 0))
+                .putLong(handle.export().size())
+                .putShort((short) handle.export().flags(structured))
+                .put(new byte[padded ? OLD_STYLE_PADDING : 0]));
+      } catch (IOException e) {
+        exports.release(handle, Disconnect.REQUESTED);
+        throw e;
+      }
+      choose(handle, name);
     } catch (OptionException e) {
       // This option has no error reply.
     }

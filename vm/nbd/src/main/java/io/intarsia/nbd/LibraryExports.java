@@ -1,31 +1,60 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.DiskNames;
-import io.intarsia.library.view.VersionDetails;
+import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disks of a library as exports: {@code NAME[@V]} is the first disk of a version, {@code
- * NAME[@V]/d1} or {@code NAME[@V]/vdb} another one, {@code live/NAME} a live image.
- *
- * @param only the exports to offer; all if empty
+ * NAME[@V]/d1} or {@code NAME[@V]/vdb} another one, {@code live/NAME} a live image. A disk's ID has
+ * the same form, with the ID of the version or live image in place of its name.
  */
-public record LibraryExports(
-    Library library, LiveImages live, List<String> only, boolean areReadOnly, boolean admitOne)
-    implements Exports {
+public final class LibraryExports implements Exports {
   private static final String LIVE = "live/";
 
-  public LibraryExports {
-    only = List.copyOf(only);
+  private final LocalServices library;
+  private final LiveImages live;
+  private final List<String> only;
+  private final boolean areReadOnly;
+  private final boolean admitOne;
+
+  /** The names with version numbers that those in {@link #only} have stood for. */
+  private final Set<String> numbered = ConcurrentHashMap.newKeySet();
+
+  /** Offers the exports in {@code only}, or everything if that is empty. */
+  public LibraryExports(
+      Library library, LiveImages live, List<String> only, boolean areReadOnly, boolean admitOne)
+      throws LibraryException {
+    this.library = LocalServices.of(library);
+    this.live = live;
+    this.only = List.copyOf(only);
+    this.areReadOnly = areReadOnly;
+    this.admitOne = admitOne;
+  }
+
+  @Override
+  public boolean areReadOnly() {
+    return areReadOnly;
+  }
+
+  @Override
+  public boolean admitOne() {
+    return admitOne;
   }
 
   @Override
@@ -44,24 +73,92 @@ public record LibraryExports(
   }
 
   @Override
-  public ByteSource open(String name) throws IOException {
-    if (!only.isEmpty() && !only.contains(name)) {
+  public Disk resolve(String name) throws IOException {
+    if (name.isEmpty()) {
+      return Exports.super.resolve(name);
+    }
+    if (!only.isEmpty() && !only.contains(name) && !numbered.contains(name)) {
       throw new LibraryException(
           "this server does not export '" + name + "'; it exports only " + String.join(", ", only));
     }
+    Disk disk = lookUp(name);
+    if (only.contains(name)) {
+      numbered.add(disk.name());
+    }
+    return disk;
+  }
+
+  private Disk lookUp(String name) throws IOException {
+    if (name.startsWith(LIVE)) {
+      return disk(library.liveRecords().find(name.substring(LIVE.length())));
+    }
+    VersionFinder.Found version = library.version(reference(name));
+    return new Disk(version.name() + suffix(name), version.manifest().toHex() + suffix(name));
+  }
+
+  private static Disk disk(LiveRecord image) {
+    return new Disk(LIVE + image.name(), LIVE + image.id());
+  }
+
+  @Override
+  public @Nullable Disk find(String name, String id) throws IOException {
+    try {
+      Disk current = resolve(name);
+      if (current.id().equals(id)) {
+        return current;
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("an export name no longer resolves", e);
+    }
+    for (Disk disk : withId(id)) {
+      if (exportsImageOf(name) || exportsImageOf(disk.name())) {
+        return disk;
+      }
+    }
+    return null;
+  }
+
+  /** Follows a rename, a reindex and a takeover. */
+  private List<Disk> withId(String id) throws IOException {
+    if (id.startsWith(LIVE)) {
+      return library.liveRecords().list().stream()
+          .map(LibraryExports::disk)
+          .filter(disk -> disk.id().equals(id))
+          .toList();
+    }
+    return library.searchVersions(reference(id).name()).stream()
+        .map(version -> new Disk(version + suffix(id), id))
+        .toList();
+  }
+
+  /** Whether this server exports that disk of any version of the image. */
+  private boolean exportsImageOf(String name) {
+    return only.isEmpty()
+        || only.stream().map(LibraryExports::withoutVersion).anyMatch(withoutVersion(name)::equals);
+  }
+
+  private static String withoutVersion(String name) {
+    return name.replaceFirst("@[^/]*", "");
+  }
+
+  @Override
+  public ByteSource open(String name) throws IOException {
     if (name.startsWith(LIVE)) {
       return live.open(name.substring(LIVE.length()));
     }
-    int slash = name.lastIndexOf('/');
-    ImageReference image = ImageReference.parse(slash < 0 ? name : name.substring(0, slash));
-    String disk = slash < 0 ? "d0" : name.substring(slash + 1);
+    ImageReference image = reference(name);
+    String disk = suffix(name).isEmpty() ? "d0" : suffix(name).substring(1);
     Integer number = DiskNames.number(disk);
-    if (number != null) {
-      return library.openDisk(image, number);
-    }
-    VersionDetails version = library.show(image);
-    return library.openDisk(
-        new ImageReference(version.summary().image(), version.summary().version()),
-        version.diskNumber(disk));
+    return library.openDisk(image, number != null ? number : library.show(image).diskNumber(disk));
+  }
+
+  private static ImageReference reference(String name) throws LibraryException {
+    return ImageReference.parse(name.substring(0, name.length() - suffix(name).length()));
+  }
+
+  /** The part that selects a disk, with its slash; empty if there is none. */
+  private static String suffix(String name) {
+    int slash = name.lastIndexOf('/');
+    return slash < 0 ? "" : name.substring(slash);
   }
 }

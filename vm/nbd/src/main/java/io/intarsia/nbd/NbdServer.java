@@ -7,7 +7,9 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -35,21 +37,21 @@ public final class NbdServer implements AutoCloseable {
 
   private NbdServer(
       ServerSocketChannel listener,
-      Exports exports,
+      OpenExports exports,
       @Nullable TlsIdentity identity,
       Consumer<String> log,
       Limits limits) {
     this.listener = listener;
     this.identity = identity;
     this.log = log;
-    this.exports = new OpenExports(exports, log);
+    this.exports = exports;
     this.limits = limits;
     this.buffers = new Buffers(limits.buffers());
     this.clientSlots = new Semaphore(limits.clients());
   }
 
   /**
-   * Starts serving.
+   * Starts serving exports whose names never change their meaning.
    *
    * @param listener closed by the caller, after the server
    * @param identity if not null, clients must use TLS
@@ -63,16 +65,33 @@ public final class NbdServer implements AutoCloseable {
     return start(listener, exports, identity, log, Limits.DEFAULT);
   }
 
+  /** Starts a server that records each client's disk in a directory, so that names may change. */
+  public static NbdServer start(
+      ServerSocketChannel listener,
+      Exports exports,
+      Path clients,
+      @Nullable TlsIdentity identity,
+      Consumer<String> log) {
+    ClientRecords records = new ClientRecords(clients, InstantSource.system(), log);
+    return new NbdServer(
+            listener, new OpenExports(exports, records, log), identity, log, Limits.DEFAULT)
+        .startThreads();
+  }
+
   static NbdServer start(
       ServerSocketChannel listener,
       Exports exports,
       @Nullable TlsIdentity identity,
       Consumer<String> log,
       Limits limits) {
-    NbdServer server = new NbdServer(listener, exports, identity, log, limits);
-    Thread.ofVirtual().name("nbd-accept").start(server::accept);
-    Thread.ofVirtual().name("nbd-time").start(server::watch);
-    return server;
+    return new NbdServer(listener, new OpenExports(exports, null, log), identity, log, limits)
+        .startThreads();
+  }
+
+  private NbdServer startThreads() {
+    Thread.ofVirtual().name("nbd-accept").start(this::accept);
+    Thread.ofVirtual().name("nbd-time").start(this::watch);
+    return this;
   }
 
   private void accept() {

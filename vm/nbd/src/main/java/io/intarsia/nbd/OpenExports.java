@@ -5,15 +5,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The exports that clients have open. Each is opened once, whatever the number of its clients. */
+/**
+ * The disks that clients have open. Each is opened once, whatever the number of its clients. A
+ * client that reconnects gets the disk that it had, or an error.
+ */
 final class OpenExports {
   private final Exports exports;
+  private final @Nullable ClientRecords records;
   private final Consumer<String> log;
-  private final Map<String, Shared> open = new HashMap<>();
+  private final Map<Exports.Disk, Shared> open = new HashMap<>();
 
-  OpenExports(Exports exports, Consumer<String> log) {
+  /** A refused client keeps retrying; log it only once. */
+  private String logged = "";
+
+  /** One connection's use of an export. The key is null if the server records no clients. */
+  record Handle(Export export, Exports.Disk disk, ClientRecords.@Nullable Key key) {}
+
+  OpenExports(Exports exports, @Nullable ClientRecords records, Consumer<String> log) {
     this.exports = exports;
+    this.records = records;
     this.log = log;
   }
 
@@ -36,16 +48,72 @@ final class OpenExports {
   }
 
   /** Acquires an export (empty name: the only one) for a client, which must {@link #release} it. */
-  synchronized Export acquire(String name, String client) throws IOException {
-    String resolved = name.isEmpty() ? only() : name;
-    Shared shared = open.get(resolved);
+  Handle acquire(String name, ClientChannel wire) throws IOException {
+    if (records == null) {
+      Exports.Disk disk = exports.resolve(name);
+      return new Handle(share(name, disk, wire.client()), disk, null);
+    }
+    return acquire(records, new ClientRecords.Key(wire.peer(), name), wire.client());
+  }
+
+  private synchronized Handle acquire(ClientRecords records, ClientRecords.Key key, String client)
+      throws IOException {
+    String id = records.diskId(key);
+    Exports.Disk disk = id == null ? exports.resolve(key.name()) : exports.find(key.name(), id);
+    if (disk == null) {
+      String problem =
+          "the disk that this client had as '%s' was removed or is no longer exported"
+              .formatted(key.name());
+      logOnce("refused a client: " + problem, records, key);
+      throw new IOException(problem);
+    }
+    if (id != null && !isCurrent(key.name(), disk)) {
+      logOnce(
+          "a client of '%s' keeps its earlier disk, %s".formatted(key.name(), disk.name()),
+          records,
+          key);
+    }
+    records.connect(key, disk.id());
+    try {
+      return new Handle(share(key.name(), disk, client), disk, key);
+    } catch (IOException | RuntimeException e) {
+      records.disconnect(key, Disconnect.REQUESTED);
+      throw e;
+    }
+  }
+
+  private boolean isCurrent(String name, Exports.Disk disk) {
+    try {
+      return name.equals(disk.name()) || exports.resolve(name).name().equals(disk.name());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void logOnce(String event, ClientRecords records, ClientRecords.Key key) {
+    String advice =
+        key.peer().process().isEmpty()
+            ? "stop all clients of that export on %s, and delete %s"
+                .formatted(
+                    key.peer().isLocal() ? "this host" : key.peer().host(), records.file(key))
+            : "restart the client";
+    String line = event + "; to use the current disk, " + advice;
+    if (!line.equals(logged)) {
+      logged = line;
+      log.accept(line);
+    }
+  }
+
+  private synchronized Export share(String name, Exports.Disk disk, String client)
+      throws IOException {
+    Shared shared = open.get(disk);
     if (shared == null) {
-      shared = new Shared(new Export(resolved, exports.open(resolved), exports, log), client);
-      open.put(resolved, shared);
+      shared = new Shared(open(name, disk), client);
+      open.put(disk, shared);
     } else if (shared.export.isSingle()) {
       throw new IOException(
           "the export '"
-              + resolved
+              + disk.name()
               + "' is in use by "
               + shared.client
               + ", and --single allows only one client");
@@ -54,32 +122,36 @@ final class OpenExports {
     return shared.export;
   }
 
-  private String only() throws IOException {
-    List<String> names = exports.names();
-    if (names.size() != 1) {
-      throw new IOException(
-          names.isEmpty()
-              ? "this server has no exports"
-              : "this server has several exports: specify one of them, such as '"
-                  + names.getFirst()
-                  + "'");
+  /** Another process may give the name to another disk between resolving and opening it. */
+  private Export open(String name, Exports.Disk disk) throws IOException {
+    Export export = new Export(disk.name(), exports.open(disk.name()), exports, log);
+    try {
+      if (!disk.equals(exports.find(name, disk.id()))) {
+        throw new IOException("'" + disk.name() + "' changed while it was being opened; try again");
+      }
+      return export;
+    } catch (IOException | RuntimeException e) {
+      export.close();
+      throw e;
     }
-    return names.getFirst();
   }
 
   /** Closes the export after its last client, without blocking other clients. */
-  void release(Export export) {
-    if (isLast(export)) {
-      export.close();
+  void release(Handle handle, Disconnect how) {
+    if (records != null && handle.key != null) {
+      records.disconnect(handle.key, how);
+    }
+    if (isLast(handle.disk)) {
+      handle.export.close();
     }
   }
 
-  private synchronized boolean isLast(Export export) {
-    Shared shared = open.get(export.name());
+  private synchronized boolean isLast(Exports.Disk disk) {
+    Shared shared = open.get(disk);
     if (shared == null || --shared.users > 0) {
       return false;
     }
-    open.remove(export.name());
+    open.remove(disk);
     return true;
   }
 }

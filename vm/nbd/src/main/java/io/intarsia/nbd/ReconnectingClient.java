@@ -155,6 +155,9 @@ final class ReconnectingClient implements Closeable {
   @Override
   public void close() throws IOException {
     fatalError = new ClosedChannelException();
+    if (address.socket() == null) { // another process may have to keep a Unix socket connected
+      connection.requestDisconnect();
+    }
     connection.close();
   }
 }

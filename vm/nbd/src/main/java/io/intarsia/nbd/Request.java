@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A request. The offset is negative if out of range; the length is up to 4 GiB - 1 bytes. */
 record Request(int flags, int command, long cookie, long offset, long length) {
 
-  /** Reads the next request without its payload; null if the client has disconnected. */
+  /** Reads the next request without its payload; null if the client has closed its socket. */
   static @Nullable Request read(DataInputStream in) throws IOException {
     int magic;
     try {
@@ -19,14 +19,12 @@ record Request(int flags, int command, long cookie, long offset, long length) {
     if (magic != Protocol.REQUEST_MAGIC) {
       throw new IOException("a client sent an invalid request");
     }
-    Request request =
-        new Request(
-            in.readUnsignedShort(),
-            in.readUnsignedShort(),
-            in.readLong(),
-            in.readLong(),
-            Integer.toUnsignedLong(in.readInt()));
-    return request.command == Protocol.CMD_DISC ? null : request;
+    return new Request(
+        in.readUnsignedShort(),
+        in.readUnsignedShort(),
+        in.readLong(),
+        in.readLong(),
+        Integer.toUnsignedLong(in.readInt()));
   }
 
   boolean has(int flag) {

@@ -48,6 +48,8 @@ final class Transmission {
   /** Whether the last read or write was slow, which the next probably is too. */
   private volatile boolean wasSlow;
 
+  private volatile Disconnect disconnect = Disconnect.INTERRUPTED;
+
   /** Belongs to the leader. */
   private long requestsSinceOverlap = RECENT_REQUESTS;
 
@@ -64,6 +66,11 @@ final class Transmission {
     followers.incrementAndGet();
     help();
     threads.awaitAdvanceInterruptibly(threads.arriveAndDeregister());
+  }
+
+  /** Valid once {@link #run} has returned. */
+  Disconnect disconnect() {
+    return disconnect;
   }
 
   /**
@@ -106,7 +113,12 @@ final class Transmission {
   /** Handles the next request; returns whether this thread is to read another. */
   private boolean next() throws IOException {
     Request request = leadership.hasEnded() ? null : Request.read(wire.in());
-    if (request == null) {
+    if (request == null || request.command() == Protocol.CMD_DISC) {
+      if (request != null) {
+        disconnect = Disconnect.REQUESTED;
+      } else if (!leadership.hasEnded()) {
+        disconnect = Disconnect.CLOSED;
+      }
       leadership.end();
       return false;
     }

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +35,9 @@ final class NbdCommand extends LibraryCommand {
       parameters(
           "EXPORT",
           text -> text,
-          "A disk to export: NAME or NAME@V for a read-only version, or live/NAME for a"
+          "A disk to export: NAME@V for a read-only version, or live/NAME for a"
               + " writable live image.",
-          "Default: everything in the store.");
+          "Without @V, each new client gets the default version. Default: everything in the store.");
   private final Argument<ListenAddress> listen =
       option(
           "--listen",
@@ -78,13 +80,13 @@ final class NbdCommand extends LibraryCommand {
         program,
         "Serve versions and live images to QEMU and other NBD clients.",
         "The server runs until you press Ctrl-C or send SIGTERM, or until the command of --run ends. It flushes all"
-            + " writes to disk before it exits.");
+            + " writes to disk before it exits. A client that reconnects gets the disk that it had, or an error.");
     examples(
         "intarsia nbd live/vm1  # Serve a writable disk to a VM",
-        "intarsia nbd debian --listen unix:debian.sock",
-        "intarsia nbd debian --run 'nbdinfo --map \"$uri\"'",
+        "intarsia nbd debian@2 --listen unix:debian.sock",
+        "intarsia nbd debian@2 --run 'nbdinfo --map \"$uri\"'",
         "intarsia nbd --listen 0.0.0.0:10809 --tls-cert server.pem --tls-key server.key",
-        "nbdcopy 'nbd+unix:///debian?socket=debian.sock' debian.raw");
+        "nbdcopy 'nbd+unix:///debian@2?socket=debian.sock' debian.raw");
   }
 
   static ListenAddress address(String text) {
@@ -131,15 +133,12 @@ final class NbdCommand extends LibraryCommand {
       LibraryExports offered =
           new LibraryExports(library, live, exports.get(), readOnly.get(), single.get());
       for (String name : exports.get()) {
-        offered.open(name).close(); // report a wrong name now, not to the first client
+        // Report a wrong name now, not to the first client.
+        offered.open(offered.resolve(name).name()).close();
       }
-      if (program.stores().server() == null) {
-        try (BootedExports booted =
-            new BootedExports(offered, LocalServices.of(library).boots(), live, false)) {
-          status.set(listen(booted, identity));
-        }
-      } else {
-        status.set(listen(offered, identity));
+      try (BootedExports booted =
+          new BootedExports(offered, LocalServices.of(library).boots(), live, false)) {
+        status.set(listen(booted, clientDirectory(program, library), identity));
       }
       if (commitOnClose.get() && status.get() == ExitStatus.DONE) {
         live.commitOnClose(version -> {
@@ -156,45 +155,49 @@ final class NbdCommand extends LibraryCommand {
   }
 
   /** Serves on the address that applies, and returns the exit status. */
-  private int listen(Exports offered, @Nullable TlsIdentity identity) throws IOException {
+  private int listen(Exports offered, Path clients, @Nullable TlsIdentity identity)
+      throws IOException {
     if (!listen.isAbsent()) {
-      return listen(listen.get(), offered, identity);
+      return listen(listen.get(), offered, clients, identity);
     }
     if (!command.isAbsent()) {
       Path directory = Files.createTempDirectory("intarsia-nbd");
       try {
-        return listen(ListenAddress.ofSocket(directory.resolve("socket")), offered, identity);
+        return listen(
+            ListenAddress.ofSocket(directory.resolve("socket")), offered, clients, identity);
       } finally {
         FileTrees.delete(directory);
       }
     }
     ServerSocketChannel given = SystemdSocket.take(program.streams().environment());
     return given == null
-        ? listen(ownSocket(program), offered, identity)
-        : serve(given, offered, identity);
+        ? listen(ownSocket(program), offered, clients, identity)
+        : serve(given, offered, clients, identity);
   }
 
-  private int listen(ListenAddress address, Exports offered, @Nullable TlsIdentity identity)
+  private int listen(
+      ListenAddress address, Exports offered, Path clients, @Nullable TlsIdentity identity)
       throws IOException {
     ServerSocketChannel own = address.bind();
     try (own) {
       if (!socketUser.isAbsent()) {
         address.giveTo(socketUser.get());
       }
-      return serve(own, offered, identity);
+      return serve(own, offered, clients, identity);
     } finally {
       address.remove();
     }
   }
 
-  private int serve(ServerSocketChannel listener, Exports offered, @Nullable TlsIdentity identity)
+  private int serve(
+      ServerSocketChannel listener, Exports offered, Path clients, @Nullable TlsIdentity identity)
       throws IOException {
     ListenAddress address = new ListenAddress(listener.getLocalAddress());
     checkAddress(address);
     if (identity == null && !insecure.get()) {
       warnIfOpenToAllUsers(program, address);
     }
-    try (NbdServer server = NbdServer.start(listener, offered, identity, program::note)) {
+    try (NbdServer server = NbdServer.start(listener, offered, clients, identity, program::note)) {
       if (!command.isAbsent()) {
         String first = exports.get().isEmpty() ? "" : exports.get().getFirst();
         int status = CaptiveCommand.run(command.get(), address, first, identity != null);
@@ -204,7 +207,7 @@ final class NbdCommand extends LibraryCommand {
         }
         return status;
       }
-      printAddresses(address, offered.names(), identity != null);
+      printAddresses(address, offered, identity != null);
       Signals.await();
       return ExitStatus.DONE;
     }
@@ -232,20 +235,42 @@ final class NbdCommand extends LibraryCommand {
             : Path.of(runtime, "intarsia-nbd.sock"));
   }
 
-  private void printAddresses(ListenAddress address, List<String> names, boolean tls)
+  /** Where a server records its clients' disks: in the store, unless that is read-only. */
+  static Path clientDirectory(Intarsia program, LibraryServices library) {
+    return Files.isWritable(library.directory())
+        ? library.directory().resolve("locks/nbd")
+        : TrustedSources.directory(program, "XDG_STATE_HOME", ".local/state").resolve("nbd");
+  }
+
+  /** The first of these exports, each with its version number. */
+  static List<String> shownNames(Exports offered, List<String> names, int limit) {
+    List<String> shown = new ArrayList<>();
+    for (String name : names.subList(0, Math.min(names.size(), limit))) {
+      try {
+        shown.add(offered.resolve(name).name());
+      } catch (IOException e) {
+        DebugLog.ignored("an export has gone since it was listed", e);
+      }
+    }
+    return shown;
+  }
+
+  private void printAddresses(ListenAddress address, Exports offered, boolean tls)
       throws IOException {
+    List<String> names = offered.names();
+    List<String> shown = shownNames(offered, names, MAX_SHOWN);
     printResult(
         json -> json.object().put("listen", address.toString()).endObject(),
         text -> {
           text.line("listening on " + address + "; press Ctrl-C to stop");
-          for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
+          for (String name : shown) {
             text.line("  " + address.uri(name, tls));
           }
           if (names.size() > MAX_SHOWN) {
             text.line("  and " + (names.size() - MAX_SHOWN) + " more");
           }
-          if (!names.isEmpty() && !tls) {
-            String first = names.getFirst();
+          if (!shown.isEmpty() && !tls) {
+            String first = shown.getFirst();
             boolean writable = first.startsWith("live/") && !readOnly.get();
             text.line("for QEMU:")
                 .line(

@@ -22,6 +22,7 @@ import io.intarsia.nbd.NbdServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
@@ -100,7 +101,7 @@ final class NodeCommand extends Subcommand {
                   library.boots(),
                   live,
                   true)) {
-        serve(node, offered);
+        serve(node, offered, NbdCommand.clientDirectory(program, library));
       }
       Node.Traffic traffic = node.traffic();
       program.note(
@@ -115,14 +116,14 @@ final class NodeCommand extends Subcommand {
     return ExitStatus.DONE;
   }
 
-  private void serve(Node node, BootedExports offered) throws IOException {
+  private void serve(Node node, BootedExports offered, Path clients) throws IOException {
     ListenAddress address = nbd.isAbsent() ? NbdCommand.ownSocket(program) : nbd.get();
     ServerSocketChannel listener = address.bind();
     try (listener;
-        NbdServer _ = NbdServer.start(listener, offered, null, program::note)) {
+        NbdServer _ = NbdServer.start(listener, offered, clients, null, program::note)) {
       ListenAddress bound = new ListenAddress(listener.getLocalAddress());
       NbdCommand.warnIfOpenToAllUsers(program, bound);
-      printAddresses(node, bound, offered.names());
+      printAddresses(node, bound, NbdCommand.shownNames(offered, offered.names(), 1));
       Signals.await();
     } finally {
       address.remove();

@@ -19,15 +19,20 @@ public final class JobProcess {
 
   /** The identity of this process; empty if /proc is not available. */
   public static String current() {
+    return of(ProcessHandle.current().pid());
+  }
+
+  /** The identity of a process; empty if it has ended or is hidden. */
+  public static String of(long pid) {
     try {
-      return identity(Long.toString(ProcessHandle.current().pid()));
+      return identity(Long.toString(pid));
     } catch (IOException e) {
       return "";
     }
   }
 
   /** Whether the process is known to have ended. That cannot be known on another host. */
-  static boolean hasEnded(String identity) {
+  public static boolean hasEnded(String identity) {
     String[] words = identity.split(" ", -1);
     try {
       // If init is hidden, so are the processes of other users.
@@ -73,7 +78,8 @@ public final class JobProcess {
     return bootId() + " " + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
   }
 
-  private static String bootId() throws IOException {
+  /** Changes whenever the host boots. */
+  public static String bootId() throws IOException {
     return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
   }
 }

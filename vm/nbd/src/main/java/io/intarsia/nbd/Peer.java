@@ -1,0 +1,59 @@
+package io.intarsia.nbd;
+
+import io.intarsia.bytes.linux.SocketPeers;
+import io.intarsia.library.backup.JobProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Tells a client that reconnects from a new one, which the NBD protocol cannot do.
+ *
+ * @param server the address that the client connected to
+ * @param host its IP address, or for a local client the boot ID
+ * @param process a {@link JobProcess} identity; empty if unknown, so that such clients of one host
+ *     count as one
+ */
+record Peer(String server, String host, String process) {
+  private static final String LOCAL = "boot ";
+
+  static Peer of(SocketChannel channel) throws IOException {
+    long pid = SocketPeers.pid(channel);
+    String host =
+        channel.getRemoteAddress() instanceof InetSocketAddress remote
+                && !remote.getAddress().isLoopbackAddress()
+            ? remote.getAddress().getHostAddress()
+            : thisHost();
+    return new Peer(server(channel), host, pid == 0 ? "" : JobProcess.of(pid));
+  }
+
+  private static String server(SocketChannel channel) throws IOException {
+    if (channel.getLocalAddress() instanceof InetSocketAddress inet) {
+      return inet.getAddress().getHostAddress() + ":" + inet.getPort();
+    }
+    Path socket = ((UnixDomainSocketAddress) channel.getLocalAddress()).getPath();
+    return (socket.isAbsolute() && Files.exists(socket) ? socket.toRealPath() : socket)
+        .toUri()
+        .getRawPath();
+  }
+
+  private static String thisHost() {
+    try {
+      return LOCAL + JobProcess.bootId();
+    } catch (IOException e) {
+      return "localhost"; // a service may have no /proc/sys
+    }
+  }
+
+  boolean isLocal() {
+    return host.startsWith(LOCAL);
+  }
+
+  /** Whether it is certain never to reconnect. */
+  boolean hasEnded() throws IOException {
+    return isLocal() && (!host.equals(LOCAL + JobProcess.bootId()) || JobProcess.hasEnded(process));
+  }
+}
