@@ -1,6 +1,7 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.archive.ArchiveFiles;
@@ -187,18 +188,15 @@ public final class DiskImages {
     }
   }
 
-  /** Describes what an opened image does not use of the file around it, or rejects that. */
-  private interface Surroundings {
-    ExtraMembers extras() throws IOException;
-  }
-
+  /** Asks for {@code around} once the image is open, when it is known which members it uses. */
   private DiskImage unpacked(
-      ByteSource file, BackingFiles.Backing inside, Surroundings around, int depth)
+      ByteSource file, BackingFiles.Backing inside, IoSupplier<ExtraMembers> around, int depth)
       throws IOException {
     BackingOpener opener = (each, f) -> open(each.source(), f, each.files(), depth + NESTING_DEPTH);
     DiskImage image = opener.openOrClose(inside, null);
     try {
-      return new UnpackedImage(image, file, around.extras());
+      ExtraMembers extras = around.get();
+      return new UnpackedImage(image, file, extras.addedTo(image.attachments()), extras.leftOut());
     } catch (IOException | RuntimeException e) {
       try (image) {
         throw e;

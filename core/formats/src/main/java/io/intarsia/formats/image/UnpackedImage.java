@@ -1,14 +1,15 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.image.archive.ExtraMembers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An image from an archive or compressed file, whose other contents are {@code around}. */
-record UnpackedImage(DiskImage image, ByteSource packed, ExtraMembers around) implements DiskImage {
+/** An image from an archive or compressed file, whose omitted contents are {@code around}. */
+record UnpackedImage(
+    DiskImage image, ByteSource packed, List<Attachment> attachments, List<String> around)
+    implements DiskImage {
 
   @Override
   public String format() {
@@ -31,14 +32,9 @@ record UnpackedImage(DiskImage image, ByteSource packed, ExtraMembers around) im
   }
 
   @Override
-  public List<Attachment> attachments() {
-    return around.addedTo(image.attachments());
-  }
-
-  @Override
   public List<String> leftOut() {
     List<String> phrases = new ArrayList<>(image.leftOut());
-    phrases.addAll(around.leftOut());
+    phrases.addAll(around);
     return phrases;
   }
 
