@@ -31,13 +31,18 @@ class SearchIndexTest {
   @TempDir Path tmp;
   private Cli cli = Cli.at(Path.of(""));
 
-  /** Two images that have all files in common but one. */
+  /** Two images that have most files in common. Only the second has a package. */
   @BeforeEach
   void createStore() throws IOException {
     cli = Cli.create(tmp.resolve("store"));
     for (String name : List.of("first", "second")) {
       Path tree = Images.tree(tmp.resolve(name), 7);
       Files.writeString(tree.resolve("etc/" + name), "onlythe" + name);
+      if (name.equals("second")) {
+        Files.writeString(
+            Files.createDirectories(tree.resolve("var/lib/dpkg")).resolve("status"),
+            "Package: bash\nStatus: install ok installed\nVersion: 5.2\n\n");
+      }
       cli.good("checkin", Images.ext(tmp.resolve(name + ".raw"), "-t ext4", tree, "8M"), name);
     }
   }
@@ -46,6 +51,13 @@ class SearchIndexTest {
     List<String> images = new ArrayList<>();
     cli.json(search).forEach(hit -> images.add(hit.get("image").asString()));
     return images;
+  }
+
+  private List<String> versionsWithBash() {
+    List<String> versions = new ArrayList<>();
+    cli.json("search", "--package", "bash")
+        .forEach(hit -> hit.get("images").forEach(version -> versions.add(version.asString())));
+    return versions;
   }
 
   private int filesRead() {
@@ -92,7 +104,7 @@ class SearchIndexTest {
   @Test
   void persistsUpdatedIndexes() throws IOException {
     images("search", "first");
-    images("search", "--package", "bash");
+    versionsWithBash();
     Path files = cli.store().resolve("search/files-1/000000.files");
     Path packages = cli.store().resolve("search/packages.index");
     long filesBytes = Files.size(files);
@@ -103,7 +115,7 @@ class SearchIndexTest {
     }
     cli.good("checkin", Images.ext(tmp.resolve("large.raw"), "-t ext4", tree, "8M"), "large");
     images("search", "first");
-    images("search", "--package", "bash");
+    versionsWithBash();
     assertThat(Files.size(files)).isGreaterThan(filesBytes);
     assertThat(Files.size(packages)).isGreaterThan(packagesBytes);
   }
@@ -164,18 +176,20 @@ class SearchIndexTest {
   void rebuildsMissingOrTruncatedIndexFiles() throws IOException {
     cli.good("reindex", "--text");
     images("search", "first");
-    images("search", "--package", "bash");
-    int count = indexFiles().size();
-    assertThat(count).isGreaterThan(4);
-    for (int i = 0; i < indexFiles().size(); i++) {
-      Path file = indexFiles().get(i);
+    versionsWithBash();
+    Path packages = cli.store().resolve("search/packages.index");
+    assertThat(indexFiles()).hasSizeGreaterThan(4).contains(packages);
+    long packagesBytes = Files.size(packages);
+    for (int i = 0; i < 2 * indexFiles().size(); i++) {
+      Path file = indexFiles().get(i / 2);
       if (i % 2 == 0) {
         Files.delete(file);
       } else {
         Images.resize(file, Files.size(file) / 2);
       }
       assertThat(images("search", "first")).as("without %s", file).containsExactly("first");
-      assertThat(images("search", "--package", "bash")).isEmpty();
+      assertThat(versionsWithBash()).as("without %s", file).containsExactly("second@1");
+      assertThat(packages).hasSize(packagesBytes);
       cli.good("reindex", "--text");
       assertThat(images("search", "--text", "onlythesecond"))
           .as("without %s", file)

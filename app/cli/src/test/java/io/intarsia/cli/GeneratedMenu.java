@@ -106,31 +106,41 @@ final class GeneratedMenu {
       function pick { default="$2"; }; pick 0 'VALUE'
       function unused { set default='VALUE'; }
       for default in 0 'VALUE'; do true; done
-      while [ -z "$seen" ]; do seen=1; default='VALUE'; done
-      eval "default='VALUE'"
-      regexp --set=default '(.*)' 'VALUE'
-      if [ $YEAR -gt 2000 ]; then default='VALUE'; fi
-      if [ "$WEEKDAY" ]; then default='VALUE'; fi
       if ! [ -d /vmlinuz ]; then default='VALUE'; fi
       if [ ! -s /vmlinuz -o a != a ]; then default=0; else default='VALUE'; fi
-      if [ a = a -o a = b -a b = c ]; then default='VALUE'; fi
-      if [ -n $next_entry ]; then default='VALUE'; fi
       if false; then menuentry hidden { BOOT; }; fi
       if search --file --set=x /vmlinuz; then default='VALUE'; fi
       menuentry 'Custom' --id custom { BOOT; }
       menuentry '1 more' { BOOT; }
-      menuentry 'Old' { if [ "$1" = Old ]; then BOOT; fi; }
-      for n in a b; do menuentry $n { BOOT; }; done
+      for n in a previous; do menuentry $n { BOOT; }; done
       submenu 'More' --id more { menuentry a { BOOT; }; menuentry b { BOOT; }; default=b; }
-      menuentry 'Other menu' --id custom { configfile $prefix/other.cfg; }
       source $prefix/other.cfg
-      configfile $prefix/other.cfg
       export default
       load_env -f $prefix/other.env
       load_env --file $prefix/other.env saved_entry
       """
           .lines()
           .toList();
+
+  /** Their effect depends on the date or the release of GRUB, or Intarsia does not evaluate it. */
+  private static final List<String> DOUBTFUL_ADDITIONS =
+      """
+      while [ -z "$seen" ]; do seen=1; default='VALUE'; done
+      menuentry 'Old' { if [ "$1" = Old ]; then BOOT; fi; }
+      eval "default='VALUE'"
+      regexp --set=default '(.*)' 'VALUE'
+      if [ $YEAR -gt 2000 ]; then default='VALUE'; fi
+      if [ "$WEEKDAY" ]; then default='VALUE'; fi
+      if [ a = a -o a = b -a b = c ]; then default='VALUE'; fi
+      if [ -n $next_entry ]; then default='VALUE'; fi
+      menuentry 'Other menu' --id custom { configfile $prefix/other.cfg; }
+      configfile $prefix/other.cfg
+      """
+          .lines()
+          .toList();
+
+  private static final String DEFAULTS =
+      "0,1,2,3,99,Old,second,custom,b,gone,1>1,more>previous,previous,3>0,custom>b,Advanced options>Linux 6.9,Second (on /dev/sda3),m-6.9-1";
 
   final Map<String, String> files = new TreeMap<>();
 
@@ -140,6 +150,7 @@ final class GeneratedMenu {
   private final Style style;
   private final Random random;
   private final String directory;
+  private final boolean isDoubtful;
 
   enum Variant {
     /** As installed, with one system. */
@@ -147,23 +158,28 @@ final class GeneratedMenu {
     /** As generated for three systems, with any of them as the default. */
     SEVERAL,
     /** With additions, and defaults that may name nothing. */
-    CUSTOMIZED
+    CUSTOMIZED,
+    /** As {@link #CUSTOMIZED}, but the disk may not determine what starts. */
+    DOUBTFUL
   }
 
   GeneratedMenu(Style style, Variant variant, Random random) {
     this.style = style;
     this.random = random;
     this.directory = style == Style.EL8 ? "esp/EFI/os" : "boot/grub";
-    boolean isCustom = variant == Variant.CUSTOMIZED;
+    this.isDoubtful = variant == Variant.DOUBTFUL;
+    boolean isCustom = isDoubtful || variant == Variant.CUSTOMIZED;
     String chosen =
         switch (variant) {
           case SINGLE -> "0";
           case SEVERAL -> pick("0", "1", "2", "3", "Old", "second", "more>1", "m-6.9-1");
-          case CUSTOMIZED -> anyDefault();
+          case CUSTOMIZED, DOUBTFUL -> anyDefault();
         };
     boolean isSaved = random.nextBoolean();
     String settings =
-        isCustom ? pick("x=y", "x=y", "next_entry=" + anyDefault(), "boot_counter=0") : "x=y";
+        isCustom
+            ? pick("x=y", "x=y", "next_entry=" + (isDoubtful ? anyDefault() : ""), "boot_counter=0")
+            : "x=y";
     environment(
         "grubenv", "saved_entry=" + chosen, "kernelopts=" + MAIN, "boot_success=0", settings);
     environment("other.env", "default=" + anyDefault());
@@ -234,8 +250,9 @@ final class GeneratedMenu {
   }
 
   private String addition() {
+    List<String> additions = isDoubtful && random.nextBoolean() ? DOUBTFUL_ADDITIONS : ADDITIONS;
     return Pattern.compile("VALUE|BOOT")
-            .matcher(ADDITIONS.get(random.nextInt(ADDITIONS.size())))
+            .matcher(additions.get(random.nextInt(additions.size())))
             .replaceAll(word ->
                 word.group().equals("VALUE")
                     ? anyDefault()
@@ -243,10 +260,9 @@ final class GeneratedMenu {
         + "\n";
   }
 
+  /** Entry 4 depends on the firmware, and releases of GRUB parse the other two differently. */
   private String anyDefault() {
-    return pick(
-        "0,1,2,3,4,99,0x3,1 more,Old,second,custom,b,gone,1>1,more>previous,previous,3>0,custom>b,Advanced options>Linux 6.9,Second (on /dev/sda3),m-6.9-1"
-            .split(","));
+    return pick((DEFAULTS + (isDoubtful ? ",4,0x3,1 more" : "")).split(","));
   }
 
   private String pick(String... options) {

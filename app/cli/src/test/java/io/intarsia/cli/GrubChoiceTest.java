@@ -111,8 +111,9 @@ class GrubChoiceTest {
   @EnumSource
   void choosesWhatGrubStarts(Style style) throws IOException {
     Random random = new Random(31 * SEED + style.name().hashCode());
-    for (int i = 0; i < ROUNDS / 2; i++) {
-      GeneratedMenu menu = new GeneratedMenu(style, Variant.SEVERAL, random);
+    for (int i = 0; i < ROUNDS / 2 + ROUNDS; i++) {
+      Variant variant = i < ROUNDS ? Variant.CUSTOMIZED : Variant.SEVERAL;
+      GeneratedMenu menu = new GeneratedMenu(style, variant, random);
       String started = boot(menu, "several.raw");
       Run cat = hostName();
       assertThat(cat.text() + cat.err()).as("%s", menu.files).isEqualTo(started + "\n");
@@ -123,15 +124,13 @@ class GrubChoiceTest {
   @ParameterizedTest
   @EnumSource
   void choosesWhatGrubStartsOrNamesItAsACandidate(Style style) throws IOException {
-    Random random = new Random(31 * SEED + style.name().hashCode());
+    Random random = new Random(31 * SEED - style.name().hashCode());
     Map<String, String> places = Map.of("main", "p4:/@", "second", "p4:/root00", "old", "p3");
-    int certain = 0;
-    for (int i = 0; i < 2 * ROUNDS; i++) {
-      GeneratedMenu menu = new GeneratedMenu(style, Variant.CUSTOMIZED, random);
+    for (int i = 0; i < ROUNDS; i++) {
+      GeneratedMenu menu = new GeneratedMenu(style, Variant.DOUBTFUL, random);
       String started = boot(menu, "several.raw");
       Run cat = hostName();
       if (cat.err().isEmpty()) {
-        certain++;
         assertThat(cat.text()).as("%s", menu.files).isEqualTo(started + "\n");
       } else {
         assertThat(cat.err())
@@ -139,6 +138,5 @@ class GrubChoiceTest {
             .containsPattern("(could be|or) " + places.get(started) + "[\\s;]");
       }
     }
-    System.out.println(style + ": " + certain + " of " + 2 * ROUNDS + " choices were certain");
   }
 }
