@@ -1,5 +1,7 @@
 package io.intarsia.interop;
 
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.checkin.ChangedRanges;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -32,15 +34,23 @@ final class FileChanges implements ChangedRanges {
   private static FileChanges between(Path before, Path after, int unit, BooleanSupplier isAdded)
       throws IOException {
     try (FileChannel old = FileChannel.open(before);
-        FileChannel now = FileChannel.open(after)) {
+        FileChannel now = FileChannel.open(after);
+        ByteSource oldData = FileSource.open(before);
+        ByteSource newData = FileSource.open(after)) {
       FileChanges changes = new FileChanges(unit, now.size());
       var left = old.map(MapMode.READ_ONLY, 0, old.size());
       var right = now.map(MapMode.READ_ONLY, 0, now.size());
+      long nextData = -1;
       for (int at = 0; at < right.capacity(); at += unit) {
         int length = Math.min(unit, right.capacity() - at);
+        // Reading a hole would fill the page cache with zeros.
+        if (nextData < at && at < left.capacity()) {
+          nextData = Math.min(oldData.nextData(at), newData.nextData(at));
+        }
         boolean same =
             at + length <= left.capacity()
-                && left.slice(at, length).equals(right.slice(at, length));
+                && (at + length <= nextData
+                    || left.slice(at, length).equals(right.slice(at, length)));
         changes.changed.set(at / unit, !same || isAdded.getAsBoolean());
       }
       return changes;

@@ -7,7 +7,6 @@ import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.bytes.file.FileSource;
-import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -17,14 +16,19 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,14 +38,21 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A night costs what has changed. Each kind of guest gets the same change, once with N and once
  * with 10 N unchanged files, snapshots or snaps. No count of the work may more than double.
  *
- * <p>There are two exceptions. With {@link State#IN_JOURNAL}, replaying the journal reads the
- * files' metadata. An additional snapshot has its files counted in the stored listing, once.
+ * <p>There are two exceptions. With {@link State#IN_JOURNAL}, both versions replay the journal,
+ * whose size the file system's own tools report. An additional snapshot has its files counted in
+ * the stored listing, once.
+ *
+ * <p>Frames have the size of a chunk. All metadata of these small guests would fit in a few frames
+ * of the default size, so reading all of it would cost about as much as reading what has changed.
  */
 @Tag("root")
 class NightCostTest {
   private static final int BLOCK = 4096;
   private static final int FILES = 600;
-  private static final String JOURNAL = "JOURNAL_BYTES";
+  private static final int FRAME = 64 << 10;
+
+  /** Two readers load the manifests from up to three frames, and the new manifest is read back. */
+  private static final int MANIFEST_FRAMES = 7;
 
   /**
    * The seed decides where Linux puts directories. Nothing is left to initialize after mounting.
@@ -169,18 +180,20 @@ class NightCostTest {
     System.out.println(guest + ": " + small + ", then " + large);
     assertThat(small.get(WorkCounter.LISTED_FILES.name())).isPositive();
     assertThat(small.get(WorkCounter.HASHED_BYTES.name())).isPositive();
-    if (small.containsKey(JOURNAL)) {
-      long growth = large.getOrDefault(JOURNAL, 0L) - small.get(JOURNAL);
-      small.remove(JOURNAL);
-      large.merge(WorkCounter.STORE_BYTES.name(), -growth, Long::sum);
+    Map<String, Long> limits = new TreeMap<>(small);
+    limits.replaceAll((_, count) -> 2 * count);
+    if (guest.state == State.IN_JOURNAL) {
+      long journal = journalBytes(guest, directory.resolve("after"));
+      limits.merge(WorkCounter.CHUNK_BYTES.name(), 2 * journal, Long::sum);
+      limits.merge(WorkCounter.FRAME_BYTES.name(), journal, Long::sum);
     }
+    // Stored sizes depend on how well the neighbors in a frame compress.
+    limits.put(WorkCounter.STORE_BYTES.name(), large.get(WorkCounter.FRAME_BYTES.name()));
     // The changed directories are read, and some of them have more entries at 10 N.
     boolean addsSnapshot = guest.night.contains("snapshot") && !guest.night.contains("delete");
-    assertThat(large.get(WorkCounter.STORED_ENTRIES.name()))
-        .isLessThan(FILES + (addsSnapshot ? 10L * FILES : 0));
-    small.remove(WorkCounter.STORED_ENTRIES.name());
-    small.forEach((name, count) ->
-        assertThat(large.get(name)).as("%s of %s", name, guest).isLessThanOrEqualTo(2 * count));
+    limits.put(WorkCounter.STORED_ENTRIES.name(), FILES - 1 + (addsSnapshot ? 10L * FILES : 0));
+    limits.forEach((name, limit) ->
+        assertThat(large.get(name)).as("%s of %s", name, guest).isLessThanOrEqualTo(limit));
   }
 
   private Map<String, Long> night(Guest guest, int scale) throws IOException {
@@ -188,7 +201,14 @@ class NightCostTest {
     Path store = directory.resolve("store-" + scale);
     Path before = directory.resolve("before");
     Path after = directory.resolve("after");
-    Stored.create(store);
+    Libraries.create(
+            store,
+            new StoreOptions(
+                FRAME,
+                FRAME,
+                StoreOptions.DEFAULT.packSize(),
+                StoreOptions.DEFAULT.compressionLevel()))
+        .close();
     String base = Stored.checkIn(store, before, "vm").id();
     var changes = new GivenMachine.Changes(0, FileChanges.between(before, after, BLOCK));
     CheckInRequest request =
@@ -199,21 +219,17 @@ class NightCostTest {
       var machine =
           new GivenMachine(List.of(new GivenMachine.Disk(disk, 0, changes)), List.of(), base);
       CheckInResult result = library.checkIn(machine, request, Progress.none());
-      Map<String, Long> counts = counts(disk);
-      start.forEach((name, count) -> counts.merge(name, -count, Long::sum));
-      if (guest.state == State.IN_JOURNAL) {
-        counts.put(JOURNAL, bytesToOpen(library, base) + bytesToOpen(library, result.id()));
-      }
+      Map<String, Long> counts = countsSince(start, disk);
       assertThat(result.fullListings()).isEmpty();
       assertThat(result.understood()).allMatch(place -> place.problem() == null);
       if (guest.state != State.CLEAN && !guest.format.equals(BTRFS)) {
-        assertIdleNightReadsNothing(library, disk, result, request);
+        assertIdleNightReadsOnlyManifests(library, disk, result, request);
       }
       return counts;
     }
   }
 
-  private static void assertIdleNightReadsNothing(
+  private static void assertIdleNightReadsOnlyManifests(
       Library library, CountingDisk disk, CheckInResult base, CheckInRequest request)
       throws IOException {
     var none = new GivenMachine.Changes(0, ChangedRanges.of(new RangeList(), disk.size()));
@@ -221,7 +237,11 @@ class NightCostTest {
     var idle = new GivenMachine(List.of(new GivenMachine.Disk(disk, 0, none)), files, base.id());
     Map<String, Long> start = counts(disk);
     CheckInResult result = library.checkIn(idle, request, Progress.none());
-    assertThat(counts(disk)).isEqualTo(start);
+    Map<String, Long> counts = countsSince(start, disk);
+    for (WorkCounter frames : List.of(WorkCounter.STORE_BYTES, WorkCounter.FRAME_BYTES)) {
+      assertThat(counts.remove(frames.name())).isBetween(1L, (long) MANIFEST_FRAMES * FRAME);
+    }
+    assertThat(counts).allSatisfy((name, count) -> assertThat(count).as(name).isZero());
     assertThat(result.understood()).isEqualTo(base.understood());
 
     // Without attachments, the disks are planned as usual.
@@ -229,12 +249,26 @@ class NightCostTest {
     assertThat(library.checkIn(planned, request, Progress.none()).id()).isEqualTo(base.id());
   }
 
-  private static long bytesToOpen(Library library, String version) throws IOException {
-    long start = WorkCounter.STORE_BYTES.total();
-    try (ByteSource disk = library.openDisk(version, 0)) {
-      FileSystems.recognise(disk).orElseThrow().open(disk);
-    }
-    return WorkCounter.STORE_BYTES.total() - start;
+  /** The length of the active part of a journal that has not wrapped around. */
+  private static long journalBytes(Guest guest, Path disk) {
+    return guest.format.equals(XFS)
+        ? 512 * distance("log tail: (\\d+) head: (\\d+)", Tool.run("xfs_logprint", "-t", disk))
+        : BLOCK
+            * distance(
+                "(?s)starts at block (\\d+).* block (\\d+): end of journal",
+                Tool.run("debugfs", "-R", "logdump", disk));
+  }
+
+  private static long distance(String startAndEnd, Tool report) {
+    Matcher blocks = Pattern.compile(startAndEnd).matcher(report.text());
+    assertThat(blocks.find()).as(report::text).isTrue();
+    return Long.parseLong(blocks.group(2)) - Long.parseLong(blocks.group(1));
+  }
+
+  private static Map<String, Long> countsSince(Map<String, Long> start, CountingDisk disk) {
+    Map<String, Long> counts = counts(disk);
+    start.forEach((name, count) -> counts.merge(name, -count, Long::sum));
+    return counts;
   }
 
   private static Map<String, Long> counts(CountingDisk disk) {
@@ -246,12 +280,12 @@ class NightCostTest {
   }
 
   /** Writes the files {@code before} and {@code after}. */
-  private void makeDisks(Guest guest, int scale) {
+  private void makeDisks(Guest guest, int scale) throws IOException {
     Path disk = directory.resolve("disk");
     Tool.script(directory, "rm -f disk; truncate -s 160M disk; " + guest.format + " disk");
     String options = "loop,noatime" + guest.options;
     String functions =
-        "N=%d; many() { python3 %s/features.py $1 $(($2 * N)); }; ".formatted(scale, directory);
+        "N=%d; many() { python3 -S %s/features.py $1 $(($2 * N)); }; ".formatted(scale, directory);
     String fill = functions + FIRST + guest.fill;
     String night = functions + NIGHT + guest.night;
     if (guest.state == State.MOUNTED || guest.state == State.IN_JOURNAL) {
@@ -261,23 +295,23 @@ class NightCostTest {
           options,
           point -> {
             Tool.script(point, fill + settle + "\nsync -f .");
-            copy(guest, "before");
+            copy("before");
             Tool.script(point, night + "\nsync -f .");
-            copy(guest, "after");
+            copy("after");
           });
     } else {
       Kernel.mounted(disk, options, point -> Tool.script(point, fill));
-      copy(guest, "before");
+      copy("before");
       Kernel.mounted(disk, options, point -> Tool.script(point, night));
-      copy(guest, "after");
+      Files.move(disk, directory.resolve("after"), StandardCopyOption.REPLACE_EXISTING);
+    }
+    if (guest.state == State.MARKED_DIRTY) {
+      Tool.script(directory, "ntfsfix before; ntfsfix after");
     }
   }
 
-  private void copy(Guest guest, String name) {
+  private void copy(String name) {
     Tool.script(directory, "cp --sparse=always disk " + name);
-    if (guest.state == State.MARKED_DIRTY) {
-      Tool.run("ntfsfix", directory.resolve(name));
-    }
   }
 
   private static final class CountingDisk extends ForwardingSource {

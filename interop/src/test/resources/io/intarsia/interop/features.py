@@ -63,5 +63,6 @@ def fscrypt(path):
 if __name__ == '__main__':
     random.seed(1)
     for number in range(int(sys.argv[2])):
-        os.makedirs(parent := f'{sys.argv[1]}/{number // 50}', exist_ok=True)
+        if number % 50 == 0:
+            os.makedirs(parent := f'{sys.argv[1]}/{number // 50}', exist_ok=True)
         globals()[sys.argv[1]](f'{parent}/{number}')

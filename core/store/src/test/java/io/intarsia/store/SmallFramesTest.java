@@ -2,6 +2,8 @@ package io.intarsia.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.IoAction;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.RootsSource;
@@ -84,6 +86,28 @@ class SmallFramesTest {
     assertThat(
             Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
         .isEmpty();
+  }
+
+  @Test
+  void readsCountTheWholeFrameAndTheDeltaBase() throws IOException {
+    checkIn(first, first, true);
+    checkIn(second, first, true);
+    try (Store store = Store.open(directory, Access.READ)) {
+      Fingerprint chunk = Samples.fingerprint(second.getFirst());
+      FrameId delta = store.reader().require(chunk).frame();
+      List<IoAction> reads =
+          List.of(
+              () -> store.reader().readChunk(chunk, 0, new byte[1], 0, 1),
+              () -> store.reader().readFrame(delta));
+      for (IoAction read : reads) {
+        long stored = WorkCounter.STORE_BYTES.total();
+        long plain = WorkCounter.FRAME_BYTES.total();
+        read.run();
+        assertThat(WorkCounter.STORE_BYTES.total() - stored)
+            .isEqualTo(delta.storedLength() + CHUNK);
+        assertThat(WorkCounter.FRAME_BYTES.total() - plain).isEqualTo(2L * CHUNK);
+      }
+    }
   }
 
   @Test

@@ -13,8 +13,12 @@ public enum WorkCounter {
   HASHED_BYTES,
   /** Bytes of compressed or inline files that were read through a guest's file system. */
   UNPACKED_BYTES,
-  /** Bytes that were taken from decompressed chunks of a store. */
+  /** Stored bytes of the frames that were read from packs, including those of delta bases. */
   STORE_BYTES,
+  /** Bytes that those frames were decompressed to. An uncompressed frame counts with its length. */
+  FRAME_BYTES,
+  /** Bytes that were taken from chunks, whether or not their frames were cached. */
+  CHUNK_BYTES,
   /** Entries that were read from stored listings. */
   STORED_ENTRIES;
 

@@ -2,6 +2,7 @@ package io.intarsia.store.read;
 
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
@@ -164,6 +165,7 @@ public final class PackReader implements AutoCloseable {
     if (frame.codec() == PackLayout.STORED) {
       readStored(frame, into, frame.storedLength());
       checkStored(frame, into, 0);
+      WorkCounter.FRAME_BYTES.add(frame.plainLength());
       return frame.plainLength();
     }
     byte[] stored = buffers.take(frame.storedLength());
@@ -181,6 +183,7 @@ public final class PackReader implements AutoCloseable {
     checkStored(frame, stored, offset);
     if (frame.codec() == PackLayout.STORED) {
       System.arraycopy(stored, offset, into, 0, frame.plainLength());
+      WorkCounter.FRAME_BYTES.add(frame.plainLength());
       return frame.plainLength();
     }
     int length = decompress(frame, stored, offset, into);
@@ -192,6 +195,7 @@ public final class PackReader implements AutoCloseable {
 
   /** Plain length; -1 if the bytes cannot be decompressed. */
   private int decompress(FrameId frame, byte[] stored, int offset, byte[] into) throws IOException {
+    WorkCounter.FRAME_BYTES.add(frame.plainLength());
     int length = frame.storedLength();
     return switch (frame.codec()) {
       case PackLayout.ZSTD -> codec.decompress(stored, offset, length, into, frame.plainLength());
@@ -325,6 +329,7 @@ public final class PackReader implements AutoCloseable {
       Blob blob = blob(frame.pack());
       try {
         remote.read(blob, frame, into, length);
+        WorkCounter.STORE_BYTES.add(length);
         return;
       } catch (ClosedChannelException e) {
         // closed by eviction, or by an interrupt that the caller handles

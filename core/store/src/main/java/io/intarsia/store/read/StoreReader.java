@@ -168,7 +168,7 @@ public final class StoreReader implements ChunkReader {
   @Override
   public byte[] readChunk(Fingerprint fingerprint) throws IOException {
     Place place = require(fingerprint);
-    WorkCounter.STORE_BYTES.add(place.length());
+    WorkCounter.CHUNK_BYTES.add(place.length());
     return read(fingerprint, place);
   }
 
@@ -191,7 +191,7 @@ public final class StoreReader implements ChunkReader {
   public void readChunk(Fingerprint fingerprint, int from, ByteBuffer into) throws IOException {
     Place place = require(fingerprint);
     Objects.checkFromIndexSize(from, into.remaining(), place.length());
-    WorkCounter.STORE_BYTES.add(into.remaining());
+    WorkCounter.CHUNK_BYTES.add(into.remaining());
     try {
       cache.read(place.frame(), source, place.offset() + from, into, DiskCopy.current());
     } catch (DamagedException e) {
