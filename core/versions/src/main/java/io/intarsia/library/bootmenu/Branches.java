@@ -15,7 +15,7 @@ final class Branches {
   /** For all runs together, roughly in characters processed. */
   private static final long MAX_WORK = 20_000_000;
 
-  private static final int STEP_WORK = 10;
+  static final int STEP_WORK = 10;
   private static final int MAX_QUOTED = 40;
 
   private final List<Answer> answers = new ArrayList<>();
@@ -72,6 +72,11 @@ final class Branches {
     if (work > MAX_WORK) {
       throw new LibraryException("the script is too complex");
     }
+  }
+
+  /** Adds work that the next {@link #spend} checks. */
+  void charge(int characters) {
+    work += characters;
   }
 
   /** The run continues, but its result is only a guess. */

@@ -46,7 +46,11 @@ final class GrubVariables {
       return index < arguments.size() ? arguments.get(index) : "";
     }
     String value = values.get(name);
-    return value != null ? value : initial(name);
+    if (value == null) {
+      return initial(name);
+    }
+    branches.charge(value.length());
+    return value;
   }
 
   private String initial(String name) {
@@ -84,6 +88,7 @@ final class GrubVariables {
   /** A submenu or another menu file sees only exported variables, except in Red Hat's GRUB. */
   void enterMenu() {
     if (branches.either("drops variables")) {
+      branches.charge(values.size() * Branches.STEP_WORK);
       values.replaceAll((name, value) -> exported.contains(name) ? value : "");
     }
   }

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The menu of GRUB Legacy or Syslinux. */
 public final class LegacyMenu {
   private static final int MAX_LINES = 5000;
+
+  /** A global command line is copied to every entry. Linux accepts 2,048 characters on x86. */
+  private static final int MAX_LINE_LENGTH = 4096;
+
   private static final Pattern HARMLESS =
       Pattern.compile(
           "|#.*|allowoptions|background|boot|color|display|f\\d+|fdt|fdtdir|font|foreground|gfxmenu"
@@ -48,6 +52,9 @@ public final class LegacyMenu {
   public static BootMenu read(String text) {
     if (text.lines().count() > MAX_LINES) {
       return new BootMenu(List.of(), "too many lines");
+    }
+    if (text.lines().anyMatch(line -> line.length() > MAX_LINE_LENGTH)) {
+      return new BootMenu(List.of(), "a line is too long");
     }
     LegacyMenu menu = new LegacyMenu();
     text.lines()

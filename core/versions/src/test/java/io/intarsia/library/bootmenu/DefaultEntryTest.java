@@ -2,13 +2,10 @@ package io.intarsia.library.bootmenu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.formats.filesystem.FileType;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,58 +16,7 @@ class DefaultEntryTest {
   private static final String ENTRIES =
       "|menuentry A { linux /k root=a; }|menuentry B { linux /k root=b; }";
 
-  private final Disk disk = new Disk(new HashMap<>());
-
-  private record Disk(Map<String, String> files) implements BootDevice, BootDevices {
-    void put(String path, String lines) {
-      files.put(path, lines.replace('|', '\n') + "\n");
-    }
-
-    @Override
-    public @Nullable FileType type(String path) {
-      return files.containsKey(path)
-          ? FileType.FILE
-          : list(path).isEmpty() ? null : FileType.DIRECTORY;
-    }
-
-    @Override
-    public String text(String path) {
-      return files.getOrDefault(path, "");
-    }
-
-    @Override
-    public List<String> list(String path) {
-      return files.keySet().stream()
-          .filter(file -> file.startsWith(path + "/"))
-          .map(file -> file.substring(path.length() + 1))
-          .toList();
-    }
-
-    @Override
-    public List<BootDevice> all() {
-      return List.of(this);
-    }
-
-    @Override
-    public List<BootDevice> withUuid(String uuid) {
-      return List.of();
-    }
-
-    @Override
-    public List<BootDevice> withLabel(String label) {
-      return all();
-    }
-
-    @Override
-    public @Nullable BootDevice partition(int number) {
-      return null;
-    }
-
-    @Override
-    public boolean hasRaid() {
-      return false;
-    }
-  }
+  private final MemoryDisk disk = new MemoryDisk();
 
   private static String roots(BootMenu menu) {
     return menu.unknown() != null
@@ -112,6 +58,28 @@ class DefaultEntryTest {
   @ValueSource(strings = {"if ", "a { ", "! ", "if keystatus; then true; fi|"})
   void boundsItsWork(String piece) throws IOException {
     assertThat(grub(piece.repeat(10_000) + ENTRIES)).isEqualTo("unknown");
+  }
+
+  @Test
+  void countsVariablesThatCommandsUseImplicitly() throws IOException {
+    assertThat(grub("prefix=" + "x".repeat(50_000) + "|save_env".repeat(500) + ENTRIES))
+        .isEqualTo("unknown");
+  }
+
+  @Test
+  void countsVariablesThatSubmenusDrop() throws IOException {
+    StringBuilder script = new StringBuilder("function f0 { linux /k root=a; }");
+    for (int i = 1; i <= 2000; i++) {
+      script.append("|v%1$d=1|function f%1$d { submenu s { f%2$d; }; }".formatted(i, i - 1));
+    }
+    assertThat(grub(script + "|f2")).isEqualTo("a");
+    assertThat(grub(script + "|f2000")).isEqualTo("unknown");
+  }
+
+  @Test
+  void doesNotCopyAHugeCommandLineForEachLabel() {
+    String menu = "default saved\nappend " + "x".repeat(900_000) + "\nlabel a".repeat(20);
+    assertThat(roots(LegacyMenu.read(menu))).isEqualTo("unknown");
   }
 
   @Test

@@ -35,12 +35,15 @@ final class BtrfsImage {
    */
   static synchronized byte[] small() throws IOException {
     if (small.length == 0) {
-      try (InputStream in =
-          Objects.requireNonNull(BtrfsImage.class.getResourceAsStream("small.img.gz"))) {
-        small = new GZIPInputStream(in).readAllBytes();
-      }
+      small = resource("small.img.gz");
     }
     return small.clone();
+  }
+
+  static byte[] resource(String name) throws IOException {
+    try (InputStream in = Objects.requireNonNull(BtrfsImage.class.getResourceAsStream(name))) {
+      return new GZIPInputStream(in).readAllBytes();
+    }
   }
 
   /**
