@@ -90,6 +90,9 @@ public final class BootedExports implements Exports, AutoCloseable {
   /** Best effort: if the work fails, the VM is only slower. */
   private void start(Thread.Builder thread, Work work) {
     synchronized (running) {
+      if (closing.getCount() == 0) {
+        return; // close() would not wait for it
+      }
       running.add(
           thread.start(() -> {
             try {
