@@ -91,9 +91,9 @@ refused "diverged" restored
 
 echo "== gc, a check-in and re-encryption during the upload"
 i checkin 4.raw disk
-export program
+export intarsia=$program
 BEFORE='case $2 in "$work"/store/packs/*) ! mkdir "$work/once" 2>/dev/null || {
-  "$program" -q remove disk@3; "$program" -q checkin 1.raw disk; "$program" -q gc; "$program" -q key rotate --reencrypt
+  "$intarsia" -q remove disk@3; "$intarsia" -q checkin 1.raw disk; "$intarsia" -q gc; "$intarsia" -q key rotate --reencrypt
   } >/dev/null ;; esac' i mirror "$mirror"
 [ -d once ] || fail "nothing ran during the upload"
 restore
