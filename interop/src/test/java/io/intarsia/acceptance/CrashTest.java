@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A killed check-in leaves the store intact, and a retry reuses the data that it stored. */
 @Tag("kill")
+@Tag("disk")
 class CrashTest {
   private static final long SEED = 20260106;
   private static final int KILLS = Sample.count(2, 8);

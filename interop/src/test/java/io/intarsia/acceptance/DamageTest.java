@@ -60,6 +60,9 @@ class DamageTest {
   private static final int FLIPS_PER_FILE = 40;
   private static final int SAMPLED_DAMAGES = 2;
 
+  /** A kind with this many files gets enough different damage from one sample for each. */
+  private static final int MANY_FILES = 4;
+
   private static final List<String> NAMES = List.of("disk", "noise", "resembling");
 
   @TempDir static Path shared = Path.of("");
@@ -179,7 +182,8 @@ class DamageTest {
           all.remove(Damage.MISSING); // see repairsMissingListOfCondemnedPacks
         }
         Collections.shuffle(all, random); // so that files get different kinds of damage
-        List<Damage> damages = Sample.of(SAMPLED_DAMAGES, all);
+        int count = kind.getValue().size() < MANY_FILES ? SAMPLED_DAMAGES : 1;
+        List<Damage> damages = Sample.of(count, all);
         tests.add(DynamicTest.dynamicTest(name, () -> assertEachDamageHandled(name, damages)));
       }
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * versions, and a retry succeeds.
  */
 @Tag("kill")
+@Tag("disk")
 class KilledMaintenanceTest {
   private static final long SEED = 20261122;
   private static final int KILLS = Sample.count(1, 3);

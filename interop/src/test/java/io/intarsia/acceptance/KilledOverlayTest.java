@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * fails. Every other block has either its old or its new content.
  */
 @Tag("kill")
+@Tag("disk")
 class KilledOverlayTest {
   private static final int KILLS = Sample.count(4, 200);
   private static final int MAX_MILLIS = 250;
@@ -185,7 +186,9 @@ class KilledOverlayTest {
       long[] marks = new long[SECTORS];
       for (int i = 0; i < bytes.length; i += Long.BYTES) {
         long mark = LittleEndian.i64(bytes, i);
-        assertThat(i % SECTOR == 0 || marks[i / SECTOR] == mark).isTrue();
+        if (i % SECTOR != 0 && marks[i / SECTOR] != mark) {
+          throw new AssertionError("sector " + i / SECTOR + " is torn");
+        }
         marks[i / SECTOR] = mark;
       }
       return marks;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A push that is killed at any moment leaves the receiver intact, and a retry succeeds. */
 @Tag("kill")
+@Tag("disk")
 class KilledPushTest {
   private static final long SEED = 20261220;
   private static final int KILLS = Sample.count(4, 20);

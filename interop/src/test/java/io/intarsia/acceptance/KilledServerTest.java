@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client that reconnects after the server is killed finds every acknowledged write. */
 @Tag("kill")
+@Tag("disk")
 class KilledServerTest {
   private static final int KILLS = Sample.count(3, 100);
   private static final int MAX_MILLIS = 500;

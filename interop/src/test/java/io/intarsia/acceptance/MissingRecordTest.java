@@ -64,6 +64,7 @@ class MissingRecordTest {
     for (int i = 1; i <= 3; i++) {
       cli.good("checkout", "image" + i, out);
       assertThat(Files.mismatch(image(i), out)).isEqualTo(-1);
+      Files.delete(out);
     }
   }
 

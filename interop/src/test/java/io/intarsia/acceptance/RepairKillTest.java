@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A killed repair can be rerun, and does not worsen the remaining damage. */
 @Tag("kill")
+@Tag("disk")
 class RepairKillTest {
   private static final long SEED = 20_261_121;
   private static final int KILLS = Sample.count(1, 6);

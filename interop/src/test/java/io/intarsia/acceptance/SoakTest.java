@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  * plain store in turn. With {@code -Dintarsia.long=true} alone it runs 20 steps, and by default 4.
  */
 @Tag("kill")
+@Tag("disk")
 class SoakTest {
   private static final int MINUTES = Integer.getInteger("intarsia.soak", 0);
   private static final int ROUNDS = MINUTES >= 20 ? 4 : MINUTES >= 2 ? 2 : 1;

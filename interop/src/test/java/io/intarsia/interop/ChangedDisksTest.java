@@ -12,7 +12,6 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.workspace.Workspace;
@@ -89,7 +88,7 @@ class ChangedDisksTest {
       assertThat(trees(store, changed.id()))
           .as("trees")
           .isEqualTo(trees(referenceStore, whole.id()));
-      assertThat(digest(store)).as("disk").isEqualTo(digest(referenceStore));
+      assertSameDisk(store, referenceStore, home);
       Files.delete(before);
       before = after;
       base = changed.id();
@@ -97,10 +96,12 @@ class ChangedDisksTest {
     Stored.assertSound(store);
   }
 
-  private static String digest(Path store) throws IOException {
-    try (Library library = Libraries.open(store, KeySource.NONE)) {
-      return library.digest(ImageReference.parse("image"), 0, Progress.none());
-    }
+  private static void assertSameDisk(Path store, Path referenceStore, Path home)
+      throws IOException {
+    Stored.checkOut(store, "image", home.resolve("actual"));
+    Stored.checkOut(referenceStore, "image", home.resolve("expected"));
+    assertThat(home.resolve("actual")).hasSize(Files.size(home.resolve("expected")));
+    Tool.script(home, "qemu-img compare -f raw -F raw actual expected; rm actual expected");
   }
 
   private static Path changeAndCopy(RandomFileSystem made, RandomWork work, Path copy)

@@ -204,8 +204,28 @@ public final class Cli {
     return PROGRAM == null ? List.of() : List.of("-Dintarsia.launcher=" + PROGRAM);
   }
 
-  /** The command that runs a class of this build. */
+  /**
+   * The command that runs a class of this build. It uses the AOT cache of the assembled program, if
+   * there is one, but none of the launcher's options.
+   */
   static List<String> jvm(String mainClass) {
+    List<String> words = new ArrayList<>(plainJvm());
+    String classPath = CLASS_PATH;
+    if (COMMAND == null && PROGRAM != null) {
+      Path program = Path.of(PROGRAM);
+      words.add("-XX:AOTCache=" + program.resolveSibling("intarsia.aot"));
+      words.add("-XX:-AOTReplayTraining");
+      words.add(
+          "-Dintarsia.sha256.library=" + program.resolveSibling("native/libintarsia-sha256.so"));
+      String jars =
+          program.resolveSibling("intarsia.jar") + ":" + program.resolveSibling("bouncycastle.jar");
+      classPath = mainClass.equals(MAIN) ? jars : jars + ":" + CLASS_PATH;
+    }
+    words.addAll(List.of("-cp", classPath, mainClass));
+    return words;
+  }
+
+  private static List<String> plainJvm() {
     return List.of(
         Path.of(System.getProperty("java.home", ""), "bin", "java").toString(),
         "-XX:+UseSerialGC",
@@ -220,10 +240,7 @@ public final class Cli {
         "-Dorg.sqlite.lib.path=" + NATIVE,
         "-Dorg.sqlite.lib.name=" + NativeLibraries.SQLITE,
         "-Dorg.sqlite.tmpdir=" + NATIVE,
-        "-DZstdNativePath=" + NATIVE.resolve(NativeLibraries.ZSTD),
-        "-cp",
-        CLASS_PATH,
-        mainClass);
+        "-DZstdNativePath=" + NATIVE.resolve(NativeLibraries.ZSTD));
   }
 
   /** A running command, and the files that receive its output. */

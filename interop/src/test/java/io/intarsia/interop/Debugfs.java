@@ -1,19 +1,13 @@
 package io.intarsia.interop;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -157,7 +151,7 @@ final class Debugfs {
         type.equals("file") || type.equals("symlink") ? Long.parseLong(owner.group(3)) : -1,
         time(requireMatch(MTIME, stat)),
         type.equals("symlink") ? target(inode, stat) : null,
-        type.equals("file") ? sha256(scratch.resolve(Long.toString(inode))) : null,
+        type.equals("file") ? FileDigests.sha256(scratch.resolve(Long.toString(inode))) : null,
         type.equals("char") || type.equals("block") ? device(stat) : null);
   }
 
@@ -167,19 +161,6 @@ final class Debugfs {
     if (Files.exists(file) && Files.size(file) > size) {
       Images.resize(file, size);
     }
-  }
-
-  private static String sha256(Path file) throws IOException {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError(e);
-    }
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-      in.transferTo(OutputStream.nullOutputStream());
-    }
-    return HexFormat.of().formatHex(digest.digest());
   }
 
   private @Nullable String target(long inode, String stat) throws IOException {

@@ -30,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Backs up, boot-tests and restores VMs with the settings in {@code device-settings.xml}. */
 @Tag("daemon")
+@Tag("disk")
 class DeviceSettingsTest {
   /** Where a disk's data is, and its format, which every restore changes. */
   private static final String LOCATION = "(@type|/driver@type|/source|/backingStore).*";

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the file system conformance scripts in {@code directory} against the live directory. */
 @Tag("root")
+@Tag("disk")
 class DirectorySuitesTest {
   private static final boolean ALL = Boolean.getBoolean("intarsia.long");
 

@@ -25,11 +25,16 @@ import tools.jackson.databind.JsonNode;
 class ExtListingTest {
   @TempDir static Path directory = Path.of("");
   private static Path tree = Path.of("");
+
+  /** Its sparse file ends under the double indirect pointers of all blocks up to 4 KiB. */
+  private static Path shortTree = Path.of("");
+
   private static Cli cli = Cli.at(Path.of(""));
 
   @BeforeAll
   static void prepare() throws IOException {
     tree = Trees.everything(directory);
+    shortTree = Trees.everything(Files.createDirectory(directory.resolve("short")), 5_000_000);
     cli = Cli.create(directory.resolve("store"));
   }
 
@@ -129,7 +134,10 @@ class ExtListingTest {
     Path image = Files.createTempFile(directory, "ext", ".img");
     List<Object> command = new ArrayList<>(List.of("mke2fs", "-q", "-F", "-N", 4096));
     command.addAll(List.of(Mke2fsOptions.adapt(options).split(" ", -1)));
-    command.addAll(List.of("-d", tree, image, options.contains("65536") ? "256M" : "64M"));
+    // Only block maps of 1 KiB blocks need triple indirect pointers for the long sparse file.
+    boolean hasExtents = options.contains("ext4") && !options.contains("^extent");
+    Path source = !hasExtents && options.contains("-b 1024") ? tree : shortTree;
+    command.addAll(List.of("-d", source, image, options.contains("65536") ? "256M" : "64M"));
     Tool.run(command.toArray());
     addSpecialFiles(image);
     return image;
@@ -144,7 +152,7 @@ class ExtListingTest {
         """
         mkdir hashed; cd hashed
         i=0; while [ $i -lt 400 ]; do : > "a name that is long enough to fill blocks $i"; i=$((i + 1)); done
-        i=0; while [ $i -lt 400 ]; do rm "a name that is long enough to fill blocks $i"; i=$((i + 3)); done
+        seq -f '"a name that is long enough to fill blocks %g"' 0 3 399 | xargs rm
         printf newline > "$(printf 'two\\nlines')"
         cd ..
         fallocate -l 100000 unwritten || :

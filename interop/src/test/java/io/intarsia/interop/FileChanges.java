@@ -4,15 +4,16 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.file.FileSource;
 import io.intarsia.library.checkin.ChangedRanges;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /** The units in which two disk files differ, plus a few random unchanged ones. */
 final class FileChanges implements ChangedRanges {
+  private static final int BUFFER_BYTES = 64 << 10;
+
   private final BitSet changed = new BitSet();
   private final int unit;
   private final long size;
@@ -33,27 +34,41 @@ final class FileChanges implements ChangedRanges {
 
   private static FileChanges between(Path before, Path after, int unit, BooleanSupplier isAdded)
       throws IOException {
-    try (FileChannel old = FileChannel.open(before);
-        FileChannel now = FileChannel.open(after);
-        ByteSource oldData = FileSource.open(before);
-        ByteSource newData = FileSource.open(after)) {
+    try (ByteSource old = FileSource.open(before);
+        ByteSource now = FileSource.open(after)) {
       FileChanges changes = new FileChanges(unit, now.size());
-      var left = old.map(MapMode.READ_ONLY, 0, old.size());
-      var right = now.map(MapMode.READ_ONLY, 0, now.size());
-      long nextData = -1;
-      for (int at = 0; at < right.capacity(); at += unit) {
-        int length = Math.min(unit, right.capacity() - at);
-        // Reading a hole would fill the page cache with zeros.
-        if (nextData < at && at < left.capacity()) {
-          nextData = Math.min(oldData.nextData(at), newData.nextData(at));
+      changes.addDifferences(old, now);
+      for (int i = 0; i < Math.ceilDiv(now.size(), unit); i++) {
+        if (!changes.changed.get(i) && isAdded.getAsBoolean()) {
+          changes.changed.set(i);
         }
-        boolean same =
-            at + length <= left.capacity()
-                && (at + length <= nextData
-                    || left.slice(at, length).equals(right.slice(at, length)));
-        changes.changed.set(at / unit, !same || isAdded.getAsBoolean());
       }
       return changes;
+    }
+  }
+
+  /** Skips the holes that both files have. */
+  private void addDifferences(ByteSource old, ByteSource now) throws IOException {
+    long common = Math.min(old.size(), size);
+    byte[] left = new byte[BUFFER_BYTES];
+    byte[] right = new byte[BUFFER_BYTES];
+    for (long at = 0; at < common; ) {
+      int length = (int) Math.min(BUFFER_BYTES, common - at);
+      old.read(at, left, 0, length);
+      now.read(at, right, 0, length);
+      for (int from = 0; from < length; ) {
+        int same = Arrays.mismatch(left, from, length, right, from, length);
+        if (same < 0) {
+          break;
+        }
+        long index = (at + from + same) / unit;
+        changed.set((int) index);
+        from = (int) ((index + 1) * unit - at);
+      }
+      at = Math.min(old.nextData(at + length), now.nextData(at + length));
+    }
+    if (size > common) {
+      changed.set((int) (common / unit), (int) Math.ceilDiv(size, unit));
     }
   }
 

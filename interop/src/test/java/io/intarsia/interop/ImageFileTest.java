@@ -55,6 +55,7 @@ class ImageFileTest {
     Path out = directory.resolve("out");
     cli.good("checkout", name, out, "--original");
     assertThat(Files.mismatch(image, out)).isEqualTo(-1);
+    Files.delete(out);
   }
 
   @ParameterizedTest

@@ -74,7 +74,8 @@ class ImageFormatsTest {
     Tool.run("qemu-img", "compare", "-f", format, "-F", "raw", image, out);
     Path expected = directory.resolve("truth.raw");
     Tool.run("qemu-img", "convert", "-f", format, "-O", "raw", image, expected);
-    assertThat(Tool.sha256(out)).isEqualTo(Tool.sha256(expected));
+    assertThat(Files.mismatch(out, expected)).isEqualTo(-1);
+    Files.delete(out);
   }
 
   /** Files beside the image hold its extents, which have to be allowed. */
@@ -109,7 +110,7 @@ class ImageFormatsTest {
     Tool.run("qemu-img", "compare", "-f", qemuFormat, "-F", "raw", image, raw);
     Path converted = directory.resolve("converted.raw");
     Tool.run("qemu-img", "convert", "-f", qemuFormat, "-O", "raw", image, converted);
-    assertThat(Tool.sha256(converted)).isEqualTo(Tool.sha256(raw));
+    assertThat(Files.mismatch(converted, raw)).isEqualTo(-1);
     assertThat(Stored.checkIn(store, image, "again").newBytes()).isZero();
     Tool allocated = Tool.run("du", "-k", image);
     Tool rawAllocated = Tool.run("du", "-k", raw);

@@ -113,8 +113,9 @@ class IsoListingTest {
   @Test
   void readsMultipleSessionsAndZisofs() throws IOException {
     Path image = directory.resolve("sessions");
-    xorriso("-outdev", image, "-map", posix, "/", "-set_filter_r", "--zisofs", "/", "--");
-    xorriso("-dev", image, "-rm_r", "/many", "--", "-map", plain, "/more");
+    xorriso(
+        "-outdev", "stdio:" + image, "-map", posix, "/", "-set_filter_r", "--zisofs", "/", "--");
+    xorriso("-dev", "stdio:" + image, "-rm_r", "/many", "--", "-map", plain, "/more");
     TreeMap<String, Entry> expected = new TreeMap<>(wholeSeconds(Kernel.list(posix)));
     expected.keySet().removeIf(path -> path.startsWith("/many"));
     wholeSeconds(Kernel.list(plain))
@@ -225,7 +226,7 @@ class IsoListingTest {
 
   private static Map<String, Entry> extracted(Path image) throws IOException {
     Path out = Files.createTempDirectory(directory, "extracted");
-    Tool.run("xorriso", "-osirrox", "on", "-indev", image, "-extract", "/", out);
+    Tool.run("xorriso", "-osirrox", "on", "-indev", "stdio:" + image, "-extract", "/", out);
     Map<String, Entry> entries = Kernel.list(out);
     Tool.run("chmod", "-R", "u+rwX", out);
     Tool.run("rm", "-r", out);

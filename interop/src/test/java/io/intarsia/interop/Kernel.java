@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,16 +24,8 @@ public final class Kernel {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int UNMOUNT_ATTEMPTS = 200;
 
-  /**
-   * The output of {@code sha256sum -z} for all files below $0. OpenSSL is faster for large ones.
-   */
-  private static final String DIGESTS =
-      """
-      find "$0" -type f ! -size +4M -exec sha256sum -z {} +
-      find "$0" -type f -size +4M -exec sh -euc 'for file; do
-        digest=$(openssl dgst -sha256 -r <"$file"); printf "%.64s  %s\\0" "$digest" "$file"
-      done' sh {} +
-      """;
+  /** Larger files go to {@link FileDigests}, which is faster for them than {@code sha256sum}. */
+  private static final int SMALL_FILE_BYTES = 100_000;
 
   private Kernel() {}
 
@@ -157,7 +151,9 @@ public final class Kernel {
   /** Everything below a directory, by path; the directory itself is {@code /}. */
   static Map<String, Entry> list(Path root) {
     Map<String, String> digests = new HashMap<>();
-    String sums = bytes("sh", "-euc", DIGESTS, root);
+    String small = "-" + (SMALL_FILE_BYTES + 1) + "c";
+    String sums =
+        bytes("find", root, "-type", "f", "-size", small, "-exec", "sha256sum", "-z", "{}", "+");
     for (String line : split(sums)) {
       digests.put(line.substring(66 + root.toString().length()), line.substring(0, 64));
     }
@@ -190,6 +186,9 @@ public final class Kernel {
     for (int i = 0; i + 7 < fields.length; i += 8) {
       String path = "/" + fields[i];
       String type = type(fields[i + 1]);
+      if (type.equals("file") && Long.parseLong(fields[i + 5]) > SMALL_FILE_BYTES) {
+        digests.put(path, sha256(root, fields[i]));
+      }
       boolean sized = type.equals("file") || type.equals("symlink");
       entries.put(
           path,
@@ -205,6 +204,17 @@ public final class Kernel {
               devices.get(path)));
     }
     return entries;
+  }
+
+  /** The path has one character per byte. Only a URI can name a file whose name is not UTF-8. */
+  private static String sha256(Path root, String path) {
+    String escaped =
+        HexFormat.of().withPrefix("%").formatHex(path.getBytes(StandardCharsets.ISO_8859_1));
+    try {
+      return FileDigests.sha256(Path.of(URI.create(root.toUri() + escaped.replace("%2f", "/"))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static String bytes(Object... command) {

@@ -17,6 +17,14 @@ import java.util.stream.Stream;
 final class Libvirt implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
+  /**
+   * What earlier daemons have learned about QEMU, which takes each of them seconds. libvirt ignores
+   * a file that is outdated or incomplete.
+   */
+  private static final Path SAVED_CAPABILITIES = Path.of("target/qemu-capabilities");
+
+  private static final String CAPABILITIES = "cache/libvirt/qemu/cache/capabilities";
+
   private final Path home;
   private Process daemon;
 
@@ -30,7 +38,13 @@ final class Libvirt implements AutoCloseable {
         stdio_handler = "file"
         capability_filters = ["cpu-unavailable-features"]
         """);
+    copyIfPossible(SAVED_CAPABILITIES, Files.createDirectories(home.resolve(CAPABILITIES)));
     this.daemon = startDaemon();
+    copyIfPossible(home.resolve(CAPABILITIES), SAVED_CAPABILITIES);
+  }
+
+  private static void copyIfPossible(Path source, Path target) {
+    Tool.upTo(1, "cp", "-auT", source, target);
   }
 
   /** Starts a daemon in a directory whose path is short enough for Unix sockets. */

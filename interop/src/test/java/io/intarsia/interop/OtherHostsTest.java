@@ -37,7 +37,10 @@ class OtherHostsTest {
     words.addAll(
         words.indexOf("-cp"),
         List.of(
-            "-XX:ActiveProcessorCount=384", "-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2"));
+            "-XX:ActiveProcessorCount=384",
+            "-XX:TieredStopAtLevel=4",
+            "-XX:CICompilerCount=2",
+            "@" + Path.of("../app/cli/src/launch/compiler.options").toAbsolutePath()));
     // The locale's name selects the messages. Since glibc 2.39, C.UTF-8 ignores LANGUAGE.
     Files.createSymbolicLink(work.resolve("de_DE.UTF-8"), Path.of("/usr/lib/locale/C.utf8"));
     Files.writeString(

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,8 +35,16 @@ class PackageRebaseTest {
   @TempDir Path directory = Path.of("");
   private PackageTools tools = PackageTools.DPKG;
 
+  /** The second seed has the conflict between architectures, and the first does not. */
+  static Stream<Arguments> histories() {
+    return Stream.of(PackageTools.values())
+        .flatMap(manager ->
+            LongStream.rangeClosed(1, manager == PackageTools.DPKG ? Sample.count(2, 3) : 2)
+                .mapToObj(seed -> Arguments.of(manager, seed)));
+  }
+
   @ParameterizedTest
-  @CsvSource({"DPKG, 1", "DPKG, 2", "DPKG, 3", "RPM, 1", "RPM, 2"})
+  @MethodSource("histories")
   void keepsOrReportsEveryChoiceOfTheImage(PackageTools manager, long seed) {
     Kernel.required();
     tools = manager;
@@ -124,7 +134,8 @@ class PackageRebaseTest {
   }
 
   private Path disk(String tree) {
-    return Images.ext(directory.resolve(tree + ".raw"), "-t ext4", directory.resolve(tree), "200M");
+    return Images.ext(
+        directory.resolve(tree + ".raw"), "-t ext4 -b 4096", directory.resolve(tree), "200M");
   }
 
   private List<String> shell(String command) {

@@ -163,7 +163,7 @@ class RebaseTest {
   private static void checkIn(String tree, Object... words) {
     Path disk = directory.resolve(tree + ".raw");
     if (Files.notExists(disk)) {
-      Images.ext(disk, "-t ext4", directory.resolve(tree), "60M");
+      Images.ext(disk, "-t ext4 -b 4096", directory.resolve(tree), "60M");
     }
     Object[] all = new Object[words.length + 2];
     all[0] = "checkin";

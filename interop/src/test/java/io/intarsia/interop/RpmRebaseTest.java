@@ -75,7 +75,8 @@ class RpmRebaseTest {
   }
 
   private Path disk(String tree) {
-    return Images.ext(directory.resolve(tree + ".raw"), "-t ext4", directory.resolve(tree), "200M");
+    return Images.ext(
+        directory.resolve(tree + ".raw"), "-t ext4 -b 4096", directory.resolve(tree), "200M");
   }
 
   private static void assertUpgraded(Path root) {

@@ -60,7 +60,7 @@ class SmallHeapReadersTest {
             "-o",
             "pipefail",
             "-c",
-            "_JAVA_OPTIONS='-Xmx48m -Xmn8m' \"$@\" | " + filter,
+            "_JAVA_OPTIONS='-Xmx48m -Xmn8m' \"$@\" | LC_ALL=C " + filter,
             "bash");
     Cli.Outcome outcome = Cli.end(Cli.at(tmp.resolve("store")).start(wrapper, args), args);
     assertThat(outcome.status()).as(outcome.err()).isZero();

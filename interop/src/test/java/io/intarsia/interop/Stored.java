@@ -58,20 +58,30 @@ public final class Stored {
   /** All files of a place such as {@code image:p0:}. Those stored without a SHA-256 are read. */
   static Map<String, Entry> listing(Path store, String place) {
     Map<String, Entry> listed = Entry.ofListing(Cli.at(store).json("ls", "-R", place + "/"));
-    listed.replaceAll((path, entry) ->
-        entry.type().equals("file") && entry.sha256() == null
-            ? entry.withSha256(sha256(store, place + path))
-            : entry);
+    try (Library library = Libraries.open(store, KeySource.NONE)) {
+      for (Map.Entry<String, Entry> each : listed.entrySet()) {
+        Entry entry = each.getValue();
+        if (entry.type().equals("file") && entry.sha256() == null) {
+          each.setValue(entry.withSha256(sha256(library, place + each.getKey())));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return listed;
   }
 
   static String sha256(Path store, String path) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (Library library = Libraries.open(store, KeySource.NONE)) {
-      library.cat(PathReference.parse(path), out);
+      return sha256(library, path);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String sha256(Library library, String path) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    library.cat(PathReference.parse(path), out);
     return HexFormat.of().formatHex(MessageDigests.sha256().digest(out.toByteArray()));
   }
 

@@ -49,6 +49,11 @@ final class Trees {
 
   /** A tree with every kind of file that can be created without root. */
   static Path everything(Path parent) throws IOException {
+    return everything(parent, 69_000_000);
+  }
+
+  /** The same, with the last data of the sparse file at this offset. */
+  static Path everything(Path parent, long lastOffset) throws IOException {
     Random random = new Random(SEED);
     Path tree = Files.createDirectory(parent.resolve("tree"));
     for (int size : SIZES) {
@@ -64,23 +69,24 @@ final class Trees {
     }
     Files.createLink(tree.resolve("hard-link"), tree.resolve("size-4096"));
     Files.createLink(many.resolve("hard-link"), tree.resolve("size-4096"));
-    writeSparse(tree.resolve("sparse"), random);
+    writeSparse(tree.resolve("sparse"), lastOffset, random);
     Tool.script(tree, SPECIAL_FILES);
     return tree;
   }
 
   /**
    * Writes data under the direct, indirect, double and triple indirect pointers of 1 KiB blocks.
+   * The last need an offset above 68 MB.
    */
-  private static void writeSparse(Path file, Random random) throws IOException {
+  private static void writeSparse(Path file, long lastOffset, Random random) throws IOException {
     byte[] piece = new byte[5000];
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      for (long offset : new long[] {0, 20_000, 280_000, 900_000, 69_000_000}) {
+      for (long offset : new long[] {0, 20_000, 280_000, 900_000, lastOffset}) {
         random.nextBytes(piece);
         channel.write(ByteBuffer.wrap(piece), offset);
       }
     }
-    Tool.run("truncate", "-s", 70_000_001, file);
+    Tool.run("truncate", "-s", lastOffset + 1_000_001, file);
   }
 }

@@ -157,7 +157,7 @@ class XfsListingTest {
         point,
         """
         mkdir leaf; for i in $(seq 300); do : > "leaf/a name that is long enough to fill blocks $i"; done
-        for i in $(seq 1 3 300); do rm "leaf/a name that is long enough to fill blocks $i"; done
+        seq -f '"leaf/a name that is long enough to fill blocks %g"' 1 3 300 | xargs rm
         ln -s "$(printf '%01000d' 7)" long-link; ln -s "$(printf '%0300d' 7)" longer
         : > unwritten; fallocate -l 100000 unwritten
         printf 'middle' | dd of=unwritten bs=1 seek=50000 conv=notrunc status=none
