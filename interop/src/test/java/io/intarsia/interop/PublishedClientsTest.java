@@ -1,6 +1,7 @@
 package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,10 @@ class PublishedClientsTest {
 
   @Test
   void clientsDownloadIdenticalDisk(@TempDir Path directory) throws Exception {
+    String findDriver = "find /usr/lib* -maxdepth 3 -name block-curl.so | grep .";
+    assumeTrue(
+        Tool.start(Duration.ofMinutes(1), true, "sh", "-c", findDriver).status() == 0,
+        "needs QEMU's HTTP driver, which is not installed (package qemu-block-extra)");
     byte[] data = new byte[1 << 20];
     new Random(1).nextBytes(data);
     Path disk = Files.write(directory.resolve("disk.raw"), data);
