@@ -48,11 +48,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
-    <forkCount>1</forkCount>
-    <!-- ./check sets the first to an option that moves temporary files into memory. Modules whose tests need no disk copy it to the second. -->
-    <test-jvm.tmpfs/>
-    <test-jvm.tmpdir/>
     <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use, or only style. -->
     <error-prone.unused>
       <!-- Android, Robolectric, RxJava and SWIG -->
@@ -248,6 +243,7 @@
               <arg>-Xlint:all,-processing,-classfile,-path,-serial,-restricted,-this-escape,-try</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
+              <arg>-XDprocloader=SharedPlugins</arg>
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -268,7 +264,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" "@${maven.multiModuleProjectDirectory}/build/test-jvm.options" ${test-jvm.tmpdir}</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" "@${maven.multiModuleProjectDirectory}/build/test-jvm.options"</argLine>
             <environmentVariables>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
@@ -318,12 +314,8 @@
   <profiles>
     <profile>
       <!-- Compiles without Error Prone, which takes most of the time, and keeps the result apart from checked classes. Builds the program
-           for its users, the quick tests, and the modules that a partial build of ./check has not marked with target/tested. -->
+           for its users, and the tests for every tier of ./check but the default one. -->
       <id>program</id>
-      <activation>
-        <property><name>intarsia.partial</name></property>
-        <file><missing>${basedir}/target/tested</missing></file>
-      </activation>
       <properties>
         <intarsia.output>program</intarsia.output>
         <skipTests>true</skipTests>

@@ -1,76 +1,83 @@
 #!/bin/sh
-# ./check: builds everything, and checks the formatting, compiler warnings and all tests.
+# ./check [--only lint|modules|interop]: builds everything, and checks the formatting, compiler warnings, scripts and all tests.
 set -eu
 . build/toolchain.sh
 . build/prerequisites.sh
 . build/environment.sh
+only=${1-} work=target/check launcher=$PWD/interop/target/launcher
 
-# select_modules MODULE...: marks the modules that a build with -Dintarsia.partial checks. The POM's program profile only compiles the others.
-select_modules() {
-  for module in "$@"; do mkdir -p "$module/target" && touch "$module/target/tested"; done
-}
-
-# build NAME OPTION...: runs Maven and copies its output to target/check/NAME.log. If Maven fails, it creates target/check/NAME.failed.
-# A failed test does not stop the build: the report sets the exit status.
-build() {
-  log=target/check/$1
+# timed NAME COMMAND...: records the command's CPU time and elapsed time. If it fails, this creates target/check/NAME.failed.
+timed() (
+  name=$1 started=$(date +%s)
   shift
-  touch "$log.failed"
-  # Maven 3.8 gives concurrent downloads of one artifact the same temporary file, unless they cannot be resumed.
-  {
-    mvn -B -ntp -T 2 --fail-at-end -Daether.connector.resumeDownloads=false -Dmaven.test.failure.ignore "$@" </dev/null 2>&1 && rm "$log.failed"
-  } | tee "$log.log"
+  "$@" || touch "$work/$name.failed"
+  times >"$work/$name.times"
+  awk -F '[ms ]+' -v name="$name" -v elapsed=$(($(date +%s) - started)) \
+    'END { printf "%6d\t%6d\t%s\n", 60 * ($1 + $3) + $2 + $4, elapsed, name }' "$work/$name.times" >>$work/phases.tsv
+)
+
+# phase NAME COMMAND...: runs the command unless another has failed. Its output goes to target/check/NAME.log, and its errors are shown.
+phase() {
+  ! has_failed || return 0
+  echo "check: starting the phase '$1'"
+  timed "$@" >"$work/$1.log" 2>&1 </dev/null
+  [ -e "$work/$1.failed" ] || return 0
+  { grep -E '^\[ERROR\]|^\[WARNING\] .*\.java' "$work/$1.log" || cat "$work/$1.log"; } | tail -n 60
+  echo "check: the phase '$1' FAILED; the full log is in $work/$1.log"
+} >&2
+
+has_failed() { [ -n "$(find $work -maxdepth 1 -name '*.failed')" ]; }
+
+lint() {
+  [ "${only:-lint}" = lint ] || return 0
+  phase scripts build/scripts.sh
+  phase javascript build/javascript.sh
+  phase format maven spotless:check
 }
 
-# Repeats the errors of each failed build, which later output may have buried, and exits if there is one.
-exit_if_build_failed() {
-  set -- target/check/*.failed
-  [ -e "$1" ] || return 0
-  for failed in "$@"; do
-    grep -E '^\[ERROR\]|^\[WARNING\] .*\.java' "${failed%.*}.log" | tail -n 60 >&2
-    echo "check: the build FAILED; the full log is in ${failed%.*}.log" >&2
-  done
-  exit 1
+compile() {
+  [ "$only" != lint ] || return 0
+  "$JAVA_HOME/bin/javac" -d $work/plugins build/SharedPlugins.java
+  MAVEN_OPTS="$MAVEN_OPTS -Xbootclasspath/a:$work/plugins"
+  phase compile maven -T 2 -DskipTests -Dspotless.check.skip -Dmaven.compiler.forceLegacyJavacApi \
+    verify dependency:build-classpath -Dmdep.outputFile=target/class-path
+  phase launcher interop/launcher.sh "$launcher"
 }
 
-echo "check: this takes 30 to 45 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes"
+case $only in
+'') echo "check: this takes about 30 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes" ;;
+lint) all_packages=$quick_packages ;;
+esac
 disable_clamav_updates
 # shellcheck disable=SC2086
-need_jdk_and_packages $all_packages nodejs:node npm:npm
-build/javascript.sh
-
+need_jdk_and_packages $all_packages nodejs:node npm:npm shellcheck:shellcheck flake8:flake8 mypy:mypy
 set_test_environment
 if [ "$(id -u)" != 0 ]; then
   echo "check: without root, tests that mount disks are skipped"
-elif ! can_mount; then
+elif [ "$only" != lint ] && ! can_mount; then
   echo "check: cannot mount disk images; in a container, use --privileged, or run ./check as another user to skip these tests" >&2
   exit 1
 fi
-isolate_tests
-java --version
+"$JAVA_HOME/bin/java" --version
 
 # Remove stale output from earlier runs.
-rm -rf app/cli/target/app app/cli/target/*.jar interop/target/launcher target/check
-mkdir -p target/check
-for module in $modules; do rm -rf "$module/target/surefire-reports" "$module/target/tested"; done
+rm -rf app/cli/target/app app/cli/target/*.jar "$launcher" $work
+mkdir -p $work
+# The modules form a long chain, which leaves a processor free for the linters. A pipeline runs both in the foreground.
+lint | compile
+! has_failed || exit 1
 
-build format spotless:check
-exit_if_build_failed
-
-seed=$(source_seed)
-echo "check: the seed is $seed"
-set -- -Dintarsia.assemble=true -Dspotless.check.skip "-Dintarsia.sourceSeed=$seed" "-Dtest-jvm.tmpfs=$tmpfs_option"
-# Maven starts a module only after the tests of its dependencies. The two last modules have half of the work, so they run in a second build,
-# which compiles its own copy of the others into target/program. A pipeline runs both builds in the foreground: with &, the tests would
-# ignore SIGINT.
-select_modules app/cli interop
-{ build libraries "$@" -pl '!app/cli,!interop' verify >&3 3>&- | build program "$@" -Dintarsia.partial -pl interop -am verify 3>&-; } 3>&1
-
-echo "check: to repeat a test with the same cases, run ./check NAME -Dintarsia.sourceSeed=$seed"
-status=0
+if [ "$only" != lint ]; then
+  isolate_tests
+  seed=$(source_seed)
+  echo "check: testing; the logs are in $work/tests. To repeat a test with the same cases, run ./check NAME -Dintarsia.sourceSeed=$seed"
+  case $only in interop) modules=interop ;; modules) modules=$(echo "$modules" | grep -vx interop) ;; esac
+  # Many tests wait for other processes, so there are more JVMs than processors.
+  test_classes | timed tests env TEST_TIMEOUT=2h build/junit.sh target $work/tests "$(jvm_count 2)" "-Dintarsia.sourceSeed=$seed" \
+    "-Dintarsia.program=$launcher/intarsia" "-Dintarsia.sha256.library=$launcher/native/libintarsia-sha256.so"
+fi
+echo "check: the phases, in CPU and elapsed seconds (the linters run beside the compiler):"
+cat $work/phases.tsv
 case ${CI:-false} in false | 0) ;; *) export FORBID_SKIPS=yes ;; esac
-# shellcheck disable=SC2046,SC2086
-build/test-report.sh target/test-times.tsv $(printf '%s/target/surefire-reports ' $modules) || status=$?
-[ $status = 0 ] || print_missing_programs
-exit_if_build_failed
-exit $status
+[ "$only" = lint ] || build/test-report.sh $work/tests
+! has_failed

@@ -8,6 +8,21 @@ java_sources() {
   find $(printf '%s/src ' $modules) -name '*.java' "$@"
 }
 
+# Prints the source files of all test classes. The tagged ones take longest, so they come first.
+test_classes() {
+  for option in -l -L; do java_sources -path '*/src/test/java/*Test.java' -exec grep $option '@Tag(' {} + | sort; done
+}
+
+# jvm_count EXTRA: that many more than there are processors. Each JVM, with its programs and files, may take 2 GB.
+jvm_count() {
+  awk -v count=$(($(nproc) + $1)) '/^MemTotal/ { while (count > 8 || count > 2 && count * 2e6 > $2) count--; print count }' /proc/meminfo
+}
+
+# Maven 3.8 gives concurrent downloads of one artifact the same temporary file, unless they cannot be resumed.
+maven() {
+  mvn -B -ntp -Daether.connector.resumeDownloads=false "$@" </dev/null
+}
+
 # The same sources always get the same random cases, and other sources get others. Build output and documents do not count.
 source_seed() {
   java_sources -print0 | sort -z | xargs -0 cat | cksum | cut -d ' ' -f 1
@@ -20,7 +35,7 @@ set_test_environment() {
   export PATH="$PATH:/usr/sbin:/sbin"
   # The JVM treats file names as UTF-8 only in a UTF-8 locale.
   export LC_ALL=C.UTF-8
-  # Each module loads Error Prone anew, so the optimizing JIT compiler would cost more CPU time than it saves.
+  # The compiler has few hot spots, so the optimizing JIT compiler would cost more CPU time than it saves.
   export MAVEN_OPTS="${MAVEN_OPTS:--XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote}"
 }
 
@@ -29,27 +44,17 @@ has_tmpfs() {
   [ -w /dev/shm ] && [ "$(df -Pk /dev/shm | awk 'NR == 2 { print $4 }')" -ge $((4 << 20)) ] && ! grep -q ' /dev/shm .*noexec' /proc/mounts
 }
 
-# Restricts PATH to the programs of packages.txt, and moves temporary files into memory if possible. Sets these variables:
-#
-#   tmpfs_option      the JVM option for those temporary files, or nothing
-#   MISSING_PROGRAMS  a file that lists the calls of programs that are not installed
+# Restricts PATH to the programs of packages.txt, and moves temporary files into memory if possible.
 isolate_tests() {
   # Some tests run programs as other users.
-  programs=$(mktemp -d) tmpfs= tmpfs_option=
+  programs=$(mktemp -d) tmpfs=
   trap 'rm -rf "$programs" "$tmpfs"' EXIT
   trap 'exit 130' INT TERM HUP
   chmod 755 "$programs"
   PATH=$JAVA_HOME/bin:$(build/test-path.sh "$programs")
-  export MISSING_PROGRAMS="$programs/.missing"
-  install -m 666 /dev/null "$MISSING_PROGRAMS"
   # Tests that create and sync many small files are cheaper in memory.
   has_tmpfs || return 0
   tmpfs=$(mktemp -d /dev/shm/intarsia.XXXXXX)
   chmod 1777 "$tmpfs"
-  tmpfs_option=-Djava.io.tmpdir=$tmpfs
-}
-
-# Explains failures that the test's own output may not.
-print_missing_programs() {
-  sort -u "$MISSING_PROGRAMS" | sed 's/^/check: a test needed /' >&2
+  export TEST_TMPDIR="$tmpfs"
 }

@@ -5,7 +5,7 @@ set -eu
 . build/environment.sh
 . build/unchecked.sh
 
-tests= tested=
+tests=
 for word; do
   shift
   case $word in
@@ -13,26 +13,18 @@ for word; do
   esac
   class=${word%%#*}
   class=${class%.java}
-  found=$(java_sources -path "*/src/test/java/*" -path "*/$(echo "${class##*/}" | tr . /).java" | sed 's|/src/test/.*||')
+  found=$(java_sources -path "*/src/test/java/*" -path "*/$(echo "${class##*/}" | tr . /).java")
   [ -n "$found" ] || {
     echo "check: there is no test class '$class'" >&2
     exit 2
   }
-  tests=$tests,${word##*/} tested="$tested $found"
+  for file in $found; do tests="$tests$file${word#"${word%%#*}"} "; done
 done
-# shellcheck disable=SC2086
-tested=$(printf '%s\n' $tested | sort -u)
 
 need_jdk_and_packages maven:mvn
 set_test_environment
 isolate_tests
 expire_users_of_changed_types
-for module in $tested; do rm -rf "$module/target/quick/surefire-reports"; done
-mvn_unchecked -pl "$(echo "$tested" | paste -s -d ,)" -am -Dmaven.compiler.useIncrementalCompilation=false -DskipTests=false -DforkCount=1 \
-  "-Dtest=${tests#,}" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore \
-  "-Dtest-jvm.tmpfs=$tmpfs_option" "-Dintarsia.sourceSeed=$(source_seed)" "$@" test
-# shellcheck disable=SC2046,SC2086
-build/test-report.sh target/quick/times.tsv $(printf '%s/target/quick/surefire-reports ' $tested) || {
-  print_missing_programs
-  exit 1
-}
+mvn_unchecked -pl "$(echo "$tests" | sed 's|/src/test/[^ ]* |,|g')build/runner" -am -Dmaven.compiler.useIncrementalCompilation=false
+printf %s "$tests" | tr ' ' '\n' | build/junit.sh target/quick target/quick/named 1 "-Dintarsia.sourceSeed=$(source_seed)" "$@"
+build/test-report.sh target/quick/named

@@ -1,9 +1,9 @@
-# Compiles without Error Prone into MODULE/target/quick, for ./check NAME, --quick and --explore; sourced after environment.sh.
+# Compiles without Error Prone into MODULE/target/quick, for ./check NAME, --quick, --full and --explore; sourced after environment.sh.
 mkdir -p target/quick
 
-# mvn_unchecked OPTION...
+# mvn_unchecked OPTION...: also writes each module's libraries to MODULE/target/quick/class-path.
 mvn_unchecked() {
-  mvn -B -ntp -q -P program -Dintarsia.output=quick "$@" </dev/null
+  maven -q -P program -Dintarsia.output=quick "$@" test-compile dependency:build-classpath -Dmdep.outputFile=target/quick/class-path
 }
 
 # Maven recompiles either a whole module with all its dependents, or only the changed files, which misses the users of a changed
@@ -19,7 +19,7 @@ expire_users_of_changed_types() {
   mv $stamp.new $stamp
 }
 
-# Compiles every changed module and its dependents completely, and writes each module's libraries to MODULE/target/quick/class-path.
+# Compiles every changed module and its dependents completely.
 compile_all_modules() {
   stamp=target/quick/modules.stamp
   touch $stamp.new
@@ -27,8 +27,7 @@ compile_all_modules() {
   for module in $modules; do
     [ -e $stamp ] && [ -z "$(find "$module/src" "$module/pom.xml" pom.xml -newer $stamp -print -quit)" ] || rm -rf "$module/target/quick"
   done
-  # Maven 3.8 gives concurrent downloads of one artifact the same temporary file, unless they cannot be resumed.
-  mvn_unchecked -T 2 -Daether.connector.resumeDownloads=false test-compile dependency:build-classpath -Dmdep.outputFile=target/quick/class-path
+  mvn_unchecked -T 2
   touch -r $stamp.new target/quick/files.stamp
   mv $stamp.new $stamp
 }

@@ -9,7 +9,6 @@
     <!-- for this source tree alone -->
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
-    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cli</artifactId><scope>test</scope></dependency>

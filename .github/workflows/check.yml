@@ -23,12 +23,12 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Lists the arguments of ./check for each job: none, --explore, or --full with one group of parts.
+  # Lists the arguments of ./check for each job: --only with one part, --explore, or --full with one group of parts.
   plan:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     outputs:
-      arguments: ${{ steps.groups.outputs.arguments || steps.explore.outputs.arguments || '[""]' }}
+      arguments: ${{ steps.groups.outputs.arguments || steps.explore.outputs.arguments || '["--only lint", "--only modules", "--only interop"]' }}
     steps:
       - if: ${{ github.event.schedule == '17 2 * * 6' || inputs.tier == 'full' }}
         uses: actions/checkout@v5
@@ -45,17 +45,18 @@ jobs:
         run: echo 'arguments=["--explore 4h"]' >>"$GITHUB_OUTPUT"
 
   check:
-    name: ./check ${{ matrix.arguments }}${{ matrix.arm64 && 'on arm64' || '' }}
+    name: ./check ${{ matrix.arguments }}${{ matrix.arm64 && ' on arm64' || '' }}
     needs: plan
     strategy:
       fail-fast: false
       matrix:
         arguments: ${{ fromJSON(needs.plan.outputs.arguments) }}
         # Many of the long suites need an x86 host.
-        arm64: ${{ fromJSON(needs.plan.outputs.arguments == '[""]' && '[false, true]' || '[false]') }}
+        arm64: ${{ fromJSON(contains(needs.plan.outputs.arguments, '--only') && '[false, true]' || '[false]') }}
+        exclude: [{arguments: --only lint, arm64: true}]
     # GitHub stops a job on its own runners after 6 hours. FULL_CHECK_RUNNER names a self-hosted runner for longer ones.
-    runs-on: ${{ matrix.arm64 && 'ubuntu-24.04-arm' || matrix.arguments && vars.FULL_CHECK_RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: ${{ matrix.arguments && 1440 || 90 }}
+    runs-on: ${{ matrix.arm64 && 'ubuntu-24.04-arm' || !startsWith(matrix.arguments, '--only') && vars.FULL_CHECK_RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: ${{ startsWith(matrix.arguments, '--only') && 90 || 1440 }}
     container:
       image: debian:12
       # The tests mount disks. Loop devices that they create appear only in the host's /dev.
@@ -80,7 +81,7 @@ jobs:
       - name: Check
         run: echo "$ARGUMENTS" | xargs .ci/run
       - name: Build and try the package
-        if: ${{ matrix.arm64 }}
+        if: ${{ matrix.arm64 && matrix.arguments == '--only modules' }}
         run: |
           ./package deb
           apt-get install -y --no-install-recommends ./dist/intarsia_*.deb
@@ -91,9 +92,8 @@ jobs:
         with:
           name: reports-${{ strategy.job-index }}
           path: |
-            **/target/surefire-reports
             target/check
             target/full
-            target/test-times.tsv
             target/explore
             target/fuzz
+            !target/**/*classes

@@ -28,8 +28,6 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
-    <!-- The longest module, interop, waits for this one. -->
-    <forkCount>2</forkCount>
     <intarsia.commit>unknown commit</intarsia.commit>
   </properties>
   <build>

@@ -24,32 +24,27 @@
 
 # Commands
 
-# skip_if_incomplete MODULE...: a run in which JUnit skipped tests is not a pass.
+# skip_if_incomplete RESULTS: a run in which JUnit skipped tests is not a pass.
 skip_if_incomplete() {
-  local module count
-  count=$(for module; do cat "$module"/target/surefire-reports/TEST-*.xml 2>/dev/null || true; done | grep -c '^    <skipped' || true)
+  local count
+  count=$(cat "$1"/*/*.results | grep -c ^skipped || true)
   [ "$count" = 0 ] || skip "this machine cannot run $count of its tests, which the log lists; the others passed"
 }
 
 default_check() {
   ./check
-  # shellcheck disable=SC2086
-  skip_if_incomplete $modules
+  skip_if_incomplete target/check/tests
 }
 
-# junit MODULE OPTION...: runs the long form of the module's tests. The modules that it depends on are only compiled.
+# junit MODULE CLASSES OPTION...: runs the long form of the module's test classes that match an extended regular expression.
 junit() {
-  local module status=0
   find_jdk
-  for module in $modules; do rm -f "$module/target/tested"; done
-  rm -rf "$1/target/surefire-reports"
-  mkdir -p "$1/target"
-  touch "$1/target/tested"
-  mvn -B -ntp -pl "$1" -am -Dintarsia.partial -Dspotless.check.skip -Dmaven.source.skip -DfailIfNoTests \
-    -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:2}" verify || status=$?
-  build/test-report.sh "$work/test-times.tsv" "$1/target/surefire-reports"
-  [ $status = 0 ] || exit $status
-  skip_if_incomplete "$1"
+  . build/unchecked.sh
+  compile_all_modules
+  find "$1/src/test/java" -type f | grep -E "/($2)\.java\$" |
+    build/junit.sh target/quick "$work/tests" 2 -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:3}"
+  build/test-report.sh "$work/tests"
+  skip_if_incomplete "$work/tests"
 }
 
 # program COMMAND...: builds ./intarsia, and runs a command that tests it.
@@ -68,7 +63,7 @@ simulate() {
     -XX:Tier4CompileThreshold=15000 -XX:Tier4BackEdgeThreshold=40000"
   [ ! -s "$progress" ] || passed=$(<"$progress")
   while [ "$passed" -lt "$1" ]; do
-    junit core/store -Dtest=SimulationTest "-Dintarsia.seed=$((seed + passed))" "-Dintarsia.runs=$2"
+    junit core/store SimulationTest "-Dintarsia.seed=$((seed + passed))" "-Dintarsia.runs=$2"
     passed=$((passed + $2))
     echo $passed >"$progress"
     echo "check: $passed of $1 simulations from the seed $seed have passed"
@@ -163,7 +158,7 @@ nfs_in_fips_mode() {
 cockpit() {
   once package debian_package
   interop/cockpit/system.sh "$1" "$scratch/$1"
-  junit interop '-Dtest=Cockpit*IT' "-Dintarsia.system=$scratch/$1" "-Dintarsia.package=$scratch/package/intarsia.deb" \
+  junit interop 'Cockpit.*IT' "-Dintarsia.system=$scratch/$1" "-Dintarsia.package=$scratch/package/intarsia.deb" \
     "-Dintarsia.screenshots=$PWD/target/screenshots/$1"
 }
 
@@ -174,12 +169,12 @@ interop_part() {
   for class in $interop_classes; do
     for pattern in "${@:2}"; do
       # shellcheck disable=SC2053
-      [[ $class != $pattern && ${class#*/} != $pattern ]] || { taken+=,io.intarsia.${class//\//.} && continue 2; }
+      [[ $class != $pattern && ${class#*/} != $pattern ]] || { taken+="|$class" && continue 2; }
     done
     rest+=" $class"
   done
   interop_classes=$rest
-  part "interop/$1" 'tools iproute2:ip socat:socat' 'program tests:interop interop/cluster interop/directory' "program junit interop -Dtest=${taken#,}"
+  part "interop/$1" 'tools iproute2:ip socat:socat' 'program tests:interop interop/cluster interop/directory' "program junit interop '${taken#|}'"
 }
 
 # Parts
@@ -190,9 +185,9 @@ for module in $modules; do
   case $module in
   interop) ;;
   # The simulations have their own part.
-  core/store) part long/store tools tests:$module "junit $module -Dintarsia.runs=200" ;;
-  app/cli) part long/cli tools "tests:$module $module/src/package" "junit $module" ;;
-  *) [ ! -d "$module/src/test" ] || part "long/${module##*/}" tools "tests:$module" "junit $module" ;;
+  core/store) part long/store tools tests:$module "junit $module '.*Test' -Dintarsia.runs=200" ;;
+  app/cli) part long/cli tools "tests:$module $module/src/package" "junit $module '.*Test'" ;;
+  *) [ ! -d "$module/src/test" ] || part "long/${module##*/}" tools "tests:$module" "junit $module '.*Test'" ;;
   esac
 done
 

@@ -4,7 +4,7 @@
   <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>intarsia-runner</artifactId>
   <name>Intarsia: test runner</name>
-  <description>The JUnit launcher of ./check --quick, and the tests of the scripts behind ./check</description>
+  <description>The JUnit launcher of ./check, and the tests of the scripts behind it</description>
   <properties>
     <!-- for this source tree alone -->
     <maven.install.skip>true</maven.install.skip>

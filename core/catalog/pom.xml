@@ -5,9 +5,6 @@
   <artifactId>intarsia-catalog</artifactId>
   <name>Intarsia: catalog</name>
   <description>The relational catalog over version records</description>
-  <properties>
-    <test-jvm.tmpdir>${test-jvm.tmpfs}</test-jvm.tmpdir>
-  </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-sqlite</artifactId></dependency>
   </dependencies>

@@ -5,9 +5,6 @@
   <artifactId>intarsia-cluster</artifactId>
   <name>Intarsia: cluster</name>
   <description>A store that many hosts share: packs on S3, records and locks in PostgreSQL</description>
-  <properties>
-    <test-jvm.tmpdir>${test-jvm.tmpfs}</test-jvm.tmpdir>
-  </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-sqlite</artifactId></dependency>

@@ -5,10 +5,6 @@
   <artifactId>intarsia-library</artifactId>
   <name>Intarsia: library</name>
   <description>The Java API, which brings all modules below it</description>
-  <properties>
-    <!-- Most other modules wait for this one or are done, so a second test JVM gets an idle core. -->
-    <forkCount>2</forkCount>
-  </properties>
 
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>

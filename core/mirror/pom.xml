@@ -5,9 +5,6 @@
   <artifactId>intarsia-mirror</artifactId>
   <name>Intarsia: mirror</name>
   <description>Copies a store to and from rclone remotes</description>
-  <properties>
-    <test-jvm.tmpdir>${test-jvm.tmpfs}</test-jvm.tmpdir>
-  </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-host</artifactId></dependency>

@@ -5,11 +5,6 @@
   <artifactId>intarsia-store</artifactId>
   <name>Intarsia: store</name>
   <description>Chunks, frames, packs, index, blob layer, sessions, maintenance</description>
-  <properties>
-    <test-jvm.tmpdir>${test-jvm.tmpfs}</test-jvm.tmpdir>
-    <!-- Most other modules wait for this one. -->
-    <forkCount>2</forkCount>
-  </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

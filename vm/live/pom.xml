@@ -5,9 +5,6 @@
   <artifactId>intarsia-live</artifactId>
   <name>Intarsia: live</name>
   <description>Live images: writable disks on top of stored versions</description>
-  <properties>
-    <test-jvm.tmpdir>${test-jvm.tmpfs}</test-jvm.tmpdir>
-  </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
   </dependencies>

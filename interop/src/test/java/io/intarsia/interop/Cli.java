@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +38,7 @@ public final class Cli {
 
   /** The executable that runs a command in its own process. */
   private static final @Nullable String PROGRAM =
-      COMMAND == null && Boolean.getBoolean("intarsia.assemble") ? assemble() : COMMAND;
+      COMMAND == null ? System.getProperty("intarsia.program") : COMMAND;
 
   private static final long DUMP_SECONDS = 10;
   private static final Path NATIVE = NativeLibraries.unpack();
@@ -168,22 +167,6 @@ public final class Cli {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /**
-   * Assembles this build's jars into a launcher with an AOT cache, once for all test JVMs. That
-   * takes half a minute and halves the CPU time of each process, so it suits only the complete
-   * suite.
-   */
-  private static String assemble() {
-    Path directory = Path.of("target/launcher").toAbsolutePath();
-    String jdk = "JAVA_HOME=" + System.getProperty("java.home", "");
-    Tool done =
-        Tool.start(Duration.ofMinutes(LIMIT_MINUTES), true, "env", jdk, "./launcher.sh", directory);
-    if (done.status() != 0) {
-      throw new AssertionError("cannot assemble the launcher: " + done.text());
-    }
-    return directory.resolve("intarsia").toString();
   }
 
   /**

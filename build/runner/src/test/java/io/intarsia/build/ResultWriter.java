@@ -36,21 +36,29 @@ record ResultWriter(
       }
     } else if (result.getStatus() == Status.ABORTED) {
       write("skipped", test, reason.replaceFirst("^\\S*Exception: (Assumption failed: )?", ""));
-    } else if (!uninstalledPrograms().isEmpty()) {
-      write("skipped", test, "needs " + uninstalledPrograms().getFirst());
     } else {
-      write("failed", test, reason);
-      console.println("check: " + className + " " + test.getLegacyReportingName() + " FAILED");
-      result.getThrowable().ifPresent(Throwable::printStackTrace);
+      failed(test, result, reason);
     }
   }
 
-  /** A program that {@code packages.txt} does not declare is no reason for a skip. */
-  private List<String> uninstalledPrograms() {
+  private void failed(TestIdentifier test, TestExecutionResult result, String reason) {
+    List<String> missing = missingProgramsCalled();
+    // A program that packages.txt does not declare is no reason for a skip.
+    for (String program : missing) {
+      if (program.contains("which is not installed")) {
+        write("skipped", test, "needs " + program);
+        return;
+      }
+    }
+    write("failed", test, reason);
+    console.println("check: " + className + " " + test.getLegacyReportingName() + " FAILED");
+    missing.forEach(program -> console.println("check: the test needed " + program));
+    result.getThrowable().ifPresent(failure -> failure.printStackTrace(console));
+  }
+
+  private List<String> missingProgramsCalled() {
     try {
-      return Files.readAllLines(missingPrograms).stream()
-          .filter(line -> line.contains("which is not installed"))
-          .toList();
+      return Files.readAllLines(missingPrograms).stream().distinct().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,4 +1,4 @@
-/** The JUnit launcher of {@code ./check --quick}, and the tests of the check scripts. */
+/** The JUnit launcher of {@code ./check}, and the tests of the check scripts. */
 @NullMarked
 package io.intarsia.build;
 

@@ -1,0 +1,43 @@
+#!/bin/sh
+# junit.sh TARGET WORK JVMS [JVM_OPTION...]: divides test classes among JVMS processes. Standard input has the source file of one class
+# on each line, optionally followed by #METHOD. The compiled classes and the file class-path are in MODULE/TARGET.
+#
+# The results, for test-report.sh, go into the directory WORK. So does the tests' own output, unless there is only one process.
+set -eu
+target=$1 jvms=$3
+rm -rf "$2"
+mkdir -p "$2" interop/target
+work=$(realpath "$2")
+shift 3
+cat >"$work/sources"
+
+# prepare QUEUE: queues the classes on standard input.
+prepare() {
+  queue=$work/$1
+  mkdir "$queue"
+  tee "$queue/sources" | sed 's|.*/src/test/java/||; s|\.java||; s|/|.|g' >"$queue/queue"
+  # Where the versions of a library differ, that of app/cli comes first.
+  for module in $(sed 's|/src/test/.*||' "$queue/sources" | sort -u) build/runner; do
+    echo "$PWD/$module/$target/test-classes:$PWD/$module/$target/classes:$(cat "$module/$target/class-path")"
+  done | tr : '\n' | sed 's|/intarsia-[^/]*-tests\.jar$|/test-classes|; s|/intarsia-[^/]*\.jar$|/classes|' | awk '!seen[$0]++' >"$queue/entries"
+  # A JVM would look for each class in the directory of every module.
+  grep 'classes$' "$queue/entries" | while read -r classes; do [ ! -d "$classes" ] || cp -Rlf "$classes" "$queue"; done
+  echo "-cp \"$queue/test-classes:$queue/classes:$(grep '\.jar$' "$queue/entries" | paste -s -d :)\"" >"$queue/options"
+}
+grep '^interop/' "$work/sources" | prepare interop
+grep -v '^interop/' "$work/sources" | prepare modules
+
+# As in the launcher, freed native memory is reused. Tests must never use the store that this host is configured with.
+export MALLOC_TRIM_THRESHOLD_=268435456 MALLOC_MMAP_THRESHOLD_=67108864 INTARSIA_HOST_CONFIG=/dev/null work jvms
+# Both queues start at once. When one is done, further JVMs join the other. With & instead of xargs, the tests would ignore SIGINT.
+# shellcheck disable=SC2016
+for number in $(seq "$jvms"); do printf '%s\n' "interop/$number" "modules/$number"; done | xargs -P "$jvms" -I '{jvm}' sh -c '
+  queue=$work/${0%/*}
+  [ -s "$queue/queue" ] || exit 0
+  case $0 in interop/*) cd interop ;; *) cd app/cli ;; esac
+  [ "$jvms" = 1 ] || exec 2>"$work/$0.log"
+  until MISSING_PROGRAMS=$work/$0.missing "$@" "@$queue/options" io.intarsia.build.TestRunner "$queue" "${0#*/}"; do
+    [ $? = 75 ] || exit 1 # TestRunner.RESTART
+  done' '{jvm}' \
+  timeout --foreground -k 10 "${TEST_TIMEOUT:-0}" "$JAVA_HOME/bin/java" "@$PWD/app/cli/src/launch/compiler.options" "@$PWD/build/test-jvm.options" \
+  "-Djava.io.tmpdir=${TEST_TMPDIR:-/tmp}" "$@" || printf 'failed\ta test JVM\tit ended abnormally\n' >"$work/modules/jvm.results"
