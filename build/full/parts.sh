@@ -208,9 +208,9 @@ for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb; do
 done
 
 part clients/ssh 'openssh-server:/usr/sbin/sshd openssh-client:ssh jq:jq procps:pgrep python3:python3' 'program interop/ssh.sh' 'program interop/ssh.sh'
-part clients/rclone 'rclone:rclone jq:jq' 'program interop/rclone.sh' 'program interop/rclone.sh'
+part clients/rclone 'rclone:rclone jq:jq python3:python3' 'program interop/rclone.sh interop/rclone-hook.py' 'program interop/rclone.sh'
 part clients/rclone-s3 'rclone:rclone python3:python3' 'program interop/rclone-s3.sh interop/bucket.py' 'program interop/rclone-s3.sh'
-part clients/rclone-power 'root rclone:rclone e2fsprogs:mkfs.ext4' 'program interop/rclone-power.sh' 'program interop/rclone-power.sh'
+part clients/rclone-power 'root rclone:rclone e2fsprogs:mkfs.ext4 python3:python3' 'program interop/rclone-power.sh interop/rclone-hook.py' 'program interop/rclone-power.sh'
 part clients/publish 'root tools jq:jq nginx-light:nginx packer:packer vagrant:vagrant podman:podman containerd:containerd' \
   'program interop/publish.sh' 'program interop/publish.sh'
 part clients/libguestfs 'mount debian tools guestfish:guestfish guestfs-tools:virt-customize cryptsetup-bin:cryptsetup kmod:depmod' \
