@@ -127,7 +127,7 @@ final class RunRecorder {
     store.call(library -> {
       // The record replaces the previous run's. A hook may have mounted another store meanwhile.
       if (!store.equals(policiesSource)) {
-        policies = takeover.policies(library.backups().latestRuns());
+        policies = takeover.policies(takeover.lastRuns(library.backups()));
         policiesSource = store;
       }
       library.backups().recordRun(snapshot());

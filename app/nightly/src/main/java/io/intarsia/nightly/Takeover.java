@@ -4,16 +4,22 @@ import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.lifecycle.RememberedRuns;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.OtherJobs;
 import io.intarsia.nightly.settings.StorePolicies;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,19 +71,63 @@ public record Takeover(NightlySettings settings, String host) {
 
   /** The policies that apply to some VMs, including those of the hosts that they came from. */
   public OtherJobs otherJobs(StoreConnection store, List<Vm> vms) throws IOException {
-    Map<Vm, List<String>> origins = new HashMap<>();
-    return policies(store.call(library -> library.backups().latestRuns()))
+    EarlierBackups earlier = new EarlierBackups(store);
+    List<NightlyRun> runs = new ArrayList<>(store.call(library -> lastRuns(library.backups())));
+    List<NightlyRun> here = store.call(library -> library.backups().runsOn(host));
+    Set<String> ours = backedUp(here.stream().filter(this::isRemembered));
+    List<Vm> newVms = vms.stream().filter(vm -> !ours.contains(vm.uuid())).toList();
+    for (String former : formerHosts(earlier, newVms)) {
+      Set<String> jobs = new HashSet<>(runs.stream().map(NightlyRun::qualifiedJob).toList());
+      for (NightlyRun run : store.call(library -> library.backups().runsOn(former))) {
+        if (jobs.add(run.qualifiedJob()) && !(former.equals(host) && isRemembered(run))) {
+          runs.add(run); // the last run of another installation's retired job
+        }
+      }
+    }
+    StorePolicies policies = policies(runs);
+    Set<String> recorded = backedUp(Stream.concat(runs.stream(), here.stream()));
+    for (Vm vm : newVms) {
+      if (!recorded.contains(vm.uuid()) && earlier.wereReceived(vm)) {
+        policies.inheritUnknown(vm);
+      }
+    }
+    return policies
         .otherJobs()
         .forVms(
             vms,
-            (vm, other) -> {
-              List<String> hosts = origins.get(vm);
-              if (hosts == null) {
-                hosts = store.call(library -> OtherHost.origins(library, vm));
-                origins.put(vm, hosts);
-              }
-              return hosts.stream().anyMatch(each -> OtherHost.isSame(each, other));
-            });
+            (vm, other) ->
+                earlier.hosts(vm).stream().anyMatch(each -> OtherHost.isSame(each, other)));
+  }
+
+  /** The latest run of each job, including this job's if it has been retired. */
+  List<NightlyRun> lastRuns(BackupRecords records) throws IOException {
+    List<NightlyRun> runs = new ArrayList<>(records.latestRuns());
+    Predicate<NightlyRun> isThisJob =
+        run -> run.host().equals(host) && run.job().equals(settings.job());
+    if (runs.stream().noneMatch(isThisJob)) {
+      records.runsOn(host).stream().filter(isThisJob).findFirst().ifPresent(runs::add);
+    }
+    return runs;
+  }
+
+  /** A backup may name its host with the domain, and a run without. */
+  private static Set<String> formerHosts(EarlierBackups earlier, List<Vm> vms) throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (Vm vm : vms) {
+      for (String name : earlier.hosts(vm)) {
+        names.add(name);
+        names.add(name.replaceFirst("\\..*", ""));
+      }
+    }
+    return names;
+  }
+
+  /** The UUIDs of the VMs that some runs have backed up. */
+  private static Set<String> backedUp(Stream<NightlyRun> runs) {
+    return runs.flatMap(run -> run.steps().stream())
+        .filter(step -> step.outcome() == NightlyStep.Outcome.OK)
+        .flatMap(step -> Stream.ofNullable(step.vm()))
+        .collect(Collectors.toSet());
   }
 
   /** The VMs that the job backs up. An empty or recovering host may restore any in the store. */
@@ -93,6 +143,6 @@ public record Takeover(NightlySettings settings, String host) {
             ? ""
             : "; add that to the settings, or run '%s' to see what they alone would remove"
                 .formatted(settings.commandLine("--dry-run"));
-    return jobs.wider(vms).stream().map(each -> each.message() + advice).toList();
+    return jobs.wider(vms).stream().map(each -> each.message() + advice).distinct().toList();
   }
 }

@@ -79,7 +79,7 @@ final class ManagedHost {
     assertThat(file).content().isEqualToIgnoringNewLines(toml);
   }
 
-  private static void lose(Path directory) throws IOException {
+  static void lose(Path directory) throws IOException {
     Files.move(directory, directory.resolveSibling("lost-" + UUID.randomUUID()));
   }
 

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A job that keeps one backup meets a store whose job kept nine. */
@@ -90,6 +92,51 @@ class TakeoverTest {
 
     NightlyRun run = second.job(host.settings()).run().run();
     assertThat(List.of(policy(run, DB), policy(run, WEB))).containsExactly("9 last", "1 last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kvm1", "kvm2"})
+  void inheritsFromAJobThatWasRetiredBeforeItsVmsWereRestored(String name) throws IOException {
+    host.reinstall(NARROW);
+    host.run("backups", "--forget", "kvm1:" + host.settings().job());
+    if (!name.equals("kvm1")) {
+      host = new ManagedHost(home, name, StoreLocation::of, NARROW);
+    }
+    host.libvirt.guests.clear();
+    host.runJob();
+    host.libvirt.guests.put(DB, RUNNING);
+    assertThat(List.of(runAndGetPolicy(), runAndGetPolicy())).containsOnly("9 last");
+
+    host.click(host.status(true).at("/notices/0/actions/0"));
+    assertThat(runAndGetPolicy()).isEqualTo("1 last");
+  }
+
+  @Test
+  void keepsPulledBackupsUntilTheirRemovalIsConfirmed() throws IOException {
+    Path far = home.resolve("far");
+    Libraries.create(far, 1 << 16).close();
+    host.run("push", "--all", far.toString());
+    ManagedHost.lose(home.resolve("store"));
+    host.reinstall(NARROW);
+    host.run("init");
+    host.run("pull", "--all", far.toString());
+    assertThat(host.dryRun().get("inherited").findValuesAsString("version"))
+        .containsExactly("db@1");
+
+    // Backups that were made in this store without a job need no confirmation.
+    host.libvirt.guests.put(WEB, RUNNING);
+    host.run("backup", "--all", "--keep-last=9");
+    for (int night = 0; night < 2; night++) {
+      NightlyRun run = host.runJob().run();
+      assertThat(List.of(policy(run, DB), policy(run, WEB))).containsExactly("all", "1 last");
+      assertThat(host.libvirt.log).anyMatch(line -> line.contains("copied from another store"));
+    }
+    assertThat(host.status(false).at("/vms/0/points")).hasSize(4);
+
+    host.click(host.status(true).at("/notices/0/actions/0"));
+    host.runJob();
+    assertThat(host.status(false).at("/vms/0/points").findValuesAsString("version"))
+        .containsExactly("db@5");
   }
 
   @Test

@@ -121,8 +121,10 @@ public final class OtherJobs {
                 .map(excess ->
                     new Wider(
                         job.policy.id(),
-                        "retention also keeps what the store has recorded for the job %s (%s)"
-                            .formatted(job.policy.name(), excess))))
+                        job.policy.isOfReceived()
+                            ? "retention keeps all backups of the VMs that were copied from another store, whose policy is unknown"
+                            : "retention also keeps what the store has recorded for the job %s (%s)"
+                                .formatted(job.policy.name(), excess))))
         .toList();
   }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 record RecordedPolicy(String host, String job, List<Setting> rules, Set<String> vms) {
   private static final String INHERITED = "@inherited";
   private static final String VM = "vm";
+  private static final String RECEIVED = "received/";
 
   /** Like any rule that this release does not know, it makes a policy keep every backup. */
   private static final Setting KEEP_ALL = new Setting("keep-all", Values.YES, "");
@@ -48,6 +49,16 @@ record RecordedPolicy(String host, String job, List<Setting> rules, Set<String> 
   static RecordedPolicy of(String host, NightlySettings settings) {
     String job = new Setting("", settings.job(), "").value();
     return new RecordedPolicy(host, job, rules(settings.inForce(false)), Set.of());
+  }
+
+  /** Keeps every backup of one VM. Each VM has its own ID, so that each needs a preview. */
+  static RecordedPolicy ofReceived(String host, String uuid) {
+    Setting skipOthers = new Setting(Key.SKIP.text(), Values.YES, "");
+    return new RecordedPolicy(host, RECEIVED + uuid, List.of(KEEP_ALL, skipOthers), Set.of(uuid));
+  }
+
+  boolean isOfReceived() {
+    return job.startsWith(RECEIVED);
   }
 
   private static List<Setting> rules(List<Setting> settings) {

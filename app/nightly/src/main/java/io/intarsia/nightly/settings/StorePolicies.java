@@ -71,6 +71,11 @@ public final class StorePolicies {
     found.forEach(each -> inherit(each.withVms(knownVms.getOrDefault(each.name(), Set.of()))));
   }
 
+  /** Keeps all backups of a VM, because they came from a store with an unknown policy. */
+  public void inheritUnknown(Vm vm) {
+    inherit(RecordedPolicy.ofReceived(own.host(), vm.uuid()));
+  }
+
   private void inherit(RecordedPolicy policy) {
     if (!policy.canonicalRules().equals(own.canonicalRules())
         && !settings.values(Key.REPLACE_RETENTION).contains(policy.id())) {

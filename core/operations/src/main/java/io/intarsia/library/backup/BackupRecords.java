@@ -87,7 +87,7 @@ public interface BackupRecords {
   default void recordCopies(String image, String destination, List<Integer> versions)
       throws IOException {}
 
-  /** The last 35 runs of one of the hosts of {@link #latestRuns}, newest first, with their logs. */
+  /** The last 35 runs of a host, including those of retired jobs, newest first, with their logs. */
   default List<NightlyRun> runsOn(String host) throws IOException {
     return List.of();
   }

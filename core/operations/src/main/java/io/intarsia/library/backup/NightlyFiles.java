@@ -88,7 +88,7 @@ record NightlyFiles(Workspace workspace) {
   }
 
   /**
-   * Removes a job from the latest runs.
+   * Moves a job from the latest runs to the earlier ones, where its successor finds its policy.
    *
    * @param job as {@code HOST:FILE}
    * @return whether there was such a job
@@ -97,10 +97,16 @@ record NightlyFiles(Workspace workspace) {
     boolean isFound = false;
     for (String name : visible(LATEST)) {
       List<NightlyRun> runs = new ArrayList<>(read(name));
-      if (runs.removeIf(run -> run.qualifiedJob().equals(job))) {
+      var forgotten = runs.stream().filter(run -> run.qualifiedJob().equals(job)).toList();
+      if (runs.removeAll(forgotten)) {
         workspace.permissions().requireSending();
         if (!name.startsWith(LATEST + ownPrefix())) {
           workspace.permissions().requireAdministrator();
+        }
+        NightlyRun last = forgotten.getFirst();
+        String earlier = EARLIER + name.substring(LATEST.length());
+        if (read(earlier).stream().noneMatch(last::isSameRun)) {
+          archive(earlier, last.killed());
         }
         ServiceFiles.changeOrBeginAnew(workspace, name, _ -> LIST.encode(runs));
         isFound = true;
@@ -164,6 +170,11 @@ record NightlyFiles(Workspace workspace) {
         all.addAll(latest); // a job that runs rarely may have dropped out of the earlier runs
         Set<String> ids = new HashSet<>();
         all.stream().filter(run -> ids.add(run.id())).forEach(runs::add);
+      }
+    }
+    for (String name : visible(EARLIER)) {
+      if (name.endsWith(hash(host)) && read(LATEST + name.substring(EARLIER.length())).isEmpty()) {
+        runs.addAll(read(name)); // all of these jobs are retired
       }
     }
     return runs;
