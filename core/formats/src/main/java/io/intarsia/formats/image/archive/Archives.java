@@ -67,7 +67,30 @@ public final class Archives {
       throw new UnsupportedException(
           where, "the archive contains no disk image" + others + "; " + NO_ARCHIVE);
     }
-    return disks.getFirst();
+    Member disk = disks.getFirst();
+    if (ExtraMembers.canKeep(disk) || DiskEvidence.isCd(disk)) {
+      requireNoBlankDisk(where, disk, members);
+    }
+    return disk;
+  }
+
+  /** Firmware or a CD must not take the place of a disk that has no data. */
+  private static void requireNoBlankDisk(String where, Member chosen, List<Member> members)
+      throws IOException {
+    for (Member other : without(members, chosen::equals)) {
+      boolean mayBeTheDisk =
+          switch (MemberKind.of(other)) {
+            case DISK -> true;
+            case LIKELY_DISK -> other.size() >= chosen.size() || DiskEvidence.isDisk(other);
+            default -> other.size() == 0 && MemberKind.hasDiskName(other);
+          };
+      if (mayBeTheDisk && other.isBlank()) {
+        throw new UnsupportedException(
+            where,
+            "%s in the archive holds no data, and %s does not look like a hard disk; %s"
+                .formatted(other.name(), chosen.name(), UNPACK_IT));
+      }
+    }
   }
 
   /** An archive of a directory tree may happen to contain one name that suits a disk. */

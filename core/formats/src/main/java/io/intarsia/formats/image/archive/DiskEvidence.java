@@ -50,6 +50,10 @@ final class DiskEvidence {
         || FORMATTED.matcher(new String(head, StandardCharsets.ISO_8859_1)).lookingAt();
   }
 
+  static boolean isCd(Member member) throws IOException {
+    return new String(plainHead(member), StandardCharsets.ISO_8859_1).startsWith("CD001", 32769);
+  }
+
   private static byte[] plainHead(Member member) throws IOException {
     byte[] head = member.head(HEAD_BYTES);
     Compression compression = Compression.of(new MemorySource(member.name(), head), null);

@@ -96,6 +96,11 @@ public enum MemberKind {
     return isDocument ? NOT_A_DISK : UNKNOWN;
   }
 
+  static boolean hasDiskName(Member member) {
+    String name = Archives.baseName(member.name());
+    return DISK_NAME.matcher(name).matches() || LIKELY_NAME.matcher(name).matches();
+  }
+
   private static boolean hasOtherMagic(byte[] head) {
     return OTHER_MAGIC.matcher(new String(head, StandardCharsets.ISO_8859_1)).lookingAt();
   }

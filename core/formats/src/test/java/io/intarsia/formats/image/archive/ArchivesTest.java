@@ -356,6 +356,23 @@ class ArchivesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "disk.qcow2, 0, efi_vars.bin, data",
+    "disk.img, 0, efi_vars.bin, data",
+    "disk, 1048576, efi_vars.bin, data",
+    "disk.raw, 1048576, seed.iso, CD001"
+  })
+  void noOtherFileReplacesABlankDisk(String disk, int size, String other, String text)
+      throws IOException {
+    write(disk, new byte[size]);
+    write(other, "\0".repeat(32769) + text);
+    for (byte[] archive : tarAndZip()) {
+      assertThatThrownBy(() -> open(archive))
+          .hasMessageContainingAll(disk + " in the archive holds no data", other);
+    }
+  }
+
   @Test
   void numbersKeptMembersWhoseNamesAreTaken() throws IOException {
     for (String name : List.of("disk.raw", "a/state", "b/state", "domain.xml")) {
