@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -19,6 +20,7 @@ import io.intarsia.store.StoreOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -197,6 +199,57 @@ class RemoteTest {
 
     assertThatThrownBy(() -> remote(rclone, directory.toString()).list(1))
         .hasMessageContaining("401");
+  }
+
+  @Test
+  void ignoresTheUsersRemoteControlSettings() throws IOException {
+    Rclone rclone =
+        RCLONE
+            .with("RC_ADDR", "127.0.0.1:invalid")
+            .with("RC_HTPASSWD", Files.createFile(directory.resolve("users")).toString())
+            .with("RC_USER", "")
+            .with("RC_BASEURL", "/other");
+
+    assertThat(remote(rclone, directory.toString()).list(1)).containsOnlyKeys("users");
+  }
+
+  /** The response is canned, because rclone 1.60 lacks the command. */
+  @Test
+  void readsStorageClassesFromTheRestoreStatus() throws IOException {
+    byte[] response =
+        """
+        {"result": [
+          {"Remote": "packs/cold", "VersionID": null,
+           "RestoreStatus": {"IsRestoreInProgress": true, "RestoreExpiryDate": null},
+           "StorageClass": "GLACIER"},
+          {"Remote": "warm", "VersionID": null, "RestoreStatus": null, "StorageClass": "STANDARD"}]}
+        """
+            .getBytes(StandardCharsets.UTF_8);
+    CompletableFuture<String> request = new CompletableFuture<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/backend/command",
+        exchange -> {
+          try (exchange) {
+            request.complete(
+                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
+          }
+        });
+    server.start();
+    String script =
+        "echo '{\"level\":\"notice\",\"msg\":\"http://127.0.0.1:%d/\"}' >&2; cat >/dev/null; exit"
+            .formatted(server.getAddress().getPort());
+    try (RcloneControl control = new RcloneControl(after(script, Rclone.STALL))) {
+      assertThat(new RcloneRequests(control, "s3:bucket", 1, 1).listStorageClasses("s3:bucket"))
+          .containsExactly(
+              new Entry("packs/cold", 0, "", "GLACIER"), new Entry("warm", 0, "", "STANDARD"));
+      assertThat(request.resultNow()).contains("restore-status", "s3:bucket", "\"all\"");
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
