@@ -40,12 +40,16 @@ final class Claim implements Closeable {
   private boolean isHeld;
   private @Nullable LibraryException refusedDeletion;
 
-  /** Another update has taken the mirror. */
+  /** Another update has taken the mirror, or it has disappeared, so its contents are unknown. */
   static final class LostException extends LibraryException {
     private static final long serialVersionUID = 1L;
 
-    LostException(Remote remote) {
-      super(
+    LostException(String message) {
+      super(message);
+    }
+
+    static LostException takenOver(Remote remote) {
+      return new LostException(
           "another store began to update %s, so this update was stopped; make sure that only one host mirrors there, and run the command again"
               .formatted(remote));
     }
@@ -157,12 +161,22 @@ final class Claim implements Closeable {
     incoming.delete(Layout.select(staged, isRecord.negate()));
   }
 
-  /** Throws if another update has taken the mirror. */
+  /** Throws if another update has taken the mirror, or if it has disappeared. */
   void require() throws IOException {
     remote.disks().requireMounted();
     if (!isValidClaim(file, incoming.lookUp(List.of(file)))) {
-      throw new LostException(remote);
+      throw isMirrorGone()
+          ? new LostException(
+              "the mirror in %s disappeared during the update; check whether it was moved, deleted or unmounted"
+                  .formatted(remote))
+          : LostException.takenOver(remote);
     }
+  }
+
+  /** A new mirror has a claim before it has a header. */
+  private boolean isMirrorGone() throws IOException {
+    return incoming.list(1).keySet().stream().noneMatch(this::isOfAnotherUpdate)
+        && remote.lookUp(Layout.HEADERS).isEmpty();
   }
 
   /** Returns the loss of the claim if that explains a failure, and otherwise the failure. */

@@ -150,7 +150,7 @@ public final class LocalDisks {
   void requireMounted() throws IOException {
     for (Map.Entry<Path, Object> disk : devices.entrySet()) {
       if (!device(disk.getKey()).equals(disk.getValue())) {
-        throw new LibraryException(
+        throw new Claim.LostException(
             "the disk of %s was unmounted during the update; mount it and run the command again"
                 .formatted(disk.getKey()));
       }

@@ -49,6 +49,9 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       try {
         return run(percent, status);
       } catch (IOException e) {
+        if (e instanceof Claim.LostException) {
+          status.refused();
+        }
         IOException failure =
             status.withDamage(e instanceof DamagedException damage ? needsRepair(damage) : e);
         status.failed(failure);
@@ -161,7 +164,12 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       throws IOException {
     MirrorState before = examine(snapshot, scratch().resolve("theirs"), /* isBrief= */ false);
     Ancestry ancestry = new Ancestry(workspace.store(), before);
-    ancestry.require();
+    try {
+      ancestry.require();
+    } catch (LibraryException e) {
+      status.refused();
+      throw e;
+    }
     for (Deletion deletion : begun) {
       deletion.requireUnneeded(snapshot, remote);
     }

@@ -192,7 +192,7 @@ final class MirrorUpdate {
         .forEach(records::add);
     Comparison found = Comparison.of(before.remote(), snapshot, records, null, Progress.none());
     if (found.same().size() + found.absent().size() < records.size()) {
-      throw new Claim.LostException(before.remote());
+      throw Claim.LostException.takenOver(before.remote());
     }
   }
 

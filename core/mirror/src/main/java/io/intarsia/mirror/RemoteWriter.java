@@ -32,6 +32,7 @@ final class RemoteWriter {
   private final LocalDisks disks;
   private final Progress notes;
   private final List<String> leftovers;
+  private final List<String> earlierPacks;
   private @Nullable Boolean canMove;
 
   /** False at first, because a killed update or a plain copy may have left unsynced files. */
@@ -54,6 +55,7 @@ final class RemoteWriter {
     this.disks = remote.disks();
     this.notes = notes;
     this.leftovers = leftovers(before);
+    this.earlierPacks = Layout.select(snapshot.packs().keySet(), before::has);
   }
 
   /** The folders of {@link Layout#INCOMING} in which interrupted uploads have left data. */
@@ -195,6 +197,7 @@ final class RemoteWriter {
           looksUpRecords
               ? remote.listWithoutRecords(MirrorRestore.MAX_DEPTH)
               : remote.list(MirrorRestore.MAX_DEPTH);
+      requireEarlierPacks(listed.keySet());
     }
     List<String> unlisted = withOtherSize(sizes, listed);
     for (int at = 0; at < unlisted.size(); at += Remote.MAX_LOOKUPS) {
@@ -210,6 +213,16 @@ final class RemoteWriter {
                   .formatted(file, remote));
         }
       }
+    }
+  }
+
+  private void requireEarlierPacks(Set<String> listed) throws IOException {
+    List<String> unlisted =
+        earlierPacks.stream().filter(pack -> !listed.contains(pack)).limit(1).toList();
+    if (!unlisted.isEmpty() && remote.lookUp(unlisted).isEmpty()) {
+      throw new Claim.LostException(
+          "%s disappeared from %s during the update; run the command again to replace it"
+              .formatted(unlisted.getFirst(), remote));
     }
   }
 

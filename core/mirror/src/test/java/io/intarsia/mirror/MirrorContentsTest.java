@@ -86,6 +86,34 @@ class MirrorContentsTest {
   }
 
   @Test
+  void aMirrorThatDisappearsDuringTheUploadDoesNotCount() throws IOException {
+    assertLostBy(files::clear, "disappeared during the update");
+  }
+
+  @Test
+  void aMirrorThatIsTakenOverDuringTheUploadDoesNotCount() throws IOException {
+    assertLostBy(() -> files.keySet().removeIf(file -> file.endsWith(".claim")), "another store");
+  }
+
+  @Test
+  void theListingAfterALargeUploadRevealsLostPacks() throws IOException {
+    for (int i = 0; i < Remote.MAX_LOOKUPS; i++) {
+      library.describe("web", "change " + i);
+    }
+    assertLostBy(
+        () -> files.keySet().removeIf(file -> file.contains("/packs/")), "disappeared from");
+    update(() -> {});
+    assertThat(copy().versions()).containsExactly("web@1", "web@2");
+  }
+
+  private void assertLostBy(IoAction duringUpload, String cause) throws IOException {
+    backUp();
+    assertThatThrownBy(() -> update(duringUpload)).hasMessageContaining(cause);
+    assertThat(copy().versions()).isEmpty();
+    assertThat(copy().isExact()).isFalse();
+  }
+
+  @Test
   void aDamagedStoreKeepsItsCopiesButAddsNoIncompleteOne() throws IOException {
     backUp();
     try (Stream<Path> packs = Files.walk(library.directory().resolve("packs"))) {
