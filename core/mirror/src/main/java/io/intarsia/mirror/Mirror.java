@@ -174,8 +174,17 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
       deletion.requireUnneeded(snapshot, remote);
     }
     MirrorDamage damage = new MirrorDamage(workspace.store(), before, status.wasComplete());
+    List<String> absent = Layout.select(snapshot.packs().keySet(), pack -> !before.has(pack));
     MirrorUpdate update = new MirrorUpdate(workspace, before, claim, damage, progress);
-    MirrorResult result = update.run(ancestry, status.damaged(), sampledPacks, begun);
+    MirrorResult result;
+    try {
+      result = update.run(ancestry, status.damaged(), sampledPacks, begun);
+    } catch (LibraryException | RuntimeException e) {
+      if (!absent.isEmpty() && !damage.among(absent).isEmpty()) {
+        status.refused(); // the mirror has lost packs, which may still be missing
+      }
+      throw e;
+    }
     status.forgetReplaced(result);
     known().add(remote.path());
     return new Updated(update, result);

@@ -11,6 +11,7 @@ import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.CopiedBackups;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -104,6 +105,16 @@ class MirrorContentsTest {
         () -> files.keySet().removeIf(file -> file.contains("/packs/")), "disappeared from");
     update(() -> {});
     assertThat(copy().versions()).containsExactly("web@1", "web@2");
+  }
+
+  @Test
+  void aMirrorWhoseLostPacksCannotBeReplacedDoesNotCount() throws IOException {
+    files.keySet().removeIf(file -> file.contains("/packs/"));
+    assertLostBy(
+        () -> {
+          throw new LibraryException("over quota");
+        },
+        "over quota");
   }
 
   private void assertLostBy(IoAction duringUpload, String cause) throws IOException {
