@@ -54,7 +54,7 @@ isolate_tests() {
   PATH=$JAVA_HOME/bin:$(build/test-path.sh "$programs")
   # Tests that create and sync many small files are cheaper in memory.
   has_tmpfs || return 0
-  tmpfs=$(mktemp -d /dev/shm/intarsia.XXXXXX)
+  tmpfs=$(mktemp -d /dev/shm/XXXXXX) # short, because the paths of sockets are limited
   chmod 1777 "$tmpfs"
   export TEST_TMPDIR="$tmpfs"
 }
