@@ -153,7 +153,8 @@ class FullCheckTest {
         }
       }
     }
-    StringBuilder code = new StringBuilder();
+    // The part "default" runs this script.
+    var code = new StringBuilder(Files.readString(SOURCES.resolve(BUILD + "complete.sh")));
     for (Path file : files) {
       code.append(Files.readString(file).replaceAll("(?m)^ *#.*", ""));
     }
