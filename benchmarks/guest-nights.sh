@@ -161,5 +161,7 @@ back_up quiet "$(replay)" inc
 status=0
 [ "$kind" = luks ] || { verdict 'a changed file' same_file && verdict 'all names' same_names; }
 verdict 'the restored disk' same_disk "$work/back" "$intarsia" checkout $vm "$work/back" --format qcow2 --no-sync
-[ "${PEER:-}" = no ] || verdict "virtnbdbackup's disk" same_disk "$work/theirs/vm.qcow2" virtnbdrestore -U "$LIBVIRT_DEFAULT_URI" -i "$work/peer" -o "$work/theirs"
+# A wrong restore by the peer is reported, but does not discard the run. Publish it beside the times.
+[ "${PEER:-}" = no ] ||
+  (verdict "virtnbdbackup's disk" same_disk "$work/theirs/vm.qcow2" virtnbdrestore -U "$LIBVIRT_DEFAULT_URI" -i "$work/peer" -o "$work/theirs")
 [ "$status" = 0 ]
