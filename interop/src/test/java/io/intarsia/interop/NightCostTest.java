@@ -181,9 +181,11 @@ class NightCostTest {
     Map<String, Long> limits = new TreeMap<>(small);
     limits.replaceAll((_, count) -> 2 * count);
     if (guest.state == State.IN_JOURNAL) {
-      long journal = journalBytes(guest, directory.resolve("after"));
-      limits.merge(WorkCounter.CHUNK_BYTES.name(), 2 * journal, Long::sum);
-      limits.merge(WorkCounter.FRAME_BYTES.name(), journal, Long::sum);
+      // The second journal is the shorter one if the kernel has advanced its tail.
+      long first = journalBytes(guest, directory.resolve("before"));
+      long second = journalBytes(guest, directory.resolve("after"));
+      limits.merge(WorkCounter.CHUNK_BYTES.name(), first + second, Long::sum);
+      limits.merge(WorkCounter.FRAME_BYTES.name(), Math.max(first, second), Long::sum);
     }
     // Stored sizes depend on how well the neighbors in a frame compress.
     limits.put(WorkCounter.STORE_BYTES.name(), large.get(WorkCounter.FRAME_BYTES.name()));
