@@ -19,6 +19,7 @@ final class Affected {
 
   String ecosystem = "";
   String name = "";
+  String purl = "";
 
   /** The publisher's ratings, the most specific first. */
   final List<String> words = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.intarsia.packages.advisory;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -117,10 +118,13 @@ final class OsvRecord {
   }
 
   /**
-   * Programs that copy feeds may write a missing time as an empty string, or as their zero time.
+   * Programs that copy feeds may write a missing time as an empty string, as their zero time, or as
+   * the end of time.
    */
-  private static boolean isSet(@Nullable LocalDate day) {
-    return day != null && day.isAfter(LocalDate.EPOCH);
+  private static boolean hasCome(@Nullable LocalDate day) {
+    return day != null
+        && day.isAfter(LocalDate.EPOCH)
+        && !day.isAfter(LocalDate.now(ZoneOffset.UTC));
   }
 
   private void field(String name) {
@@ -129,7 +133,7 @@ final class OsvRecord {
       case "summary" -> summary = JsonFields.text(json);
       case "published" -> published = JsonFields.text(json);
       case "modified" -> modified = JsonFields.text(json);
-      case "withdrawn" -> isWithdrawn = isSet(day(JsonFields.text(json)));
+      case "withdrawn" -> isWithdrawn = hasCome(day(JsonFields.text(json)));
       case "aliases", "upstream" -> JsonFields.texts(json, aliases);
       case "related" -> JsonFields.texts(json, related);
       case "affected" -> JsonFields.each(json, this::affected);
@@ -230,6 +234,9 @@ final class OsvRecord {
     if (entry.name.isEmpty() && !entry.ecosystem.isEmpty()) {
       throw new StreamReadException(json, "the package has no \"name\"");
     }
+    if (entry.ecosystem.isEmpty() && !(entry.name.isEmpty() && entry.purl.isEmpty())) {
+      throw new StreamReadException(json, "the package has no \"ecosystem\"");
+    }
     checkVersions(entry);
     affected.add(entry);
   }
@@ -261,6 +268,7 @@ final class OsvRecord {
     switch (field) {
       case "ecosystem" -> entry.ecosystem = Objects.requireNonNullElse(JsonFields.text(json), "");
       case "name" -> entry.name = Objects.requireNonNullElse(JsonFields.text(json), "");
+      case "purl" -> entry.purl = Objects.requireNonNullElse(JsonFields.text(json), "");
       default -> json.skipChildren();
     }
   }

@@ -97,6 +97,8 @@ class OsvRecordTest {
           {"id":"A","affected":[{"ranges":[{"events":[{"fixed":2}]}]}]} | column 54: expected a string at /affected/0/ranges/0/events/0/fixed
           {"id":"A","affected":[{"ranges":[{"events":[{"fix":"2"}]}]}]} | unknown event "fix"
           {"id":"A","affected":[{"package":{"ecosystem":"npm"}}]} | the package has no "name"
+          {"id":"A","affected":[{"package":{"name":"a"}}]} | the package has no "ecosystem"
+          {"id":"A","affected":[{"package":{"purl":"pkg:npm/a"}}]} | the package has no "ecosystem"
           {"affected":[{}]} | the record has no "id"
           {"id":"A","affected":[ | expected close marker for Array
           [7] | column 2: unknown format; expected osv.dev or Debian security tracker data
@@ -193,8 +195,13 @@ class OsvRecordTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2024-05-01T00:00:00Z, 0", "0001-01-01T00:00:00Z, 1", "'', 1"})
-  void withdrawsARecordOnlyForARealTime(String time, int findings) throws IOException {
+  @CsvSource({
+    "2024-05-01T00:00:00Z, 0",
+    "0001-01-01T00:00:00Z, 1",
+    "9999-12-31T23:59:59Z, 1",
+    "'', 1"
+  })
+  void withdrawsARecordOnlyForATimeThatHasCome(String time, int findings) throws IOException {
     feed.add("A", "'withdrawn':'" + time + "'", entry("npm", "a", ""));
     assertThat(feed.advisories("debian", "12", new InstalledPackage("node", "a", "1.2.5")))
         .hasSize(findings);
