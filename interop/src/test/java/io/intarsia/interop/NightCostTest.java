@@ -52,13 +52,15 @@ class NightCostTest {
   /** Two readers load the manifests from up to three frames, and the new manifest is read back. */
   private static final int MANIFEST_FRAMES = 7;
 
+  private static final int MAX_ATTEMPTS = 5;
+
   /**
    * The seed decides where Linux puts directories. Nothing is left to initialize after mounting.
    */
   private static final String EXT4 =
       "mke2fs -q -t ext4 -b 4096 -N 12000 -g 2048 -E lazy_itable_init=0,hash_seed=00000000-0000-0000-0000-000000000001";
 
-  private static final String XFS = "mkfs.xfs -q --unsupported -l size=24m";
+  private static final String XFS = "mkfs.xfs -q --unsupported -s size=512 -l size=24m";
   private static final String BTRFS = "mkfs.btrfs -q -m single";
   private static final String NTFS = "mkntfs -q -F -Q";
 
@@ -181,11 +183,10 @@ class NightCostTest {
     Map<String, Long> limits = new TreeMap<>(small);
     limits.replaceAll((_, count) -> 2 * count);
     if (guest.state == State.IN_JOURNAL) {
-      // The second journal is the shorter one if the kernel has advanced its tail.
       long first = journalBytes(guest, directory.resolve("before"));
       long second = journalBytes(guest, directory.resolve("after"));
       limits.merge(WorkCounter.CHUNK_BYTES.name(), first + second, Long::sum);
-      limits.merge(WorkCounter.FRAME_BYTES.name(), Math.max(first, second), Long::sum);
+      limits.merge(WorkCounter.FRAME_BYTES.name(), second, Long::sum);
     }
     // Stored sizes depend on how well the neighbors in a frame compress.
     limits.put(WorkCounter.STORE_BYTES.name(), large.get(WorkCounter.FRAME_BYTES.name()));
@@ -197,7 +198,11 @@ class NightCostTest {
   }
 
   private Map<String, Long> night(Guest guest, int scale) throws IOException {
-    makeDisks(guest, scale);
+    int attempts = 0;
+    do {
+      assertThat(attempts++).as("disks whose log was checkpointed").isLessThan(MAX_ATTEMPTS);
+      makeDisks(guest, scale);
+    } while (wasCheckpointed(guest));
     Path store = directory.resolve("store-" + scale);
     Path before = directory.resolve("before");
     Path after = directory.resolve("after");
@@ -240,6 +245,16 @@ class NightCostTest {
     // Without attachments, the disks are planned as usual.
     var planned = new GivenMachine(idle.disks(), List.of(), result.id());
     assertThat(library.checkIn(planned, request, Progress.none()).id()).isEqualTo(base.id());
+  }
+
+  /**
+   * When the host reclaims memory, XFS writes back the inodes in its log, and so changes the blocks
+   * of the unchanged files. No setting prevents that. Until then, the log starts in sector 2.
+   */
+  private boolean wasCheckpointed(Guest guest) {
+    return guest.state == State.IN_JOURNAL
+        && guest.format.equals(XFS)
+        && !Tool.run("xfs_logprint", "-t", directory.resolve("after")).text().contains("tail: 2 ");
   }
 
   /** The length of the active part of a journal that has not wrapped around. */
