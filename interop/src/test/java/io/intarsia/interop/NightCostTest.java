@@ -152,7 +152,8 @@ class NightCostTest {
             "mv a b"),
         new Guest("xfs", XFS, snaps),
         new Guest("xfs with a log", XFS, "", State.MOUNTED, files, wal),
-        new Guest("xfs with a long log", XFS, "", State.IN_JOURNAL, files, wal),
+        // With reverse mapping, the default of newer xfsprogs, Linux checkpoints a log this small.
+        new Guest("xfs with a long log", XFS + " -m rmapbt=0", "", State.IN_JOURNAL, files, wal),
         new Guest("btrfs", BTRFS, snaps),
         new Guest("btrfs with snapshots", BTRFS, "", State.CLEAN, snapshots, append),
         new Guest(
@@ -253,13 +254,13 @@ class NightCostTest {
    */
   private boolean wasCheckpointed(Guest guest) {
     return guest.state == State.IN_JOURNAL
-        && guest.format.equals(XFS)
+        && guest.format.startsWith(XFS)
         && !Tool.run("xfs_logprint", "-t", directory.resolve("after")).text().contains("tail: 2 ");
   }
 
   /** The length of the active part of a journal that has not wrapped around. */
   private static long journalBytes(Guest guest, Path disk) {
-    return guest.format.equals(XFS)
+    return guest.format.startsWith(XFS)
         ? 512 * distance("log tail: (\\d+) head: (\\d+)", Tool.run("xfs_logprint", "-t", disk))
         : BLOCK
             * distance(
