@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.work.DiskServers;
 import io.intarsia.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ class HandOverSimulationTest {
   @Test
   void keepsOneWriterAndEveryWrite(@TempDir Path home) throws Exception {
     System.out.println("seed " + SEED);
+    DiskServers.started(this); // as a node's NBD server does, so that reads wait for the bucket
     try (TestCluster cluster = new TestCluster();
         TwoNodes nodes = new TwoNodes(cluster, home)) {
       List<SimulatedNode> hosts = List.of(nodes.first, nodes.second);
@@ -78,6 +80,8 @@ class HandOverSimulationTest {
       vm.close();
       assertThat(nodes.run(nodes.first, "verify").status()).isZero();
     } finally {
+      DiskServers.stopping(this);
+      DiskServers.stopped(this);
       threads.shutdownNow();
     }
   }

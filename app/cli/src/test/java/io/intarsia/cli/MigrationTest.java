@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +93,31 @@ class MigrationTest {
           .hasMessageContaining("in use");
       nodes.write(vm, 2, 3);
       vm.assertHas(nodes.copies);
+    }
+  }
+
+  @Test
+  void aForwardedReadWaitsForTheBucketBeforeTheOwnersDiskServerHasStarted() throws Exception {
+    try (TwoNodes nodes = new TwoNodes(cluster, home)) {
+      AtomicInteger reads = new AtomicInteger();
+      nodes.second.gate =
+          event -> {
+            reads.addAndGet(event.equals("reply READ") ? 1 : 0);
+            return !event.equals("send COMMIT");
+          };
+      SimulatedVm vm = start(nodes.second);
+      nodes.writeWhenFree(vm, 1, 1);
+      nodes.first.stop();
+      nodes.first.loseCache();
+      nodes.first.restart();
+      nodes.write(vm, 2, 2); // opens the disks
+      cluster.gateBucket(request -> !request.contains("packs/") || reads.get() >= 3);
+
+      assertThat(vm.read("vm", 0, nodes.copy("vm").length)).isEqualTo(nodes.copy("vm"));
+
+      assertThat(reads).hasValueGreaterThan(3);
+    } finally {
+      cluster.gateBucket(_ -> true);
     }
   }
 

@@ -19,6 +19,7 @@ import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -189,6 +190,11 @@ final class SimulatedNode implements LocalClients, AutoCloseable {
   /** Kills the node, and waits until all its work has ended. */
   void stop() throws IOException {
     running.end();
+  }
+
+  /** The node must be stopped. */
+  void loseCache() throws IOException {
+    Files.move(settings.directory().resolve("cache"), file.resolveSibling("lost-cache"));
   }
 
   String id() {

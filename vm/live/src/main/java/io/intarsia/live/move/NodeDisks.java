@@ -15,6 +15,7 @@ import io.intarsia.live.LiveStates;
 import io.intarsia.live.Moves;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
+import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.session.NodeCalls;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
@@ -172,14 +173,16 @@ public final class NodeDisks implements AutoCloseable {
     } catch (IOException e) {
       return node.isStopping().get()
           ? stopping
-          : NodeReply.of(status(e), String.valueOf(e.getMessage()));
+          : NodeReply.of(status(e, message.type()), String.valueOf(e.getMessage()));
     }
   }
 
-  private static NodeReply.Status status(IOException failure) {
+  private static NodeReply.Status status(IOException failure, NodeMessage.Type request) {
     return switch (failure) {
       case OwnedImage.GoneException _ -> NodeReply.Status.GONE;
       case OwnedImage.InUseException _ -> NodeReply.Status.IN_USE;
+      // This node's reads wait like a VM's only once its own disk server has started.
+      case ClusterException _ when request.isFromGuest() -> NodeReply.Status.TRY_AGAIN;
       default -> Errno.isFull(failure) ? NodeReply.Status.NO_SPACE : NodeReply.Status.FAILED;
     };
   }

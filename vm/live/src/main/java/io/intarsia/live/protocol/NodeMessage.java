@@ -54,7 +54,12 @@ public record NodeMessage(
     /** The sender has taken them over. */
     MOVED,
     /** Asks the writer whether it still has a client of the disk with this origin. */
-    HAS_CLIENT
+    HAS_CLIENT;
+
+    /** Whether a failure would reach a guest as an I/O error. */
+    public boolean isFromGuest() {
+      return this == READ || this == WRITE || this == ZERO;
+    }
   }
 
   public static NodeMessage of(Type type, String sender, List<Long> live) {

@@ -25,7 +25,7 @@ public record NodeReply(Status status, long value, byte[] data) {
     IN_USE,
     /** The node no longer has the live image. */
     GONE,
-    /** The session has ended, or the node is stopping. */
+    /** The session has ended, the node is stopping, or a guest has to wait for the store. */
     TRY_AGAIN,
     NO_SPACE,
     FAILED
