@@ -20,6 +20,7 @@ public enum HostPackage {
   NTFS_3G("ntfs-3g"),
   BTRFS("btrfs-progs"),
   E2FSPROGS("e2fsprogs"),
+  MTOOLS("mtools"),
   LVM("lvm2"),
   XFSPROGS("xfsprogs"),
   FUSE("fuse3"),

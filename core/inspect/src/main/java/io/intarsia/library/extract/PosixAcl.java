@@ -1,5 +1,8 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.formats.filesystem.Xattr;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import io.intarsia.bytes.LittleEndian;
 import java.util.Arrays;
 
@@ -22,6 +25,24 @@ public final class PosixAcl {
   public static boolean isAcl(String attribute) {
     return attribute.equals("system.posix_acl_access")
         || attribute.equals("system.posix_acl_default");
+  }
+
+  /** Replaces the IDs in a stored list. Any other attribute stays as it is. */
+  public static Xattr renumber(Xattr attribute, Map<Long, Long> users, Map<Long, Long> groups) {
+    if (!isAcl(new String(attribute.name(), StandardCharsets.ISO_8859_1))) {
+      return attribute;
+    }
+    byte[] list = attribute.value().clone();
+    for (int at = HEADER_BYTES; at + ENTRY_BYTES <= list.length; ) {
+      boolean hasId = list[at] == TAG_USER || list[at] == TAG_GROUP;
+      if (hasId) {
+        long id = LittleEndian.u32(list, at + SHORT_ENTRY_BYTES);
+        long other = (list[at] == TAG_USER ? users : groups).getOrDefault(id, id);
+        LittleEndian.put32(list, at + SHORT_ENTRY_BYTES, (int) other);
+      }
+      at += hasId || list[0] == KERNEL_VERSION ? ENTRY_BYTES : SHORT_ENTRY_BYTES;
+    }
+    return new Xattr(attribute.name(), list);
   }
 
   /** The form that the kernel takes; a value that is no stored list stays as it is. */

@@ -8,7 +8,7 @@ import java.util.BitSet;
  * Algorithm and Its Variations, 1986). For very different texts, the script may be slightly longer.
  * If the search takes too long, the remainder counts as replaced.
  */
-final class LineDifference {
+public final class LineDifference {
   /** Steps for two texts, about a tenth of a second. */
   private static final long MAX_STEPS = 50_000_000;
 
@@ -36,7 +36,7 @@ final class LineDifference {
   private int middleOfB;
 
   /** Compares texts of line numbers, marking the lines that are only in one of them. */
-  static void find(int[] a, int[] b, BitSet removed, BitSet added) {
+  public static void find(int[] a, int[] b, BitSet removed, BitSet added) {
     LineDifference difference = new LineDifference(a, b, removed, added);
     difference.compare(0, difference.a.length, 0, difference.b.length);
   }

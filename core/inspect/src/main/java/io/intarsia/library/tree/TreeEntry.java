@@ -1,5 +1,6 @@
 package io.intarsia.library.tree;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.extract.PosixAcl;
@@ -27,6 +28,12 @@ public final class TreeEntry {
   /** The entry as stored in its directory object. */
   public DirectoryEntry stored() {
     return entry;
+  }
+
+  /** The same file with other attributes. */
+  @Internal
+  public TreeEntry with(DirectoryEntry changed) {
+    return new TreeEntry(name, changed, position, number, links);
   }
 
   /** Its place in the directory, by which {@link TreeDirectory#at} finds it again. */

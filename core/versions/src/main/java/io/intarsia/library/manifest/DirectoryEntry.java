@@ -1,5 +1,6 @@
 package io.intarsia.library.manifest;
 
+import io.intarsia.bytes.Internal;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.store.chunk.Fingerprint;
@@ -53,6 +54,18 @@ public record DirectoryEntry(
   /** Returns a copy with a different content id. */
   public DirectoryEntry withContent(ContentId known) {
     return copy(name, known, directory);
+  }
+
+  /** Returns a copy with different data or a different link target. */
+  @Internal
+  public DirectoryEntry withData(long size, ContentId content, byte @Nullable [] target) {
+    return new DirectoryEntry(name, type, mode, uid, gid, mtimeSeconds, mtimeNanos, xattrs, size, content, directory, target, deviceMajor, deviceMinor);
+  }
+
+  /** Returns a copy with different owners, which the ACLs among the attributes name too. */
+  @Internal
+  public DirectoryEntry withOwners(long uid, long gid, List<Xattr> xattrs) {
+    return new DirectoryEntry(name, type, mode, uid, gid, mtimeSeconds, mtimeNanos, xattrs, size, content, directory, target, deviceMajor, deviceMinor);
   }
 
   /** Returns a copy with a different name. */

@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
  * that fstab does not list. Omits {@code /var}, which is tied to a machine ID, and {@code /usr},
  * which is mounted during early boot.
  */
-final class DiscoverablePartitions {
-  private static final String SYSTEMD = "/usr/lib/systemd";
+public final class DiscoverablePartitions {
+  public static final String SYSTEMD = "/usr/lib/systemd";
 
   /** A link to {@code /dev/null} here turns the generator off. */
   private static final String GENERATORS = "/etc/systemd/system-generators";
 
   private static final String GENERATOR = "systemd-gpt-auto-generator";
+  public static final String GENERATOR_OVERRIDE = GENERATORS + "/" + GENERATOR;
 
   /** Flags of partitions that are not mounted: bit 63, and bit 1 of an EFI system partition. */
   private static final long NO_AUTO_FLAGS = 1L << 63 | 1L << 1;
 
-  private static final List<Type> TYPES =
+  public static final List<Type> TYPES =
       List.of(
           new Type("bc13c2ff-59e6-4262-a352-b275fd6f7172", List.of("/boot")), // XBOOTLDR
           new Type("c12a7328-f81f-11d2-ba4b-00a0c93ec93b", List.of("/boot", "/efi")),
@@ -36,7 +37,7 @@ final class DiscoverablePartitions {
           new Type("3b8f8425-20e0-4f3b-907f-1a25a76f98e8", List.of("/srv")));
 
   /** A partition type; its first partition is mounted on the first free directory. */
-  private record Type(String id, List<String> directories) {}
+  public record Type(String id, List<String> directories) {}
 
   private DiscoverablePartitions() {}
 

@@ -118,6 +118,7 @@ final class GuestCommand {
       environment.keySet().removeIf(name -> name.matches("TMPDIR|LANG|LANGUAGE|LC_.*|XDG_.*"));
       environment.merge("PATH", PATHS, (old, standard) -> standard + ":" + old);
       environment.put("HOME", "/root");
+      environment.put("SYSTEMD_RELAX_ESP_CHECKS", "1"); // they need udev, and the FAT driver
     }
     try {
       return ForeignProgram.run(builder);

@@ -139,7 +139,8 @@ public final class MountedImage implements AutoCloseable {
               directory == null ? work.root() : directory,
               disk.partitions(),
               all,
-              mounter);
+              mounter,
+              usage);
       MountedImage mounted = new MountedImage(library, version, work, parts, system, usage);
       try (OpenTrees trees = library.openTrees()) {
         StoredVersion stored = trees.version(version);
@@ -168,6 +169,11 @@ public final class MountedImage implements AutoCloseable {
             unexamined.stream().filter(part -> !part.isMount()).map(Unexamined::text),
             system.notes().stream())
         .toList();
+  }
+
+  /** Whether one of the image's file systems is mounted at this directory of the guest. */
+  public boolean hasMounted(String directory) {
+    return system.hasMounted(directory);
   }
 
   /** The host directory on which the root file system is mounted. */

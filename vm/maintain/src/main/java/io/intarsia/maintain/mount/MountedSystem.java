@@ -1,5 +1,7 @@
 package io.intarsia.maintain.mount;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
@@ -37,17 +39,21 @@ final class MountedSystem {
   private final List<PartitionDetails> places;
   private final List<Part> parts;
   private final PartMounter mounter;
+  private final PartUsage usage;
   private final LoopDevices devices;
+  private final Set<String> mountPoints = new HashSet<>();
+  private final List<FatCopy> copies = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
   /** The parts are files in {@code files}; {@code places} includes those that cannot be mounted. */
   MountedSystem(
-      Path files, Path root, List<PartitionDetails> places, List<Part> parts, PartMounter mounter) {
+      Path files, Path root, List<PartitionDetails> places, List<Part> parts, PartMounter mounter, PartUsage usage) {
     this.files = files;
     this.root = root;
     this.places = places;
     this.parts = parts;
     this.mounter = mounter;
+    this.usage = usage;
     this.devices = new LoopDevices(files);
   }
 
@@ -138,12 +144,44 @@ final class MountedSystem {
   /** A part that cannot be mounted is replaced by an empty, read-only directory. */
   private void mountInside(Part part, Fstab.Line line, Path directory) throws IOException {
     try {
-      mount(part, directory, line.subvolume());
+      mountOrCopy(part, directory, line.subvolume());
+      mountPoints.add(line.directory());
     } catch (LibraryException e) {
       notes.add(line.directory() + " in the image was not mounted: " + e.getMessage());
       HostProgram.run(
           List.of("mount", "-t", "tmpfs", "-o", "ro", "--", "tmpfs", directory.toString()));
     }
+  }
+
+  private void mountOrCopy(Part part, Path directory, @Nullable String subvolume)
+      throws IOException {
+    try {
+      mount(part, directory, subvolume);
+    } catch (LibraryException e) {
+      // Anyone may unmount a public mount, and a copy's changes would then be lost.
+      if (!mounter.equals(new KernelMounter(false)) || !FatCopy.isNeededFor(part)) {
+        throw e;
+      }
+      // A tmpfs does not keep the device attached, but another partition of the disk does.
+      boolean staysAttached =
+          HostMounts.below(root).stream().anyMatch(each -> each.source().matches("/dev/loop\\d+p\\d+"));
+      String source = staysAttached ? devices.of(part).path() : "tmpfs";
+      copies.add(FatCopy.mount(files.resolve(part.fileName()), source, directory));
+    }
+  }
+
+  private void saveCopies() throws IOException {
+    for (FatCopy copy : copies) {
+      try {
+        copy.save();
+      } catch (LibraryException e) {
+        usage.writeFailed(e);
+      }
+    }
+  }
+
+  boolean hasMounted(String directory) {
+    return mountPoints.contains(directory);
   }
 
   List<String> notes() {
@@ -211,6 +249,7 @@ final class MountedSystem {
   }
 
   void sync() throws IOException {
+    saveCopies();
     List<String> command = new ArrayList<>(List.of("sync", "--file-system", "--"));
     HostMounts.below(root).forEach(mounted -> command.add(mounted.directory().toString()));
     HostProgram.run(command);
@@ -226,6 +265,8 @@ final class MountedSystem {
   void unmount() throws IOException {
     try {
       if (!HostMounts.below(root).isEmpty()) {
+        saveCopies();
+        copies.clear();
         SelinuxLabels.requestRelabel(root, files.resolveSibling(WorkDirectory.LOCK));
       }
     } finally {

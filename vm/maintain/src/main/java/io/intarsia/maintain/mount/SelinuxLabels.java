@@ -53,7 +53,7 @@ final class SelinuxLabels {
                 root.toString(),
                 "-fstype",
                 "vfat",
-                "-prune",
+                "-prune", "-o", "-fstype", "tmpfs", "-prune",
                 "-o",
                 "-cnewer",
                 since.toString(),

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.mount;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.guest.FstabDevices;
@@ -23,26 +25,6 @@ public final class SystemParts {
 
   record Mount(Part part, Fstab.Line line) {}
 
-  /** Maps mount points to the names of indexed parts. */
-  public static Map<String, String> byDirectory(
-      VersionDetails version, FstabDevices devices, List<Fstab.Line> fstab) throws IOException {
-    List<Part> parts = new ArrayList<>();
-    for (PartitionDetails each : version.disks().getFirst().partitions()) {
-      Part part = Part.of(each, 0);
-      if (part != null && !each.root()) {
-        parts.add(part);
-      }
-    }
-    Map<String, String> names = new LinkedHashMap<>();
-    for (Mount mount : mounts(devices, fstab, parts)) {
-      var fileSystem = mount.part().details().filesystem();
-      if (fileSystem != null && fileSystem.understood() && mount.line().subvolume() == null) {
-        names.put(mount.line().directory(), mount.part().name());
-      }
-    }
-    return names;
-  }
-
   /** The fstab mounts of the available parts, except {@code /}; outer directories first. */
   static List<Mount> mounts(FstabDevices devices, List<Fstab.Line> fstab, List<Part> parts)
       throws IOException {
@@ -60,9 +42,16 @@ public final class SystemParts {
 
   private static @Nullable Part find(FstabDevices devices, Fstab.Line line, List<Part> parts)
       throws IOException {
+    String name = find(devices, line, parts.stream().map(Part::name).collect(Collectors.toSet()));
+    return parts.stream().filter(part -> part.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** The one of these partitions and volumes that an entry mounts, if any. */
+  public static @Nullable String find(FstabDevices devices, Fstab.Line line, Set<String> parts)
+      throws IOException {
     List<String> names = devices.find(line).stream().map(StoredPlace::name).toList();
-    List<Part> found = parts.stream().filter(part -> names.contains(part.name())).toList();
-    if (found.size() > 1) {
+    List<String> found = names.stream().filter(parts::contains).toList();
+    if (found.size() > 1 && line.isAutomatic()) {
       throw new LibraryException(
           "the image's /etc/fstab mounts %s at %s, which could be %s; make that device unique, for example with 'edit --no-mount'"
               .formatted(line.device(), line.directory(), String.join(" or ", names)));

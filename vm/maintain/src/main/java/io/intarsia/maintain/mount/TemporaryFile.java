@@ -77,10 +77,16 @@ final class TemporaryFile implements AutoCloseable {
             "zz-intarsia",
             "test \"$MODULES\" != dep || MODULES=most\n"));
     files.add(new TemporaryFile(root, "/etc/dracut.conf.d", "zz-intarsia.conf", "hostonly=no\n"));
-    // The root device is a loop device here, so GRUB must refer to it by UUID.
+    // The root device is a loop device here, so GRUB must refer to it by UUID, unless the guest has
+    // chosen a label or the partition's UUID.
     files.add(
         new TemporaryFile(
-            root, "/etc/default/grub.d", "zz-intarsia.cfg", "GRUB_DISABLE_LINUX_UUID=false\n"));
+            root, "/etc/default/grub.d", "zz-intarsia.cfg", """
+case $GRUB_DEVICE:$GRUB_DISABLE_LINUX_PARTUUID:$GRUB_DEVICE_PARTUUID in
+  *=*:*:* | *:false:?*) ;;
+  *) GRUB_DISABLE_LINUX_UUID=false ;;
+esac
+"""));
     // rpm's unshare plugin would fail every scriptlet: the chroot may not create namespaces.
     files.add(
         new TemporaryFile(

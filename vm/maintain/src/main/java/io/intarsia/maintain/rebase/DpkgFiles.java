@@ -128,6 +128,9 @@ final class DpkgFiles implements PackageFiles {
     }
     boolean isDefault =
         ourDefault.equals(theirDefaults.get(path)) && md5(theirs.read(path)).equals(ourDefault);
+    if (EntryDifference.equalsIgnoringTimes(before, our)) {
+      return Choice.THEIRS; // the edit was the old base's
+    }
     return isDefault ? Choice.LEAVE : Choice.CONFLICT;
   }
 

@@ -47,8 +47,7 @@ final class LostChanges {
       ThreeTrees trees, SystemFiles result, PackageFiles packages, MergePlan plan)
       throws IOException {
     LostChanges lost = new LostChanges(trees, result, packages);
-    plan.removals().forEach(each -> lost.merged.add(each.path()));
-    plan.changes().forEach(each -> lost.merged.add(each.path()));
+    lost.merged.addAll(plan.paths());
     lost.visitDirectory("", 0);
     List<String> warnings = new ArrayList<>();
     warn(

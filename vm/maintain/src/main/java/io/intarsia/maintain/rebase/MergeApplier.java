@@ -68,7 +68,10 @@ final class MergeApplier {
   private void copy(TreePatch patch, byte[] path, Change.Copy copy) throws IOException {
     SystemFiles.LinkedFile linked = theirs.linked(copy.path());
     byte[] first = linked == null ? null : written.putIfAbsent(linked, path);
-    if (first == null) {
+    byte[] rewritten = theirs.rewritten(copy.entry());
+    if (rewritten != null) {
+      patch.write(path, copy.entry(), rewritten);
+    } else if (first == null) {
       patch.write(path, copy.entry());
     } else {
       patch.link(path, first);

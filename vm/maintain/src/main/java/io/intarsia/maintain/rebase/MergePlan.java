@@ -1,7 +1,17 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.List;
 
 /** The plan of a rebase: removals deepest first, then changes with parents before children. */
 record MergePlan(
-    List<Change.Removal> removals, List<Change> changes, List<PathConflict> conflicts) {}
+    List<Change.Removal> removals, List<Change> changes, List<PathConflict> conflicts) {
+  /** The paths that it removes or changes. */
+  Set<String> paths() {
+    return Stream.concat(removals.stream(), changes.stream())
+        .map(Change::path)
+        .collect(Collectors.toSet());
+  }
+}

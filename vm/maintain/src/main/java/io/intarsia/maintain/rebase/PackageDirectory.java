@@ -56,6 +56,18 @@ final class PackageDirectory implements AutoCloseable {
    */
   int run(MountedImage mounted, String script, List<String> arguments, Progress progress)
       throws IOException {
+    List<String> all = new ArrayList<>();
+    all.add(request.dryRun() ? "plan" : "upgrade");
+    all.add(request.online() ? "online" : "offline");
+    all.addAll(arguments);
+    progress.begin(request.dryRun() ? "planning the upgrade" : "upgrading packages", -1);
+    int status = run(mounted, script, all);
+    progress.end();
+    return status;
+  }
+
+  /** Runs a script with only the given arguments. */
+  int run(MountedImage mounted, String script, List<String> arguments) throws IOException {
     add(script);
     List<String> command =
         new ArrayList<>(
@@ -65,15 +77,11 @@ final class PackageDirectory implements AutoCloseable {
                 "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
                 "HOME=/root",
                 "LC_ALL=C.UTF-8",
+                "SYSTEMD_RELAX_ESP_CHECKS=1",
                 "/bin/sh",
-                "/run/packages/" + script,
-                request.dryRun() ? "plan" : "upgrade",
-                request.online() ? "online" : "offline"));
+                "/run/packages/" + script));
     command.addAll(arguments);
-    progress.begin(request.dryRun() ? "planning the upgrade" : "upgrading packages", -1);
-    int status = mounted.runInside(command, path, path.resolve(OUTPUT));
-    progress.end();
-    return status;
+    return mounted.runInside(command, path, path.resolve(OUTPUT));
   }
 
   /** The standard output of the script. */

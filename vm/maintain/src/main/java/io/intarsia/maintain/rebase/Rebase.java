@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -41,12 +43,13 @@ public record Rebase(LibraryServices library, LiveImages images) {
       progress.begin("comparing " + mergeBase + ", " + ours + " and " + theirs, -1);
       PackageUpgrade packages = PackageUpgrade.of(trees, request.resolution());
       PackageFiles packageFiles = packages.files();
-      MergePlan plan = plan(trees, packageFiles, request, progress);
+      GeneratedFiles generated = new GeneratedFiles(trees);
+      MergePlan plan = plan(trees, packageFiles, generated, request, progress);
       progress.end();
       Outcome outcome =
           request.dryRun() && !MountedImage.canRunInside()
               ? estimate(ours, packages, progress)
-              : apply(trees, plan, packages, request, next, progress);
+              : apply(trees, plan, generated, packages, request, next, progress);
       Consumer<String> warn = note -> progress.note(ours + ": " + note);
       packages.warnings(outcome.packages).forEach(warn);
       packages.merges().warnings(outcome.packages).forEach(warn);
@@ -74,21 +77,15 @@ public record Rebase(LibraryServices library, LiveImages images) {
   private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages) {}
 
   private static MergePlan plan(
-      ThreeTrees trees, PackageFiles packages, RebaseRequest request, Progress progress)
+      ThreeTrees trees, PackageFiles packages, GeneratedFiles generated, RebaseRequest request, Progress progress)
       throws IOException {
     TreeMerge merge =
-        new TreeMerge(
-            trees.commonFiles(),
-            trees.ourFiles(),
-            trees.theirFiles(),
-            packages,
-            request.resolution() == Conflict.Resolution.THEIRS);
-    MergePlan plan = merge.run();
-    if (merge.hasSkippedSnaps()) {
-      progress.note(
-          trees.ours()
-              + ": snapd has run in the image, so the base image's changes to snaps were not"
-              + " applied; run 'snap refresh' in the guest");
+        new TreeMerge(trees, packages, request.resolution() == Conflict.Resolution.THEIRS);
+    MergePlan plan = generated.withoutFalseConflicts(merge.run());
+    merge.warnings().forEach(warning -> progress.note(trees.ours() + ": " + warning));
+    List<String> differences = trees.translation().layouts().differences();
+    if (!differences.isEmpty()) {
+      progress.note(trees.ours() + " keeps its disk layout: " + String.join("; ", differences));
     }
     String command = request.command();
     return command == null || request.dryRun()
@@ -109,11 +106,12 @@ public record Rebase(LibraryServices library, LiveImages images) {
 
   /**
    * Merges files first, so that packages see the base's accounts, settings and sources. Only {@link
-   * Migrations} wait.
+   * Migrations} and boot files wait.
    */
   private Outcome apply(
       ThreeTrees trees,
       MergePlan plan,
+      GeneratedFiles generated,
       PackageUpgrade upgrade,
       RebaseRequest request,
       @Nullable NextVersion next,
@@ -121,18 +119,21 @@ public record Rebase(LibraryServices library, LiveImages images) {
       throws IOException {
     ImageReference ours = trees.ours();
     Migrations steps =
-        Migrations.of(plan, trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
+        Migrations.of(GeneratedFiles.select(plan, false), trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages;
       MountedImage mounted = MountedImage.open(library, images, live.name());
       try (mounted) {
+        requireMounted(trees, plan, mounted);
+        BootUpdate boot = new BootUpdate(trees, generated, mounted, progress);
         upgrade.beforeMerge(mounted);
         MergeApplier applier = new MergeApplier(trees.theirFiles());
         applier.run(steps.before(), mounted.root(), progress);
         packages = upgrade.run(mounted, steps.before(), request, progress);
         applier.runWithoutReplacing(steps.after(), mounted.root(), progress);
-        mounted.requireBootable();
         if (!request.dryRun()) {
+          boot.run(plan, !packages.isEmpty(), request);
+          mounted.requireBootable();
           mounted.relabel(warning -> progress.note(ours + ": " + warning));
         }
       } finally {
@@ -149,6 +150,21 @@ public record Rebase(LibraryServices library, LiveImages images) {
               trees.theirs(),
               request.keepDefault());
       return new Outcome(next.commit(live, commit, progress), packages);
+    }
+  }
+
+  /** Files that are written below an unmounted file system's directory would be hidden at boot. */
+  private static void requireMounted(ThreeTrees trees, MergePlan plan, MountedImage mounted)
+      throws IOException {
+    for (String directory : trees.ourSystem().layout().otherFileSystems().keySet()) {
+      if (plan.paths().stream().anyMatch(path -> path.startsWith(directory + "/"))
+          && !mounted.hasMounted(directory)) {
+        throw new LibraryException(
+            Stream.concat(
+                    Stream.of("the base image has changes in " + directory + ", which cannot be mounted"),
+                    mounted.notes().stream())
+                .collect(Collectors.joining("; ")));
+      }
     }
   }
 

@@ -20,7 +20,7 @@ enum RecordFile {
   /** Lines that are their own key. */
   LINES("/etc/shells|/var/lib/dpkg/arch|/etc/dnf/plugins/versionlock\\.list"),
   /** Lines whose key is their last word. */
-  PATHS("/var/lib/dpkg/statoverride");
+  PATHS("/var/lib/(dpkg/statoverride|ucf/(hashfile|registry))");
 
   private final Pattern paths;
 

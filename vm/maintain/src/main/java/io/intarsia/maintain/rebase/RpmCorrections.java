@@ -26,7 +26,6 @@ final class RpmCorrections {
   private final RpmSystem theirs;
   private final SystemFiles ours;
   private final RpmFiles files;
-  private final Accounts accounts;
   private final Map<Long, String> users;
   private final Map<Long, String> groups;
   private final Map<String, Change> merged = new HashMap<>();
@@ -38,7 +37,6 @@ final class RpmCorrections {
     this.theirs = choice.theirs();
     this.ours = choice.ours().files();
     this.files = files;
-    this.accounts = Accounts.of(choice.common().files(), ours, theirs.files());
     this.users = Accounts.names(theirs.files().read(Accounts.USERS));
     this.groups = Accounts.names(theirs.files().read(Accounts.GROUPS));
     merge.changes().forEach(change -> merged.put(change.path(), change));
@@ -70,7 +68,7 @@ final class RpmCorrections {
           }
         }
       } else if ((isAltered && !isGenerated(file, their)) || hasOtherAttributes(file, their)) {
-        changes.put(path, new Change.Copy(path, accounts.renumber(their)));
+        changes.put(path, new Change.Copy(path, their));
       }
     }
   }

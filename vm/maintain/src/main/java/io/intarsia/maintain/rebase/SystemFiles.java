@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.library.manifest.ContentId;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
@@ -28,6 +30,8 @@ final class SystemFiles {
 
   private final Map<String, Map<String, TreeEntry>> listings = new HashMap<>();
   private final Map<String, String> resolvedDirectories = new HashMap<>();
+  private final Map<ContentId, byte[]> rewritten = new HashMap<>();
+  private EntryTranslation translation = EntryTranslation.NONE;
 
   SystemFiles(FileTree tree) {
     this.tree = tree;
@@ -41,6 +45,36 @@ final class SystemFiles {
   void mount(String directory, FileTree files) {
     mounted.put(normalize(directory), files);
     listings.clear();
+  }
+
+  /** Shows all entries translated. No file may have been rewritten yet. */
+  void translate(EntryTranslation entries) {
+    translation = entries;
+    listings.clear();
+  }
+
+  /** Shows a regular file with other content. */
+  void rewrite(String path, byte[] content, ContentId id) throws IOException {
+    int slash = path.lastIndexOf('/');
+    rewritten.put(id, content);
+    children(path.substring(0, slash))
+        .computeIfPresent(
+            path.substring(slash + 1),
+            (_, file) -> file.with(file.stored().withData(content.length, id, null)));
+  }
+
+  /** The content of a file that is not in the store as it is shown; null for any other entry. */
+  byte @Nullable [] rewritten(DirectoryEntry file) {
+    return file.type() == FileType.FILE ? rewritten.get(file.content()) : null;
+  }
+
+  boolean isMountPoint(String path) {
+    return mounted.containsKey(path);
+  }
+
+  boolean isDirectory(String path) throws IOException {
+    TreeEntry entry = find(path);
+    return entry != null && entry.type() == FileType.DIRECTORY;
   }
 
   /** Whether everything below a directory is on one file system. */
@@ -98,15 +132,16 @@ final class SystemFiles {
           .list(
               0,
               child -> {
-                children.put(text(child.name()), child);
+                children.put(translation.names().apply(text(child.name())), child);
                 return true;
               });
     }
     mounted.forEach((directory, files) -> {
       if (directory.lastIndexOf('/') == parentPath.length() && directory.startsWith(parentPath)) {
-        children.replace(directory.substring(parentPath.length() + 1), files.root());
+        children.put(directory.substring(parentPath.length() + 1), files.root());
       }
     });
+    children.replaceAll((_, child) -> child.with(translation.apply(parentPath, child.stored())));
     listings.put(parentPath, children);
     return children;
   }
@@ -157,7 +192,8 @@ final class SystemFiles {
 
   /** The bytes of a regular file. */
   ByteSource open(String path, TreeEntry file) throws IOException {
-    return treeOf(path).open(file);
+    byte[] content = rewritten(file.stored());
+    return content == null ? treeOf(path).open(file) : new MemorySource(path, content);
   }
 
   /** Writes the content of a regular file to a stream. */

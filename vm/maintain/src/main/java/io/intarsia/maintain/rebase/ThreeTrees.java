@@ -16,16 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). */
+/** The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). Both bases appear with the image's identity. */
 record ThreeTrees(
     Library library,
     OpenTrees open,
-    ImageReference common,
-    ImageReference ours,
-    ImageReference theirs,
-    SystemFiles commonFiles,
-    SystemFiles ourFiles,
-    SystemFiles theirFiles)
+    GuestSystem commonSystem,
+    GuestSystem ourSystem,
+    GuestSystem theirSystem,
+    BaseTranslation translation)
     implements AutoCloseable {
 
   static ThreeTrees open(
@@ -33,41 +31,54 @@ record ThreeTrees(
       throws IOException {
     OpenTrees open = library.openTrees();
     try {
+      GuestSystem image = GuestSystem.open(library, open, ours, null);
+      GuestSystem oldBase = GuestSystem.open(library, open, common, image.layout());
+      GuestSystem newBase = GuestSystem.open(library, open, theirs, image.layout());
       return new ThreeTrees(
-          library,
-          open,
-          common,
-          ours,
-          theirs,
-          files(library, open, common),
-          files(library, open, ours),
-          files(library, open, theirs));
+          library, open, oldBase, image, newBase, BaseTranslation.apply(oldBase, image, newBase));
     } catch (IOException | RuntimeException e) {
       open.close();
       throw e;
     }
   }
 
-  private static SystemFiles files(Library library, OpenTrees open, ImageReference version)
-      throws IOException {
-    StoredVersion stored = open.version(version);
-    EditedSystem.requireCertain(
-        stored, "to rebase it, first make one system the boot loader's default");
-    SystemFiles files = new SystemFiles(stored.tree(null));
-    List<Fstab.Line> fstab = Fstab.read(files.read("/etc/fstab"));
-    String root = Objects.requireNonNull(VersionSystems.of(stored).root()).partition();
-    Map<String, String> parts =
-        SystemParts.byDirectory(
-            library.show(version), VersionSystems.devices(stored, root, fstab), fstab);
-    for (Map.Entry<String, String> part : parts.entrySet()) {
-      files.mount(part.getKey(), stored.tree(part.getValue()));
-    }
-    return files;
+  ImageReference common() {
+    return commonSystem.version();
+  }
+
+  ImageReference ours() {
+    return ourSystem.version();
+  }
+
+  ImageReference theirs() {
+    return theirSystem.version();
+  }
+
+  SystemFiles commonFiles() {
+    return commonSystem.files();
+  }
+
+  SystemFiles ourFiles() {
+    return ourSystem.files();
+  }
+
+  SystemFiles theirFiles() {
+    return theirSystem.files();
+  }
+
+  boolean isRebuilt() {
+    return translation.isRebuilt();
+  }
+
+  /** Whether the image has a program once it is rebased. */
+  boolean willHave(String program) throws IOException {
+    boolean has = ourSystem.hasProgram(program);
+    return has == commonSystem.hasProgram(program) ? theirSystem.hasProgram(program) : has;
   }
 
   /** The files of another version, which stay readable until this is closed. */
   SystemFiles files(ImageReference version) throws IOException {
-    return files(library, open, version);
+    return GuestSystem.open(library, open, version, null).files();
   }
 
   /** The remaining conflicts, ignoring files that were regenerated in {@code result}. */
@@ -82,9 +93,9 @@ record ThreeTrees(
         conflicts.add(
             new Conflict(
                 SystemFiles.bytes(path),
-                name(common, commonFiles, path),
-                name(ours, ourFiles, path),
-                name(theirs, theirFiles, path),
+                name(commonSystem, path),
+                name(ourSystem, path),
+                name(theirSystem, path),
                 conflict.records(),
                 isDecided ? conflict.winner() : resolution));
       }
@@ -93,12 +104,12 @@ record ThreeTrees(
   }
 
   private boolean isKept(String path, SystemFiles result) throws IOException {
-    return EntryDifference.equalsIgnoringTimes(ourFiles.stored(path), result.stored(path));
+    return EntryDifference.equalsIgnoringTimes(ourFiles().stored(path), result.stored(path));
   }
 
-  private static @Nullable String name(ImageReference version, SystemFiles files, String path)
+  private static @Nullable String name(GuestSystem system, String path)
       throws IOException {
-    return files.find(path) == null ? null : version.toString();
+    return system.files().find(path) == null ? null : system.version().toString();
   }
 
   @Override

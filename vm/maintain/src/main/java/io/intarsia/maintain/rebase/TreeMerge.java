@@ -26,14 +26,15 @@ final class TreeMerge {
   private final boolean prefersTheirs;
   private final Conflict.@Nullable Resolution winner;
   private final PackageFiles packages;
-  private final Accounts accounts;
+  private final boolean isRebuilt;
   private final List<Change.Removal> removals = new ArrayList<>();
   private final SortedMap<String, Change> changes = new TreeMap<>();
   private final List<PathConflict> conflicts = new ArrayList<>();
   private final boolean keepsSnaps;
   private boolean hasSkippedSnaps;
+  private final List<String> keptDatabases = new ArrayList<>();
 
-  /** The entries of the three trees at one path, with the new base's owners renumbered. */
+  /** The entries of the three trees at one path. */
   private record Entries(
       String path,
       @Nullable DirectoryEntry before,
@@ -44,26 +45,29 @@ final class TreeMerge {
    * Leaves {@code packages} to their manager; {@code prefersTheirs} lets the new base win
    * conflicts.
    */
-  TreeMerge(
-      SystemFiles common,
-      SystemFiles ours,
-      SystemFiles theirs,
-      PackageFiles packages,
-      boolean prefersTheirs)
-      throws IOException {
-    this.common = common;
-    this.ours = ours;
-    this.theirs = theirs;
+  TreeMerge(ThreeTrees trees, PackageFiles packages, boolean prefersTheirs) throws IOException {
+    this.common = trees.commonFiles();
+    this.ours = trees.ourFiles();
+    this.theirs = trees.theirFiles();
     this.prefersTheirs = prefersTheirs;
     this.winner = prefersTheirs ? Conflict.Resolution.THEIRS : null;
     this.packages = packages;
-    this.accounts = Accounts.of(common, ours, theirs);
+    this.isRebuilt = trees.isRebuilt();
     this.keepsSnaps = Snaps.haveChanged(common, ours);
   }
 
-  /** Whether {@link #run} left out changes that the base made to its snaps. */
-  boolean hasSkippedSnaps() {
-    return hasSkippedSnaps;
+  /** The changes of the base that {@link #run} left out. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (hasSkippedSnaps) {
+      warnings.add(
+          "snapd has run in the image, so the base image's changes to snaps were not applied; run 'snap refresh' in the guest");
+    }
+    for (String path : keptDatabases) {
+      warnings.add(
+          "the image keeps its database in " + path + ", without the base image's changes to it");
+    }
+    return warnings;
   }
 
   MergePlan run() throws IOException {
@@ -92,12 +96,18 @@ final class TreeMerge {
       hasSkippedSnaps = hasSkippedSnaps || !isSameBelow(path, common, theirs, depth);
       return;
     }
+    if (isRebuilt && ExcludedFiles.isDatabase(path) && !isSameBelow(path, common, ours, depth)) {
+      if (!isSameBelow(path, common, theirs, depth)) {
+        keptDatabases.add(path);
+      }
+      return;
+    }
     Entries entries =
         new Entries(
             path,
             common.stored(path),
             our == null ? null : our.stored(),
-            their == null ? null : accounts.renumber(their.stored()));
+            their == null ? null : their.stored());
     boolean isOurDirectory = isDirectory(entries.our);
     boolean isTheirDirectory = isDirectory(entries.their);
     if (our != null && their != null && isOurDirectory != isTheirDirectory) {
@@ -133,7 +143,9 @@ final class TreeMerge {
     if (equalsIgnoringTimes(our, their)) {
       return;
     }
-    if (ExcludedFiles.isExcluded(path)) {
+    if (ExcludedFiles.isExcluded(path)
+        || (isRebuilt && ExcludedFiles.isUniqueToBuild(path) && their != null && (our != null || entries.before != null))
+        || (ours.isMountPoint(path) && !theirs.isMountPoint(path))) {
       return;
     }
     RecordFile records = RecordFile.of(path);
@@ -149,18 +161,18 @@ final class TreeMerge {
       case MERGE -> mergeThreeWay(entries);
       case LEAVE -> {}
       case THEIRS -> takeTheirs(entries);
-      case CONFLICT -> addConflict(entries);
+      case CONFLICT -> mergeBothChanges(entries);
     }
   }
 
-  private void mergeThreeWay(Entries entries) {
+  private void mergeThreeWay(Entries entries) throws IOException {
     if (equalsIgnoringTimes(entries.before, entries.their)) {
       return;
     }
     if (equalsIgnoringTimes(entries.before, entries.our)) {
       takeTheirs(entries);
     } else if (!ExcludedFiles.isRegenerated(entries.path)) {
-      addConflict(entries);
+      mergeBothChanges(entries);
     }
   }
 
@@ -208,7 +220,7 @@ final class TreeMerge {
 
   private void mergeRecords(Entries entries, RecordFile records) throws IOException {
     String path = entries.path;
-    String their = accounts.renumber(path, theirs.read(path));
+    String their = theirs.read(path);
     RecordFile.Merged merged =
         records.merge(common.read(path), ours.read(path), their, prefersTheirs);
     write(entries, merged.text());
@@ -224,7 +236,15 @@ final class TreeMerge {
     }
   }
 
-  private void addConflict(Entries entries) {
+  private void mergeBothChanges(Entries entries) throws IOException {
+    String path = entries.path;
+    if (SettingsMerge.handles(path) && isFile(entries.before) && isFile(entries.our) && isFile(entries.their)) {
+      String text = SettingsMerge.merge(path, common.read(path), ours.read(path), theirs.read(path));
+      if (text != null) {
+        write(entries, text);
+        return;
+      }
+    }
     conflicts.add(new PathConflict(entries.path, Set.of(), winner));
     if (prefersTheirs) {
       takeTheirs(entries);
@@ -250,7 +270,7 @@ final class TreeMerge {
         if (ours.find(directory) != null || their == null || changes.containsKey(directory)) {
           break;
         }
-        changes.put(directory, new Change.Copy(directory, accounts.renumber(their)));
+        changes.put(directory, new Change.Copy(directory, their));
         slash = directory.lastIndexOf('/');
       }
     }

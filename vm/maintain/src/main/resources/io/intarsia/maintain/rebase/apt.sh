@@ -137,6 +137,11 @@ prepare() {
 }
 
 upgrade() {
+  # Image builders run grub-install themselves, and grub-pc fails if it then knows no disk.
+  # generate.sh installs the boot loader in that case.
+  printf 'Name: %s\nTemplate: %s\nValue: true\nOwners: grub-pc\nFlags: seen\n' \
+    grub-pc/install_devices_empty grub-pc/install_devices_empty >/run/answers
+  export DEBCONF_DB_OVERRIDE='File{/run/answers}'
   apt dist-upgrade $added &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&

@@ -12,6 +12,10 @@ class MergedRecordsTest {
     return Objects.requireNonNull(RecordFile.of(path)).merge(common, ours, theirs, false);
   }
 
+  private static Map<Long, Long> numbers(String common, String ours, String theirs) {
+    return AccountNumbers.of(common, ours, theirs).theirs();
+  }
+
   @Test
   void keepsTheRecordChangesOfBothSides() {
     RecordFile.Merged merged =
@@ -54,7 +58,7 @@ class MergedRecordsTest {
     String ours = "root:x:0:0::/:\nweb:x:100:100::/:\nlog:x:102:100::/:\n";
     String theirs = "root:x:0:0::/:\nlog:x:100:100::/:\nmail:x:102:100::/:\n";
     Accounts accounts =
-        new Accounts(Accounts.numbers("root:x:0:0::/:\n", ours, theirs), Map.of(100L, 7L));
+        new Accounts(numbers("root:x:0:0::/:\n", ours, theirs), Map.of(100L, 7L));
     assertThat(accounts.renumber("/etc/passwd", theirs))
         .isEqualTo("root:x:0:0::/:\nlog:x:102:7::/:\nmail:x:101:7::/:\n");
   }
@@ -62,14 +66,14 @@ class MergedRecordsTest {
   @Test
   void keepsTheIdOfARenamedAccount() {
     String before = "www:x:1001:1001::/:\n";
-    assertThat(Accounts.numbers(before, before, "web:x:1001:1001::/:\n")).isEmpty();
-    assertThat(Accounts.numbers(before, "web:x:1001:1001::/:\n", before)).isEmpty();
+    assertThat(numbers(before, before, "web:x:1001:1001::/:\n")).isEmpty();
+    assertThat(numbers(before, "web:x:1001:1001::/:\n", before)).isEmpty();
   }
 
   @Test
   void keepsIdsThatSeveralAccountsShare() {
     String before = "root:x:0:0::/:\n";
     String theirs = before + "rescue:x:0:0::/:\nweb:x:0:0::/:\n";
-    assertThat(Accounts.numbers(before, before + "web:x:101:101::/:\n", theirs)).isEmpty();
+    assertThat(numbers(before, before + "web:x:101:101::/:\n", theirs)).isEmpty();
   }
 }

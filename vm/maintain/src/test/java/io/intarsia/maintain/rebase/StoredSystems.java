@@ -87,9 +87,7 @@ final class StoredSystems implements AutoCloseable {
 
   MergePlan merge(boolean prefersTheirs) throws IOException {
     PackageFiles packages = PackageUpgrade.of(trees, null).files();
-    return new TreeMerge(
-            trees.commonFiles(), trees.ourFiles(), trees.theirFiles(), packages, prefersTheirs)
-        .run();
+    return new GeneratedFiles(trees).withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
   }
 
   @Override

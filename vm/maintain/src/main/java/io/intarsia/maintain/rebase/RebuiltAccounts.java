@@ -1,0 +1,94 @@
+package io.intarsia.maintain.rebase;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+/** Hides the differences between the accounts of two bases that only come from a new build. */
+record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs) {
+  private static final String SHADOW = "/etc/shadow";
+  private static final String SYSTEM_ID = "[1-9]\\d\\d";
+
+  /** Recognizes a new build by a builder that always uses the same UUID. */
+  boolean wereCreatedAgain() throws IOException {
+    for (String path : List.of(Accounts.USERS, Accounts.GROUPS, SHADOW)) {
+      Map<String, List<String>> their = records(theirs, path);
+      for (List<String> before : records(common, path).values()) {
+        List<String> now = their.getOrDefault(before.getFirst(), before);
+        // The third field is the ID, or the date on which an account without a password was added.
+        if (!now.get(2).equals(before.get(2)) && (before.get(1) + now.get(1)).matches("[x*!]+")) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** The old base's account file, changed so that the merge ignores these differences. */
+  String mergeBase(String path) throws IOException {
+    Set<String> kept = keptAccounts(path.equals(Accounts.USERS) || path.equals(SHADOW));
+    Map<String, List<String>> our = records(ours, path);
+    Map<String, List<String>> their = records(theirs, path);
+    StringBuilder text = new StringBuilder();
+    records(common, path)
+        .forEach((name, fields) -> {
+          List<String> other = their.getOrDefault(name, fields);
+          if (path.equals(SHADOW) && isSaltedAgain(fields, our.getOrDefault(name, fields), other)) {
+            fields.set(1, other.get(1));
+          }
+          if (path.equals(SHADOW) && hasOwnDate(fields, our.getOrDefault(name, fields), other)) {
+            fields.set(2, other.get(2));
+          }
+          if (!kept.contains(name)) {
+            // An account that the image has removed stays removed.
+            boolean isRemoved = path.equals(SHADOW) && !our.containsKey(name);
+            text.append(String.join(":", isRemoved ? other : fields)).append('\n');
+          }
+        });
+    return text.toString();
+  }
+
+  /** A build hashes the same password differently, which must not conflict with the image's own. */
+  private static boolean isSaltedAgain(List<String> before, List<String> our, List<String> their) {
+    return before.get(1).startsWith("$")
+        && their.get(1).startsWith("$")
+        && !our.get(1).equals(before.get(1));
+  }
+
+  /** The date of the last password change is that of the build, unless the image has its own. */
+  private static boolean hasOwnDate(List<String> before, List<String> our, List<String> their) {
+    return !our.get(2).equals(before.get(2)) && !their.get(2).equals("0");
+  }
+
+  /**
+   * A build without a package lacks its service accounts. They stay, as they do when a package is
+   * removed, because the image may still have the package or its data.
+   */
+  private Set<String> keptAccounts(boolean users) throws IOException {
+    String path = users ? Accounts.USERS : Accounts.GROUPS;
+    Map<String, List<String>> dropped = records(common, path);
+    dropped.keySet().removeAll(records(theirs, path).keySet());
+    dropped
+        .values()
+        .removeIf(fields ->
+            !fields.get(2).matches(SYSTEM_ID)
+                || (users
+                    && !fields.getLast().matches(".*/(nologin|false)")
+                    && !fields.get(fields.size() - 2).startsWith("/var/")));
+    return dropped.keySet();
+  }
+
+  private static Map<String, List<String>> records(SystemFiles files, String path)
+      throws IOException {
+    Map<String, List<String>> records = new LinkedHashMap<>();
+    files
+        .read(path)
+        .lines()
+        .map(line -> Arrays.asList(line.split(":", -1)))
+        .filter(fields -> fields.size() > 2)
+        .forEach(fields -> records.put(fields.getFirst(), fields));
+    return records;
+  }
+}

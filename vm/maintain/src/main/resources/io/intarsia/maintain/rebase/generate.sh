@@ -1,0 +1,62 @@
+# Generates files with the system's own programs. Prints warnings; other output is shown only on
+# failure. Each argument is a command: a program or one of the functions below, with its arguments.
+# shellcheck shell=sh
+log=/run/generate.log
+
+has() {
+  command -v "$1" >/dev/null
+}
+
+initramfs() { # RELEASE FILE
+  if has update-initramfs; then
+    update-initramfs -c -k "$1"
+  else
+    dracut --force --no-hostonly --no-hostonly-cmdline "$2" "$1"
+  fi
+}
+
+menu() { # FILE
+  if test "$1" = /boot/grub/grub.cfg && has update-grub; then
+    update-grub
+  elif has grub2-mkconfig; then
+    grub2-mkconfig -o "$1"
+  else
+    grub-mkconfig -o "$1"
+  fi
+}
+
+# Installs GRUB again wherever the EFI system partition has it.
+efi_loader() { # PLATFORM ESP
+  for directory in "$2"/EFI/*; do
+    case ${directory##*/} in
+      BOOT | Boot | boot)
+        test ! -d "$2/EFI/systemd" || continue
+        place=--removable
+        ;;
+      *)
+        ls "$directory"/grub*.efi || continue
+        place=--bootloader-id=${directory##*/}
+        ;;
+    esac
+    grub-install --target="$1" --efi-directory="$2" --no-nvram "$place" || return
+  done
+}
+
+# Replaces GRUB's boot code and its modules together, or neither. A logical volume is a plain loop
+# device here, so GRUB would not learn how to find it.
+loader() { # MODULE_DIRECTORY [ESP]
+  has grub2-install && grub=grub2 || grub=grub
+  device=$("$grub-probe" --target=device "$1") && has "$grub-install" || device=
+  case $grub:${1##*/}:$device:$2 in
+    *:i386-pc:/dev/loop*p*:*) "$grub-install" --target=i386-pc --force "${device%p*}" ;;
+    grub:*-efi:/dev/loop*p*:/*) efi_loader "${1##*/}" "$2" ;;
+    *) echo "the base image has a newer GRUB than $1; to install it, run $grub-install in the guest" >&3 ;;
+  esac
+}
+
+for task; do
+  $task 3>&1 >$log 2>&1 </dev/null || {
+    tail -n 30 $log >&2
+    exit 1
+  }
+done
