@@ -186,6 +186,20 @@ class ImageFamilyTest {
   }
 
   @Test
+  void aBaseVersionWithTheSameBytesMakesNothingOutdated() throws IOException {
+    Path same = Files.copy(home.resolve("disk"), home.resolve("same"));
+    checkIn("web --derived-from base@2");
+    checkIn("shop --derived-from web");
+    DiskScript.run(home, "qemu-img convert -O qcow2 same same.qcow2");
+    for (String source : List.of(same.toString(), same + ".qcow2 --keep-file")) {
+      warnings("checkin " + source + " base");
+      assertThat(Run.json(home, "outdated")).isEmpty();
+    }
+    checkIn("base");
+    assertThat(Run.json(home, "outdated")).hasSize(2);
+  }
+
+  @Test
   void nobodyIsToldToRebasePastAHiddenParent() throws Exception {
     checkIn("secret --derived-from base@1");
     checkIn("shop --derived-from secret");

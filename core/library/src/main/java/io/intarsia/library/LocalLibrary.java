@@ -602,8 +602,9 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public List<OutdatedImage> outdated() throws IOException {
-    return workspaces.call(
-        workspace -> workspace.read(catalog -> OutdatedImages.of(workspace.readable(catalog))));
+    return workspaces.call(workspace ->
+        workspace.read(catalog ->
+            OutdatedImages.of(workspace.readable(catalog), name -> workspace.objects().get(name))));
   }
 
   @Override

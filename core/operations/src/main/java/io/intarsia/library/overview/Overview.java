@@ -40,10 +40,13 @@ public record Overview(
     Map<String, Image> images = VersionLists.byName(readable, snapshot.images().values());
     Map<Long, String> names =
         images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
-    OutdatedImages outdated = new OutdatedImages(images.values());
+    List<OutdatedImage> outdated =
+        OutdatedImages.among(
+            images.values(),
+            Parents.link(readable.catalog(), snapshot.versions()),
+            name -> workspace.objects().get(name));
     List<ImageReference> damaged = new ArrayList<>();
     List<StoreUse.Added> added = new ArrayList<>();
-    Parents.link(readable.catalog(), snapshot.versions()).forEach(outdated::visit);
     for (Version version : snapshot.versions()) {
       if (version.present()) {
         long image = version.id().imageId();
@@ -68,6 +71,6 @@ public record Overview(
                 marks.packs().size(),
                 UsageHistory.read(workspace))
             : null;
-    return new Overview(images, damaged, outdated.found(), use);
+    return new Overview(images, damaged, outdated, use);
   }
 }

@@ -1,12 +1,17 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.rights.ReadableVersions;
+import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,29 +44,46 @@ public final class OutdatedImages {
 
   private final Set<Long> withOldVersions = new HashSet<>();
 
+  /** The default version of each image, by the image's id. */
+  private final Map<Long, Version> defaults = new HashMap<>();
+
+  /** The versions that another image is derived from. */
+  private final Set<VersionId> usedAsBase = new HashSet<>();
+
+  private final ObjectSource objects;
+
   /**
    * A list of versions that are superseded or withdrawn, the nearest first. Only the nearest
    * ancestor of each image counts. Lists share their ends.
    */
   private record OldBase(VersionId version, boolean isWithdrawn, @Nullable OldBase next) {}
 
-  /** Starts a search among the readable images, for a caller that visits all versions anyway. */
-  public OutdatedImages(Collection<Image> readable) {
+  private OutdatedImages(Collection<Image> readable, ObjectSource objects) {
     readable.forEach(image -> images.put(image.id(), image));
+    this.objects = objects;
   }
 
   /** The outdated images, by name. */
-  public static List<OutdatedImage> of(ReadableVersions readable) throws IOException {
+  public static List<OutdatedImage> of(ReadableVersions readable, ObjectSource objects)
+      throws IOException {
     Catalog catalog = readable.catalog();
-    OutdatedImages search = new OutdatedImages(readable.views(catalog.images()));
+    Collection<Image> images = readable.views(catalog.images());
     List<Version> all = new ArrayList<>();
     catalog.eachVersion(all::add);
-    Parents.link(catalog, all).forEach(search::visit);
+    return among(images, Parents.link(catalog, all), objects);
+  }
+
+  /** The same for a caller that has all versions, with parents before their children. */
+  public static List<OutdatedImage> among(
+      Collection<Image> readable, List<Version> all, ObjectSource objects) {
+    OutdatedImages search = new OutdatedImages(readable, objects);
+    all.forEach(search::index);
+    all.forEach(search::visit);
     return search.found();
   }
 
   /** The outdated images, once all versions have been visited. */
-  public List<OutdatedImage> found() {
+  private List<OutdatedImage> found() {
     List<OutdatedImage> outdated = new ArrayList<>();
     for (Image image : images.values()) {
       VersionId version = new VersionId(image.id(), defaultOf(image));
@@ -101,8 +123,41 @@ public final class OutdatedImages {
     return Objects.requireNonNull(images.get(version.imageId()));
   }
 
+  private void index(Version each) {
+    Image image = images.get(each.id().imageId());
+    if (image != null && defaultOf(image) == each.id().number()) {
+      defaults.put(image.id(), each);
+    }
+    VersionId parent = each.derivedFrom();
+    if (parent != null && parent.imageId() != each.id().imageId()) {
+      usedAsBase.add(parent);
+    }
+  }
+
+  /** Whether a base version has the same disks as its image's default version. */
+  private boolean equalsDefault(Version base) {
+    Version current = defaults.get(base.id().imageId());
+    if (current == null || !usedAsBase.contains(base.id())) {
+      return false;
+    }
+    try {
+      // Equal disks may have come in different files, which the manifests then include.
+      return Arrays.equals(base.manifest(), current.manifest())
+          || (base.present()
+              && base.sizes().dataBytes() == current.sizes().dataBytes()
+              && disks(base).equals(disks(current)));
+    } catch (IOException e) {
+      DebugLog.ignored("cannot compare two versions of a base image", e);
+      return false;
+    }
+  }
+
+  private List<Fingerprint> disks(Version version) throws IOException {
+    return ImageManifest.get(objects, Fingerprint.read(version.manifest(), 0)).disks();
+  }
+
   /** Visits a version; parents must be visited before their children. */
-  public void visit(Version each) {
+  private void visit(Version each) {
     VersionId version = each.id();
     VersionId parent = each.derivedFrom();
     OldBase bases = parent == null ? null : oldBases.get(parent);
@@ -110,7 +165,10 @@ public final class OutdatedImages {
       bases = without(bases, version.imageId());
     }
     Image image = images.get(version.imageId());
-    if (image != null && (defaultOf(image) > version.number() || isWithdrawn(each, image))) {
+    // With outdated ancestors of its own, an equal version still has to be replaced.
+    if (image != null
+        && (defaultOf(image) > version.number() || isWithdrawn(each, image))
+        && (bases != null || !equalsDefault(each))) {
       withOldVersions.add(image.id());
       bases = new OldBase(version, isWithdrawn(each, image), bases);
     }

@@ -12,12 +12,14 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.CloudFiles;
 import io.intarsia.library.fixture.Seeded;
+import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.blob.MemoryBlobs;
+import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -33,6 +35,11 @@ import org.junit.jupiter.api.Test;
 
 class OutdatedImagesTest {
   private static final ImagePermissions PERMISSIONS = new ImagePermissions(Principal.ofProcess());
+
+  private static final ObjectSource NO_OBJECTS =
+      _ -> {
+        throw new AssertionError("the catalog suffices");
+      };
 
   private final Map<Long, Image> images = new TreeMap<>();
   private final Map<VersionId, Version> versions = new LinkedHashMap<>();
@@ -75,8 +82,9 @@ class OutdatedImagesTest {
         new Image(
             image, "i" + image, "anna.test", at, chosen, false, number, number, ImageDetails.NONE));
     VersionId id = new VersionId(image, number);
-    VersionSizes sizes = new VersionSizes(0, 0, 0, 0, 0, 0);
-    versions.put(id, new Version(id, new byte[32], at, null, parent, sizes, "raw", 1, 1, null));
+    VersionSizes sizes = new VersionSizes(0, number, 0, 0, 0, 0);
+    byte[] manifest = Fingerprint.ofWords(image, number, 0, 0).toBytes();
+    versions.put(id, new Version(id, manifest, at, null, parent, sizes, "raw", 1, 1, null));
     return id;
   }
 
@@ -117,7 +125,7 @@ class OutdatedImagesTest {
       all.add(add(1 + random.nextInt(20), parent, random.nextInt(3) > 0));
       List<OutdatedImage> expected = new ArrayList<>();
       images.values().forEach(image -> walk(image, expected));
-      assertThat(OutdatedImages.of(readable)).isEqualTo(expected);
+      assertThat(OutdatedImages.of(readable, NO_OBJECTS)).isEqualTo(expected);
     }
   }
 
@@ -162,7 +170,7 @@ class OutdatedImagesTest {
     for (int image = 2; image < 100; image++) {
       add(image, base, true);
     }
-    assertThat(OutdatedImages.of(readable)).isEmpty();
+    assertThat(OutdatedImages.of(readable, NO_OBJECTS)).isEmpty();
     assertThat(queries).containsExactly("images", "eachVersion", "lateParents");
 
     VersionFinder.Found newest =
