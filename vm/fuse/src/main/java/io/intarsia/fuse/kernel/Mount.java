@@ -64,10 +64,16 @@ public final class Mount implements AutoCloseable {
     }
     int device;
     try (Native system = new Native()) {
-      device =
-          system.call(LibC.GETEUID) == 0
-              ? mount(system, directory, options)
-              : Fusermount.mount(system, directory, options);
+      boolean isRoot = system.call(LibC.GETEUID) == 0;
+      try {
+        device =
+            isRoot
+                ? mount(system, directory, options)
+                : Fusermount.mount(system, directory, options);
+      } catch (IOException e) {
+        boolean isUsable = Files.isDirectory(directory) && Files.isWritable(directory);
+        throw isUsable ? new MountDeniedException(isRoot, e) : e;
+      }
     }
     Connection connection = new Connection(device, requests, problems);
     connection.start();

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.fuse.kernel.MountDeniedException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.HostProgram.Outcome;
@@ -35,7 +36,7 @@ record LoopDevice(String name) {
           return device;
         }
         if (++attempts == MAX_ATTEMPTS) {
-          throw new LibraryException(outcome.errorSummary());
+          throw new MountDeniedException(true, new IOException(outcome.errorSummary()));
         }
       }
     }

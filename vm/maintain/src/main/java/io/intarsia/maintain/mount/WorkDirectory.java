@@ -1,11 +1,13 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.fuse.kernel.MountDeniedException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.maintain.mount.HostMounts.Mounted;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -70,7 +72,12 @@ final class WorkDirectory implements AutoCloseable {
   private void makeShared() throws IOException {
     if (HostUser.isRoot() && !HostMounts.containing(path).isShared()) {
       String name = path.toString();
-      HostProgram.run(List.of("mount", "--bind", "--make-shared", "--", name, name));
+      try {
+        HostProgram.run(List.of("mount", "--bind", "--make-shared", "--", name, name));
+      } catch (LibraryException e) {
+        close();
+        throw new MountDeniedException(true, e);
+      }
     }
   }
 
@@ -79,6 +86,9 @@ final class WorkDirectory implements AutoCloseable {
       Files.createDirectory(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } catch (AccessDeniedException e) {
+      throw new MountDeniedException(
+          HostUser.isRoot(), new IOException("cannot create " + directory, e));
     } catch (FileAlreadyExistsException e) {
       if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
           .equals(Files.getOwner(Path.of("/proc/self")))) {
