@@ -216,6 +216,32 @@ class EditTest {
   }
 
   @Test
+  void leavesNoDbusMachineIdAndReportsAnExplicitId() {
+    checkInShellImage("dbus");
+    String write = "echo 0123456789abcdef0123456789abcdef > ";
+    cli.good(
+        "edit",
+        "dbus",
+        "--",
+        "sh",
+        "-c",
+        "mkdir var/lib/dbus; " + write + "var/lib/dbus/machine-id");
+    cli.good("edit", "dbus", "--chroot", "--", "/bin/sh", "-c", write + "/var/lib/dbus/machine-id");
+    assertThat(cli.good("ls", "dbus:/var/lib/dbus")).isEmpty();
+    assertThat(cli.run("edit", "dbus", "--", "sh", "-c", write + "etc/machine-id").err())
+        .contains("has created a machine ID");
+  }
+
+  @Test
+  void namesThePrivilegesThatMountingNeeds() {
+    checkInShellImage("confined");
+    List<String> confined =
+        List.of("setpriv", "--bounding-set=-sys_admin", "--inh-caps=-sys_admin");
+    assertThat(Cli.end(cli.start(confined, "edit", "confined", "--", "true")).err())
+        .contains("needs to mount", "CAP_SYS_ADMIN");
+  }
+
+  @Test
   void reportsForeignArchitecture() {
     assumeFalse(Files.exists(Path.of("/proc/sys/fs/binfmt_misc/qemu-aarch64")), "runs them");
     Path tree = directory.resolve("arm64.tree");

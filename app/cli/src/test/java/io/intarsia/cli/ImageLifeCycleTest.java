@@ -112,6 +112,7 @@ class ImageLifeCycleTest {
         step("outdated app --exit-code 4").exits(4).gives("version", "1"),
         release("app@2"),
         step("outdated app --exit-code 4"),
+        step("outdated --unbootable --exit-code 4"),
         step("ls app:/fix").gives("sha256", sha256(5)).ignoring("mtime"),
         release("web@3"),
         step("outdated --exit-code 4").exits(4).gives("withdrawn", "web@4"),

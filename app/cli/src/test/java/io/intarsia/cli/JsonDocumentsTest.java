@@ -183,6 +183,7 @@ class JsonDocumentsTest {
     run("reindex --text", 0, "reindex", "--text");
     run("checkin", 0, "checkin", disk, "derived", "--derived-from", "disk@1");
     run("outdated", 0, "outdated");
+    run("outdated --unbootable", 0, "outdated", "--unbootable");
     run("rebase", 0, "rebase", "derived", "--onto", "disk", "--dry-run");
     run("packages", 0, "packages", "disk");
     run("packages", 0, "packages", "--all");

@@ -100,6 +100,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -353,6 +354,10 @@ class OperationRightsTest {
         READER,
         "Inspection.cloudVersions(String)",
         user -> user.library.inspection().cloudVersions("secret"));
+    addRule(
+        READER,
+        "Inspection.unbootable(ImageReference)",
+        user -> Optional.ofNullable(user.library.inspection().unbootable(SECRET)));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
     addRule(

@@ -1,20 +1,31 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.UnbootableReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.inspection.UnbootableVersion;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 final class OutdatedCommand extends LibraryCommand {
   private final Argument<List<String>> names =
       optionalParameters("NAME", "The images to check. Default: all images.");
+  private final Argument<Boolean> unbootable =
+      flag(
+          "--unbootable",
+          "Instead, list images that no longer find their root file system or a required mount. Nothing is booted.");
+
   private final Argument<Integer> exitCode =
       option(
           described(
@@ -34,6 +45,7 @@ final class OutdatedCommand extends LibraryCommand {
     examples(
         "intarsia outdated",
         "intarsia outdated web --exit-code 4",
+        "intarsia outdated --unbootable",
         "sudo intarsia rebase --derived-from debian");
   }
 
@@ -41,6 +53,9 @@ final class OutdatedCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     for (String name : names.get()) {
       library.image(name); // a mistyped name must not pass as up to date
+    }
+    if (unbootable.get()) {
+      return listUnbootable(library);
     }
     List<OutdatedImage> outdated =
         library.outdated().stream()
@@ -57,6 +72,28 @@ final class OutdatedCommand extends LibraryCommand {
       return exitCode.get();
     }
     return isUnknown && exitCode.get() != 0 ? ExitStatus.BASE_UNKNOWN : ExitStatus.DONE;
+  }
+
+  private int listUnbootable(LibraryServices library) throws IOException {
+    List<UnbootableVersion> found = new ArrayList<>();
+    boolean isComplete = true;
+    for (String name :
+        names.get().isEmpty()
+            ? library.list().stream().map(ImageSummary::name).toList()
+            : names.get()) {
+      try {
+        Optional.ofNullable(library.inspection().unbootable(new ImageReference(name, null)))
+            .ifPresent(found::add);
+      } catch (LibraryException e) {
+        program.note("'" + name + "' was not checked: " + e.getMessage());
+        isComplete = false;
+      }
+    }
+    printList(found, UnbootableReport::json, text -> UnbootableReport.text(text, found));
+    if (!isComplete) {
+      return ExitStatus.FAILED;
+    }
+    return found.isEmpty() ? ExitStatus.DONE : exitCode.get();
   }
 
   /** Returns true if the image has a base, but nothing to compare it with is readable. */

@@ -4,8 +4,10 @@ import io.intarsia.library.Library;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.FileDifference;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractPreview;
 import io.intarsia.library.inspection.Inspection;
+import io.intarsia.library.inspection.UnbootableVersion;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -27,6 +29,11 @@ record OlderInspection(Library library) implements Inspection {
   @Override
   public InstalledSoftware softwareWithoutSearch(ImageReference version) throws IOException {
     return library.software(version);
+  }
+
+  @Override
+  public UnbootableVersion unbootable(ImageReference version) throws IOException {
+    throw new LibraryException("the server is too old to find unbootable images; upgrade it");
   }
 
   @Override

@@ -173,6 +173,7 @@ public final class Dispatch {
       case DIFFERENCES -> inspection().differences(arg(), arg(), arg(), arg());
       case DIFFERENCES_BELOW -> inspection().differencesBelow(arg(), arg(), arg(), arg());
       case PREVIEW_EXTRACTION -> result = inspection().previewExtraction(arg(), arg());
+      case UNBOOTABLE -> result = inspection().unbootable(arg());
       case CLOUD_VERSIONS -> result = inspection().cloudVersions(arg());
       case EDIT_BEGIN -> edits().requireCheckIn(arg());
       case EDIT_PART -> edits().sendPart(arg(), arg(), booleanArg(), arg());

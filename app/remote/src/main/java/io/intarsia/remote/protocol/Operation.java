@@ -142,6 +142,7 @@ public enum Operation {
   DIFFERENCES_BELOW(Inspection.class),
   PREVIEW_EXTRACTION(Inspection.class),
   CLOUD_VERSIONS(Inspection.class),
+  UNBOOTABLE(Inspection.class),
   EDIT_BEGIN(EditService.class),
   EDIT_PART(EditService.class),
   EDIT_FINISH(EditService.class),

@@ -10,6 +10,7 @@ import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Variants of {@code Library}'s queries that suit versions with millions of files. */
 public interface Inspection {
@@ -21,6 +22,9 @@ public interface Inspection {
 
   /** The readable versions of an image that OpenStack sees; none if the store has no cloud. */
   List<CloudVersion> cloudVersions(String image) throws IOException;
+
+  /** Returns null unless the version is known not to find a device that it needs to boot. */
+  @Nullable UnbootableVersion unbootable(ImageReference version) throws IOException;
 
   /** Tells what an extraction of these paths will lack, and its size as an archive. */
   ExtractPreview previewExtraction(List<PathReference> paths, Progress progress) throws IOException;

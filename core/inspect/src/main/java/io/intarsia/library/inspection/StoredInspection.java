@@ -18,7 +18,9 @@ import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Inspects a store that this process accesses directly. */
 public record StoredInspection(Workspaces workspaces) implements Inspection {
@@ -71,5 +73,12 @@ public record StoredInspection(Workspaces workspaces) implements Inspection {
       FileDifference.Visitor visitor)
       throws IOException {
     workspaces.run(workspace -> CompareVersions.compare(workspace, a, b).visit(groups, visitor));
+  }
+
+  @Override
+  public @Nullable UnbootableVersion unbootable(ImageReference version) throws IOException {
+    return workspaces
+        .call(workspace -> Optional.ofNullable(new UnbootableSearch(workspace).examine(version)))
+        .orElse(null);
   }
 }

@@ -13,6 +13,8 @@ public final class Grub {
   /** The cost of parsing a character, which bounds the memory for syntax trees. */
   static final int PARSE_WORK = 20;
 
+  static final String NO_SYSTEM = "it may start no system";
+
   private final Branches branches = new Branches();
   private final Map<String, List<Statement>> scripts = new HashMap<>();
   private final Map<GrubFiles.Location, List<LoaderEntry>> entries = new HashMap<>();
@@ -33,19 +35,27 @@ public final class Grub {
     Branches branches = grub.branches;
     GrubFiles.Location home = new GrubFiles.Location(device, directory);
     Set<BootEntry> defaults = new LinkedHashSet<>();
+    BootMenu.Failure failure = null;
+    boolean mayLoad = false;
     try {
       do {
-        BootEntry entry = new GrubRun(grub, branches, devices, home, selection).boot();
+        GrubRun run = new GrubRun(grub, branches, devices, home, selection);
+        BootEntry entry = run.boot();
+        if (!mayLoad) {
+          failure = run.failure();
+          mayLoad = failure == null;
+        }
         if (entry == null) {
-          branches.notUnderstood("it may start no system");
+          branches.notUnderstood(NO_SYSTEM);
         } else {
           defaults.add(entry);
         }
       } while (branches.next());
     } catch (LibraryException e) {
       branches.notUnderstood(String.valueOf(e.getMessage()));
+      failure = null;
     }
-    return new BootMenu(List.copyOf(defaults), branches.unknown());
+    return new BootMenu(List.copyOf(defaults), branches.unknown(), failure);
   }
 
   List<Statement> parse(String script) throws LibraryException {

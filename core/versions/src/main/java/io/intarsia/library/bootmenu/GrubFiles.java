@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +26,9 @@ final class GrubFiles {
   private final Branches branches;
   private final Map<String, BootDevice> named = new HashMap<>();
   private final Map<String, String> subvolumes = new TreeMap<>(Comparator.reverseOrder());
+
+  /** By the placeholder that stands for the device. */
+  private final LinkedHashMap<String, BootMenu.Failure> failedSearches = new LinkedHashMap<>();
 
   record Location(BootDevice device, String path) {}
 
@@ -52,14 +56,38 @@ final class GrubFiles {
     if (!parts.matches() || !GrubVariables.isKnown(parts.group(2))) {
       return null;
     }
-    String name = parts.group(1) != null ? parts.group(1) : variables.get("root");
-    name = name.replace("(", "").replace(")", "");
+    String name = deviceName(parts);
     Matcher partition = PARTITION.matcher(name);
     BootDevice device =
         partition.matches()
             ? devices.partition(Integer.parseInt(partition.group(1)))
             : named.get(name);
     return device == null ? null : inSubvolume(device, parts.group(2));
+  }
+
+  private String deviceName(Matcher path) {
+    String name = path.group(1) != null ? path.group(1) : variables.get("root");
+    return name.replace("(", "").replace(")", "");
+  }
+
+  /** Null unless the file or its device is known to be missing. */
+  BootMenu.@Nullable Failure whyMissing(String file) throws IOException {
+    Location found = locate(file);
+    if (found != null) {
+      return found.path.startsWith("/") && found.device.type(found.path) == null
+          ? new BootMenu.Failure(false, "refers to " + found.path + ", which does not exist")
+          : null;
+    }
+    Matcher parts = PATH.matcher(file);
+    String name = parts.matches() ? deviceName(parts) : "";
+    Matcher partition = PARTITION.matcher(name);
+    return partition.matches() && devices.partition(Integer.parseInt(partition.group(1))) == null
+        ? new BootMenu.Failure(true, "reads from (" + name + "), which has no file system")
+        : failedSearches.get(name);
+  }
+
+  BootMenu.@Nullable Failure lastFailedSearch() {
+    return failedSearches.isEmpty() ? null : failedSearches.lastEntry().getValue();
   }
 
   /** SUSE's and Red Hat's GRUB can start paths at a subvolume. */
@@ -170,8 +198,19 @@ final class GrubFiles {
       }
     }
     variables.set(
-        variable,
-        found.isEmpty() ? GrubVariables.UNKNOWN : name(branches.choose(kind + key, found)));
+        variable, found.isEmpty() ? notFound(key) : name(branches.choose(kind + key, found)));
     return !found.isEmpty();
+  }
+
+  private String notFound(String key) {
+    String name = GrubVariables.UNKNOWN + "missing" + failedSearches.size();
+    if (!GrubVariables.isKnown(key)) {
+      return GrubVariables.UNKNOWN;
+    }
+    failedSearches.put(
+        name,
+        new BootMenu.Failure(
+            true, "searches for " + Branches.quote(key) + ", which is not in the image"));
+    return name;
   }
 }

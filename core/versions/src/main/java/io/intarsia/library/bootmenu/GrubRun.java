@@ -73,6 +73,25 @@ final class GrubRun {
     return kernel.entry();
   }
 
+  /** Why the finished run has loaded no kernel; null if it may have loaded one. */
+  BootMenu.@Nullable Failure failure() throws IOException {
+    if (kernel.entry() == null) {
+      BootMenu.Failure search = files.lastFailedSearch();
+      boolean isUnderstood =
+          branches.unknown() == null || Grub.NO_SYSTEM.equals(branches.unknown());
+      return search == null && isUnderstood
+          ? new BootMenu.Failure(false, "starts no entry with a kernel")
+          : search;
+    }
+    for (String file : kernel.files()) {
+      BootMenu.Failure failure = files.whyMissing(file);
+      if (failure != null) {
+        return failure;
+      }
+    }
+    return null;
+  }
+
   /** Runs a file, and then the default of the entries that it defines. */
   private void openMenu(String file) throws IOException {
     menu.clear();

@@ -75,6 +75,31 @@ final class BootLoaders {
     }
   }
 
+  /** The menus of the first disk that has any. */
+  static List<Found> menus(StoredImage image, GuestFileSystems fileSystems) throws IOException {
+    List<Named> onDisks = new ArrayList<>();
+    for (Named each : fileSystems.all()) {
+      StoredPlace place = image.place(each.partition());
+      if (place != null && place.kind() != StoredPlace.Kind.FILE) {
+        onDisks.add(each);
+      }
+    }
+    GuestDisks disks = fileSystems.disks();
+    SystemCandidates candidates = new SystemCandidates(fileSystems.reader(), image, disks, onDisks);
+    for (GuestFileSystems.Root root : fileSystems.systems().systems()) {
+      candidates.add(root);
+    }
+    BootLoaders loaders = new BootLoaders(fileSystems.reader(), image, disks, onDisks);
+    List<Directory> directories = candidates.bootDirectories();
+    for (int disk : disks.bootOrder()) {
+      List<Found> menus = loaders.on(disk, directories);
+      if (!menus.isEmpty()) {
+        return menus;
+      }
+    }
+    return List.of();
+  }
+
   /** Searches these directories, which may be on any disk. */
   List<Found> on(int disk, List<Directory> directories) throws IOException {
     List<Directory> local = directories.stream().filter(each -> each.place.disk() == disk).toList();

@@ -1,11 +1,8 @@
 package io.intarsia.library.guest;
 
 import io.intarsia.library.bootmenu.BootEntry;
-import io.intarsia.library.view.StoredFileSystems.Named;
 import io.intarsia.library.view.StoredImage;
-import io.intarsia.library.view.StoredPlace;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +20,7 @@ public final class DefaultKernels {
   public static List<String> of(
       StoredImage image, GuestFileSystems fileSystems, List<String> installed) throws IOException {
     Set<String> defaults = new TreeSet<>();
-    for (BootLoaders.Found found : menus(image, fileSystems)) {
+    for (BootLoaders.Found found : BootLoaders.menus(image, fileSystems)) {
       if (found.menu().unknown() != null || found.menu().defaults().isEmpty()) {
         return List.of();
       }
@@ -43,30 +40,5 @@ public final class DefaultKernels {
     return file.endsWith("/" + version + "/linux")
         || Stream.of("/vmlinuz-", "/vmlinux-", "/Image-")
             .anyMatch(name -> file.endsWith(name + version));
-  }
-
-  private static List<BootLoaders.Found> menus(StoredImage image, GuestFileSystems fileSystems)
-      throws IOException {
-    List<Named> onDisks = new ArrayList<>();
-    for (Named each : fileSystems.all()) {
-      StoredPlace place = image.place(each.partition());
-      if (place != null && place.kind() != StoredPlace.Kind.FILE) {
-        onDisks.add(each);
-      }
-    }
-    GuestDisks disks = fileSystems.disks();
-    SystemCandidates candidates = new SystemCandidates(fileSystems.reader(), image, disks, onDisks);
-    for (GuestFileSystems.Root root : fileSystems.systems().systems()) {
-      candidates.add(root);
-    }
-    BootLoaders loaders = new BootLoaders(fileSystems.reader(), image, disks, onDisks);
-    List<BootLoaders.Directory> directories = candidates.bootDirectories();
-    for (int disk : disks.bootOrder()) {
-      List<BootLoaders.Found> menus = loaders.on(disk, directories);
-      if (!menus.isEmpty()) {
-        return menus;
-      }
-    }
-    return List.of();
   }
 }

@@ -72,6 +72,18 @@ public final class FstabDevices {
         : all.stream().sorted(Comparator.comparing(place -> place.disk() != root.disk())).toList();
   }
 
+  /** The {@code vda} in {@code /dev/vda1}; null if the device is not named by the kernel. */
+  static @Nullable String kernelDisk(String device) {
+    Matcher path = PATH.matcher(device);
+    return path.matches() ? path.group(1) : null;
+  }
+
+  /** Whether a device has the kernel's name for a disk that is not in the version. */
+  boolean isOnAnotherDisk(String device) throws IOException {
+    String name = kernelDisk(device);
+    return name != null && (disk(name) < 0 || disk(name) >= image.disks().size());
+  }
+
   private static List<StoredPlace> prefer(List<StoredPlace> all, Predicate<StoredPlace> test) {
     return all.stream().anyMatch(test) ? all.stream().filter(test).toList() : all;
   }

@@ -76,7 +76,10 @@ final class GuestAccess {
 
   private static final String RESET_MACHINE_ID =
       """
-      [ "$(cat /etc/machine-id)" != "$(cat /run/intarsia/machine-id)" ] || : >/etc/machine-id
+      if [ "$(cat /etc/machine-id)" = "$(cat /run/intarsia/machine-id)" ]; then
+        : >/etc/machine-id
+        [ -L /var/lib/dbus/machine-id ] || rm -f /var/lib/dbus/machine-id
+      fi
       """;
 
   private static final String SSHD_CONFIG =

@@ -68,7 +68,7 @@ public final class EditImage {
             : editMounted(image, next, request, progress);
     if (result != null) {
       result.notes().forEach(notes);
-      new NewHostKeys(library).warning(result).ifPresent(notes);
+      new NewIdentity(library).warnings(result).forEach(notes);
       if (request.target() != null) {
         Succession.warnings(library, result.image(), result.version(), Succession::ofOtherImage)
             .forEach(notes);
@@ -83,9 +83,13 @@ public final class EditImage {
   private @Nullable CheckInResult editMounted(
       ImageReference image, NextVersion next, EditRequest request, Progress progress)
       throws IOException {
+    if (request.access() == EditRequest.Access.CHROOT && !request.command().isEmpty()) {
+      MountedImage.requireCanRunInside();
+    }
     DiskGrowth growth = growth(image, request.size(), request.part());
     Long diskBytes = growth == null ? null : growth.diskBytes();
     try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image, diskBytes)) {
+      BootGuard guard = BootGuard.of(images, live);
       DiskDetails grown = null;
       if (growth != null) {
         progress.begin("growing the disk", -1);
@@ -96,6 +100,7 @@ public final class EditImage {
       if (grown == null && !hasChangedFiles) {
         return null;
       }
+      guard.requireStillBootable();
       return next.commit(live, request.commit(), progress);
     }
   }

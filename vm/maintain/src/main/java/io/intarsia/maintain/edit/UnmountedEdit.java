@@ -38,7 +38,10 @@ final class UnmountedEdit {
   /** Returns the new version, or null if nothing was written. Each level clones one more disk. */
   @Nullable CheckInResult run(Progress progress) throws IOException {
     if (disks.size() == base.disks().size()) {
-      return commit(runCommand(), progress);
+      BootGuard guard = BootGuard.of(List.copyOf(disks));
+      List<RangeList> written = runCommand();
+      guard.requireStillBootable();
+      return commit(written, progress);
     }
     try (TemporaryImage clone =
             images.createTemporary("edit-" + version.name(), version, disks.size(), null);

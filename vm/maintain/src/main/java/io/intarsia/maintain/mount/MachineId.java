@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an image's machine ID unset, so that each clone gets its own at first boot. The systemd and
- * D-Bus packages generate one on installation.
+ * D-Bus packages generate one on installation, and systemd adopts that of D-Bus.
  */
 final class MachineId {
   private static final String ID = "/etc/machine-id";
@@ -16,31 +17,62 @@ final class MachineId {
   private static final int ID_DIGITS = 32;
 
   private final Path root;
+  private final boolean hadSystemd;
 
-  /** The original placeholder; null if there was an ID or no file. */
-  private final @Nullable String placeholder;
+  /** The original texts; null if there was no regular file. */
+  private final @Nullable String id;
+
+  private final @Nullable String dbusId;
 
   MachineId(Path root) throws IOException {
     this.root = root;
-    Path file = GuestPath.file(root, ID);
-    this.placeholder = file == null || Files.size(file) >= ID_DIGITS ? null : read(file);
+    this.hadSystemd = hasSystemd();
+    this.id = read(ID);
+    this.dbusId = read(DBUS_ID);
   }
 
-  private static String read(Path file) throws IOException {
-    return Files.readString(file, StandardCharsets.ISO_8859_1);
+  private boolean hasSystemd() throws IOException {
+    return GuestPath.linked(root, "/lib/systemd/systemd") != null;
   }
 
-  /** Removes an ID that was generated meanwhile. */
-  void restore() throws IOException {
-    Path file = GuestPath.file(root, ID);
-    if (placeholder != null
-        && file != null
-        && (Files.size(file) != placeholder.length() || !read(file).equals(placeholder))) {
-      Files.writeString(file, placeholder, StandardCharsets.ISO_8859_1);
-      Path copy = GuestPath.file(root, DBUS_ID);
-      if (copy != null) {
-        Files.delete(copy);
-      }
+  private @Nullable String read(String path) throws IOException {
+    Path file = GuestPath.file(root, path);
+    if (file == null) {
+      return null;
     }
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(ID_DIGITS), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /** Removes the IDs that were generated meanwhile. */
+  void restore() throws IOException {
+    if (id != null || hadSystemd) {
+      reset(ID, id);
+    } else if (hasSystemd()) {
+      reset(ID, ""); // with a read-only root, systemd needs the file
+    }
+    restoreDbus();
+  }
+
+  /** Removes only a new ID of D-Bus. */
+  void restoreDbus() throws IOException {
+    reset(DBUS_ID, dbusId);
+  }
+
+  private void reset(String path, @Nullable String original) throws IOException {
+    Path file = GuestPath.file(root, path);
+    if (file == null || isId(original) || !isId(read(path))) {
+      return;
+    }
+    if (original == null) {
+      Files.delete(file);
+    } else {
+      Files.writeString(file, original, StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private static boolean isId(@Nullable String text) {
+    return text != null && text.length() == ID_DIGITS;
   }
 }

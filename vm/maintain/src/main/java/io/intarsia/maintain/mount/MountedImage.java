@@ -189,14 +189,24 @@ public final class MountedImage implements AutoCloseable {
    * @param redirectsOutput whether to redirect standard output to standard error
    */
   public int run(List<String> command, boolean inside, boolean redirectsOutput) throws IOException {
-    return inside
-        ? runInside(command, null, guest -> guest.run(redirectsOutput))
-        : GuestCommand.onHost(root(), command).run(redirectsOutput);
+    if (inside) {
+      return runInside(command, null, guest -> guest.run(redirectsOutput));
+    }
+    MachineId machine = new MachineId(root());
+    int status = GuestCommand.onHost(root(), command).run(redirectsOutput);
+    machine.restoreDbus();
+    return status;
   }
 
   /** Whether this user can run a command inside an image. */
   public static boolean canRunInside() throws IOException {
     return HostUser.isRoot();
+  }
+
+  public static void requireCanRunInside() throws IOException {
+    if (!HostUser.isRoot()) {
+      throw new LibraryException("only root can run a command inside an image; use sudo");
+    }
   }
 
   /** Runs in a chroot with {@code packages} at {@code /run/packages}, writing to a host file. */
@@ -211,9 +221,7 @@ public final class MountedImage implements AutoCloseable {
 
   private int runInside(List<String> command, @Nullable Path packages, Runner runner)
       throws IOException {
-    if (!HostUser.isRoot()) {
-      throw new LibraryException("only root can run a command inside an image; use sudo");
-    }
+    requireCanRunInside();
     if (temporary.isEmpty()) {
       boolean wasChanged = isChanged();
       temporary.addAll(TemporaryFile.forPackages(root()));

@@ -12,6 +12,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
@@ -122,6 +123,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
         Migrations.of(GeneratedFiles.select(plan, false), trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages;
+      BootGuard guard = BootGuard.of(images, live);
       MountedImage mounted = MountedImage.open(library, images, live.name());
       try (mounted) {
         requireMounted(trees, plan, mounted);
@@ -139,6 +141,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
       } finally {
         mounted.requireNoLostWrites();
       }
+      guard.requireStillBootable();
       if (next == null) {
         return new Outcome(null, packages);
       }

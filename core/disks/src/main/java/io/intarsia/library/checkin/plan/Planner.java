@@ -154,6 +154,11 @@ public final class Planner {
     totals.stop();
   }
 
+  /** The disks, after the survey. */
+  public List<ImagePlan.Disk> disks() {
+    return List.copyOf(disks);
+  }
+
   /** The partition table of each disk, after the survey. */
   public List<PartitionTable> tables() {
     return disks.stream().map(ImagePlan.Disk::table).toList();

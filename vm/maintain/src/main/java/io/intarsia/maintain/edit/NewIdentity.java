@@ -1,0 +1,84 @@
+package io.intarsia.maintain.edit;
+
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the SSH host keys and machine IDs that an edit has created, which all clones would share.
+ * It compares the stored versions, so it also covers edits without a mount.
+ */
+record NewIdentity(Library library) {
+  private static final int ID_DIGITS = 32;
+
+  /** Never fails, because the version has already been stored. */
+  List<String> warnings(CheckInResult result) {
+    ImageReference version = new ImageReference(result.image(), result.version());
+    return Stream.concat(
+            warning(
+                version,
+                "SSH host keys",
+                each -> hashes(each, ".*/ssh_host_\\w+_key", 1, "/etc/ssh")),
+            warning(
+                version,
+                "a machine ID",
+                each ->
+                    hashes(each, ".*", ID_DIGITS, "/etc/machine-id", "/var/lib/dbus/machine-id")))
+        .toList();
+  }
+
+  private Stream<String> warning(
+      ImageReference version, String what, Function<String, Map<String, String>> search) {
+    Map<String, String> files = search.apply(version.toString());
+    if (!files.isEmpty()) {
+      parent(version).forEach(parent -> files.values().removeAll(search.apply(parent).values()));
+    }
+    return files.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            "the edit has created %s, which all clones of %s will share: %s; undo that in another edit, for example with virt-sysprep"
+                .formatted(what, version, String.join(", ", files.keySet())));
+  }
+
+  private List<String> parent(ImageReference version) {
+    try {
+      return library.ancestors(version).stream().limit(1).map(String::valueOf).toList();
+    } catch (IOException e) {
+      DebugLog.ignored("cannot find the parent of an edited version", e);
+      return List.of();
+    }
+  }
+
+  /** The hashes of the matching files at or in some locations, by path. */
+  private Map<String, String> hashes(
+      String version, String pattern, int minBytes, String... locations) {
+    Map<String, String> hashes = new TreeMap<>();
+    for (String location : locations) {
+      try {
+        library.ls(
+            PathReference.parse(version + ":" + location),
+            false,
+            file -> {
+              String path = new String(file.path(), StandardCharsets.UTF_8);
+              if (file.size() >= minBytes && path.matches(pattern)) {
+                hashes.put(path, Objects.requireNonNullElse(file.sha256(), ""));
+              }
+            });
+      } catch (IOException e) {
+        DebugLog.ignored(
+            "cannot list the files that identify a machine", e); // most often, there are none
+      }
+    }
+    return hashes;
+  }
+}
