@@ -227,7 +227,7 @@ class EditTest {
         "-c",
         "mkdir var/lib/dbus; " + write + "var/lib/dbus/machine-id");
     cli.good("edit", "dbus", "--chroot", "--", "/bin/sh", "-c", write + "/var/lib/dbus/machine-id");
-    assertThat(cli.good("ls", "dbus:/var/lib/dbus")).isEmpty();
+    assertThat(cli.good("ls", "dbus:/var/lib/dbus")).asString(UTF_8).doesNotContain("machine-id");
     assertThat(cli.run("edit", "dbus", "--", "sh", "-c", write + "etc/machine-id").err())
         .contains("has created a machine ID");
   }

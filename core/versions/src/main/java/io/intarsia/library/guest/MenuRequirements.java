@@ -43,8 +43,9 @@ record MenuRequirements(MountSource source, List<String> systems, BootLoaders.Fo
       addVolumes(entry, all);
     }
     if (!entries.isEmpty() && found.menu().unknown() == null) {
+      // A kernel that gets no command line at all may have one built in.
       boolean isKnown =
-          entries.stream().anyMatch(MenuRequirements::namesRoot)
+          entries.stream().anyMatch(each -> namesRoot(each) || each.options().isBlank())
               || source.image().places().stream()
                   .anyMatch(place -> DISCOVERABLE_ROOTS.contains(place.type()));
       all.add(requirement(Kind.ROOT_ARGUMENT, false, isKnown ? null : "names no root device"));
