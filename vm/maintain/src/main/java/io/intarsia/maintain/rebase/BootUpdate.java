@@ -99,6 +99,11 @@ final class BootUpdate {
         removals.add(removal);
       }
     }
+    for (String directory : generated.kernels().moduleDirectoriesExcept(installed)) {
+      if (trees.ourFiles().isDirectory(directory) && trees.theirFiles().find(directory) == null) {
+        removals.add(new Change.Removal(directory));
+      }
+    }
     List<Change> changes = new ArrayList<>();
     for (Change change : GeneratedFiles.select(plan, true).changes()) {
       if (namesInstalledKernels(change) && takesFromBase(change.path())) {
@@ -133,7 +138,8 @@ final class BootUpdate {
       case MENU -> takesMenu(path);
       case LOADER_MODULE, EFI_PROGRAM -> !written.contains(path);
       case UNIFIED_KERNEL -> !hasNewEntry(path) && (isNew || !trees.willHave("ukify"));
-      case LOADER_ENTRY, KERNEL_COPY -> !hasNewEntry(path);
+      case LOADER_ENTRY -> !hasNewEntry(path) && !generated.isChangedByBoth(path);
+      case KERNEL_COPY -> !hasNewEntry(path);
     };
   }
 

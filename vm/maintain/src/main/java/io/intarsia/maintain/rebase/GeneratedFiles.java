@@ -78,7 +78,7 @@ final class GeneratedFiles {
       case MODULE_INDEX -> trees.willHave("depmod");
       case LOADER_MODULE -> true;
       case MENU -> isGeneratedMenu(path) || belongsToInstalledLoader(path);
-      case LOADER_ENTRY -> !isOnAllSides && !kernels.in(path).isEmpty();
+      case LOADER_ENTRY -> !kernels.in(path).isEmpty() && (!isOnAllSides || LoaderEntries.canMerge(trees, path));
       // An earlier rebase may have translated the identifiers in it.
       case EFI_PROGRAM ->
           belongsToInstalledLoader(path)

@@ -33,6 +33,13 @@ record Kernels(List<String> releases) {
     return releases.stream().filter(text::contains).findFirst().orElse("");
   }
 
+  List<String> moduleDirectoriesExcept(Set<String> kept) {
+    return releases.stream()
+        .filter(release -> !kept.contains(release))
+        .flatMap(release -> MODULES.stream().map(directory -> directory + "/" + release))
+        .toList();
+  }
+
   /** The releases whose kernel is in a mounted system. */
   Set<String> installed(Path root) {
     Set<String> installed = new TreeSet<>();

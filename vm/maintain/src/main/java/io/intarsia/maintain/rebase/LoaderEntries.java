@@ -17,13 +17,23 @@ final class LoaderEntries {
 
   private LoaderEntries() {}
 
+  /** Whether the two sides' changes to the arguments of an entry are compatible. */
+  static boolean canMerge(ThreeTrees trees, String path) throws IOException {
+    List<String> merged =
+        SequenceMerge.OPTIONS.merge(
+            arguments(trees.commonFiles().read(path)),
+            arguments(trees.ourFiles().read(path)),
+            arguments(trees.theirFiles().read(path)));
+    return merged != null;
+  }
+
   /** The entries in {@code copied} come from the base. */
   static void mergeArguments(
       ThreeTrees trees, MountedImage mounted, Set<String> copied, Consumer<String> warnings)
       throws IOException {
-    List<String> common = arguments(trees.commonSystem());
-    List<String> ours = arguments(trees.ourSystem());
-    List<String> theirs = arguments(trees.theirSystem());
+    List<String> common = arguments(trees.commonSystem().newestLoaderEntry());
+    List<String> ours = arguments(trees.ourSystem().newestLoaderEntry());
+    List<String> theirs = arguments(trees.theirSystem().newestLoaderEntry());
     if (common.isEmpty() || ours.isEmpty() || theirs.isEmpty()) {
       return;
     }
@@ -57,8 +67,8 @@ final class LoaderEntries {
     }
   }
 
-  private static List<String> arguments(GuestSystem system) throws IOException {
-    return KernelArguments.all("", system.newestLoaderEntry()).stream()
+  private static List<String> arguments(String entry) {
+    return KernelArguments.all("", entry).stream()
         .flatMap(line -> line.words().stream())
         .toList();
   }

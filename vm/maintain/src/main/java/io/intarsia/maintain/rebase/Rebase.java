@@ -156,9 +156,14 @@ public record Rebase(LibraryServices library, LiveImages images) {
     }
   }
 
-  /** Files that are written below an unmounted file system's directory would be hidden at boot. */
+  /** Fails unless the changes can reach the file systems on which the guest looks for them. */
   private static void requireMounted(ThreeTrees trees, MergePlan plan, MountedImage mounted)
       throws IOException {
+    if (!Kernels.of(trees.commonFiles()).equals(Kernels.of(trees.theirFiles()))
+        && trees.hasUnmountedKernels()) {
+      throw new LibraryException(
+          "the base image has a new kernel, but the image does not mount the EFI system partition from which it boots; add that partition to its /etc/fstab with 'intarsia edit'");
+    }
     for (String directory : trees.ourSystem().layout().otherFileSystems().keySet()) {
       if (plan.paths().stream().anyMatch(path -> path.startsWith(directory + "/"))
           && !mounted.hasMounted(directory)) {

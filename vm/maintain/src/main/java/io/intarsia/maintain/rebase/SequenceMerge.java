@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.intarsia.library.patch.LineDifference;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -85,8 +87,13 @@ record SequenceMerge(UnaryOperator<String> key, ItemMerge inner) {
 
   private Side align(List<String> common, List<String> changed) {
     Map<String, Integer> numbers = new HashMap<>();
+    // An unchanged item must not be paired with another one that has the same key.
+    Set<String> unchanged = new HashSet<>(common);
+    unchanged.retainAll(new HashSet<>(changed));
     ToIntFunction<String> number =
-        item -> numbers.computeIfAbsent(key.apply(item), _ -> numbers.size());
+        item ->
+            numbers.computeIfAbsent(
+                unchanged.contains(item) ? "\n" + item : key.apply(item), _ -> numbers.size());
     BitSet removed = new BitSet();
     BitSet added = new BitSet();
     LineDifference.find(

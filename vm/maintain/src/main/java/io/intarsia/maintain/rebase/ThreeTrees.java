@@ -66,6 +66,16 @@ record ThreeTrees(
     return theirSystem.files();
   }
 
+  /** Whether the image boots kernels from an EFI system partition that it does not mount. */
+  boolean hasUnmountedKernels() throws IOException {
+    GuestVolume efi = ourSystem.layout().efi();
+    if (efi == null || !efi.hasFiles() || !ourSystem.layout().efiDirectory().isEmpty()) {
+      return false;
+    }
+    SystemFiles files = new SystemFiles(open.version(ours()).tree(efi.name()));
+    return !files.children("/loader/entries").isEmpty() || !files.children("/EFI/Linux").isEmpty();
+  }
+
   boolean isRebuilt() {
     return translation.isRebuilt();
   }

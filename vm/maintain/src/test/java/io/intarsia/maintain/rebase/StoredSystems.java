@@ -77,6 +77,10 @@ final class StoredSystems implements AutoCloseable {
     return ImageReference.parse(side + "@1");
   }
 
+  SystemFiles ourFiles() {
+    return trees.ourFiles();
+  }
+
   SystemFiles theirFiles() {
     return trees.theirFiles();
   }

@@ -122,6 +122,27 @@ class TreeMergeTest {
   }
 
   @Test
+  void keepsAServiceAccountThatANewBuildLacksAndDoesNotReuseItsId() throws Exception {
+    MergePlan plan =
+        merge(
+            "put etc/passwd 'old:x:100:0::/:/bin/false\\npacker:x:900:0::/home/packer:/bin/sh'",
+            "",
+            "put etc/passwd new:x:100:0::/:/bin/false");
+
+    assertThat(((Change.Write) plan.changes().getFirst()).text().lines())
+        .containsExactly("old:x:100:0::/:/bin/false", "new:x:101:0::/:/bin/false");
+  }
+
+  @Test
+  void takesTheBasesNewEditOfAConfigurationFileThatOnlyBasesHaveEdited() throws Exception {
+    MergePlan plan =
+        merge(CONFIGURED + "configured a 1; put etc/a first", "", "configured a 2; put etc/a second");
+
+    assertThat(paths(plan.changes())).containsExactly("/etc/a");
+    assertThat(plan.conflicts()).isEmpty();
+  }
+
+  @Test
   void leavesUpgradedPackagesToDpkg() throws Exception {
     MergePlan plan =
         merge(
