@@ -1,12 +1,13 @@
 package io.intarsia.interop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Rebases onto bases that were built from scratch. Every identifier ends in the number of its
@@ -55,7 +56,11 @@ class RebuiltBaseTest {
   }
 
   private List<String> names(String path) {
-    return cli.json("ls", "web:" + path).valueStream().map(each -> each.get("path").asString().replaceFirst(".*/", "")).filter(name -> !name.equals("lost+found")).toList();
+    return cli.json("ls", "web:" + path)
+        .valueStream()
+        .skip(1)
+        .map(each -> each.get("path").asString().replaceFirst(".*/", ""))
+        .toList();
   }
 
   @Test
@@ -102,20 +107,25 @@ class RebuiltBaseTest {
               "tmpfs /tmp tmpfs defaults");
       assertThat(text("/etc/hosts")).endsWith("127.0.1.1 web.example web self\n192.0.2.1 db");
       assertThat(text("/boot/grub/grub.cfg"))
-          .contains("vmlinuz-%s root=%s resume=%s quiet mine audit=%1$s".formatted(release, PARTITION, SWAP));
-      assertThat(names("/boot")).containsExactly("efi", "grub", "initrd.img-" + release, "vmlinuz-" + release);
+          .contains(
+              "vmlinuz-%s root=%s resume=%s quiet mine audit=%1$s"
+                  .formatted(release, PARTITION, SWAP));
+      assertThat(names("/boot"))
+          .containsExactly("efi", "grub", "initrd.img-" + release, "vmlinuz-" + release);
       assertThat(text("/boot/initrd.img-" + release)).isEqualTo("web\nRESUME=" + SWAP);
       assertThat(text("/boot/efi/EFI/debian/grub.cfg")).contains(ROOT, "timeout=1");
       assertThat(text("/usr/local/bin/check")).endsWith(ROOT);
       Path mail = directory.resolve("mail-" + release);
       cli.good("extract", "web:/var/mail", mail);
-      assertThat(Tool.run("getfacl", "-n", mail.resolve("new")).text()).contains("owner: 101", "user:100:r");
+      assertThat(Tool.run("getfacl", "-n", mail.resolve("new")).text())
+          .contains("owner: 101", "user:100:r");
     }
   }
 
   @Test
   void generatesFilesWhoseInputsHaveChanged() {
-    String base = "debian 6.1 quiet; rm usr/sbin/ldconfig; program ldconfig 'echo both >/etc/ld.so.cache'; put etc/ld.so.cache $n\n";
+    String base =
+        "debian 6.1 quiet; rm usr/sbin/ldconfig; program ldconfig 'echo both >/etc/ld.so.cache'; put etc/ld.so.cache $n\n";
     derive(PackageSystems.DPKG, base + "finish", "echo mine >etc/ld.so.cache");
 
     rebaseOnto(
@@ -130,7 +140,9 @@ class RebuiltBaseTest {
     assertThat(text("/boot/grub/i386-pc/normal.mod")).isEqualTo("2.12");
     assertThat(text("/boot/grub/i386-pc/core.img")).isEqualTo("installed");
 
-    assertThat(rebaseOnto(base + "rm usr/sbin/grub-install; put boot/grub/i386-pc/normal.mod 2.14; finish"))
+    assertThat(
+            rebaseOnto(
+                base + "rm usr/sbin/grub-install; put boot/grub/i386-pc/normal.mod 2.14; finish"))
         .contains("has a newer GRUB than /boot/grub/i386-pc");
     assertThat(text("/boot/grub/i386-pc/normal.mod")).isEqualTo("2.12");
 
@@ -140,7 +152,8 @@ class RebuiltBaseTest {
 
   @Test
   void updatesAnEfiSystemPartitionThatOnlyTheBuilderFills() {
-    String unified = "; mkdir boot/efi/EFI/tools; printf 'MZ\\0%s %s' $n $root >boot/efi/EFI/tools/rescue.efi; finish";
+    String unified =
+        "; mkdir boot/efi/EFI/tools; printf 'MZ\\0%s %s' $n $root >boot/efi/EFI/tools/rescue.efi; finish";
     derive(
         PackageSystems.DPKG,
         "systemd_boot 6.1 quiet" + unified,
@@ -168,20 +181,24 @@ class RebuiltBaseTest {
         "fedora 6.1 quiet; finish /boot lvm",
         "sed -i 's/quiet/quiet mine/' boot/loader/entries/*");
 
-    rebaseOnto("fedora 6.2 'quiet audit=1'; sed -i 1,2s/defaults/noatime/ etc/fstab; finish /boot lvm");
+    rebaseOnto(
+        "fedora 6.2 'quiet audit=1'; sed -i 1,2s/defaults/noatime/ etc/fstab; finish /boot lvm");
 
     String devices = "root=/dev/mapper/vg--1-root rd.lvm.lv=vg-1/root resume=" + SWAP;
     assertThat(text("/etc/fstab"))
         .contains("/dev/mapper/vg--1-root / ext4 noatime", "LABEL=extra-1 /boot ext4 noatime");
     assertThat(text("/etc/default/grub")).contains(devices + " quiet audit=1");
     assertThat(names("/boot/loader/entries")).containsExactly(MACHINE + "-6.2.conf");
-    assertThat(text("/boot/loader/entries/" + MACHINE + "-6.2.conf")).endsWith(devices + " quiet mine audit=1");
+    assertThat(text("/boot/loader/entries/" + MACHINE + "-6.2.conf"))
+        .endsWith(devices + " quiet mine audit=1");
     assertThat(text("/boot/initramfs-6.2.img")).isEqualTo("build-1");
     assertThat(text("/boot/initramfs-0-rescue-" + MACHINE + ".img")).isEqualTo("rescue 1");
-    assertThat(text("/boot/efi/EFI/fedora/grub.cfg")).contains("dddddddd-0000-4000-8000-000000000001");
+    assertThat(text("/boot/efi/EFI/fedora/grub.cfg"))
+        .contains("dddddddd-0000-4000-8000-000000000001");
     assertThat(names("/etc/lvm/backup")).containsExactly("vg-1");
 
-    build("fedora 6.3 quiet; rm usr/sbin/lvm; sed -i \"1s,^[^ ]*,UUID=$root,\" etc/fstab; finish /boot");
+    build(
+        "fedora 6.3 quiet; rm usr/sbin/lvm; sed -i \"1s,^[^ ]*,UUID=$root,\" etc/fstab; finish /boot");
     cli.refused("no longer has the LVM tools", "rebase", "web", "--onto", "base");
   }
 
@@ -201,7 +218,8 @@ class RebuiltBaseTest {
     assertThat(output).contains("/ is ext4 on LVM in base@2 and ext4 in the image");
     assertThat(text("/etc/fstab")).isEqualTo(fstab);
     assertThat(text("/srv/new")).isEqualTo("1");
-    assertThat(text("/boot/grub/grub.cfg")).contains("vmlinuz-6.2 root=" + PARTITION + " resume=" + SWAP + " audit=1");
+    assertThat(text("/boot/grub/grub.cfg"))
+        .contains("vmlinuz-6.2 root=" + PARTITION + " resume=" + SWAP + " audit=1");
 
     build("debian 6.2 quiet; rm -r boot/efi; sed -i /efi/d etc/fstab; finish");
     cli.refused("base@3 has no EFI system partition", "rebase", "web", "--onto", "base");

@@ -1,10 +1,10 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.Xattr;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import io.intarsia.bytes.LittleEndian;
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * Access control lists. ext4 stores them as version 1 ({@code struct ext4_acl_entry},

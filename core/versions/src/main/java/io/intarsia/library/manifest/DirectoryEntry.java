@@ -59,13 +59,41 @@ public record DirectoryEntry(
   /** Returns a copy with different data or a different link target. */
   @Internal
   public DirectoryEntry withData(long size, ContentId content, byte @Nullable [] target) {
-    return new DirectoryEntry(name, type, mode, uid, gid, mtimeSeconds, mtimeNanos, xattrs, size, content, directory, target, deviceMajor, deviceMinor);
+    return new DirectoryEntry(
+        name,
+        type,
+        mode,
+        uid,
+        gid,
+        mtimeSeconds,
+        mtimeNanos,
+        xattrs,
+        size,
+        content,
+        directory,
+        target,
+        deviceMajor,
+        deviceMinor);
   }
 
   /** Returns a copy with different owners, which the ACLs among the attributes name too. */
   @Internal
   public DirectoryEntry withOwners(long uid, long gid, List<Xattr> xattrs) {
-    return new DirectoryEntry(name, type, mode, uid, gid, mtimeSeconds, mtimeNanos, xattrs, size, content, directory, target, deviceMajor, deviceMinor);
+    return new DirectoryEntry(
+        name,
+        type,
+        mode,
+        uid,
+        gid,
+        mtimeSeconds,
+        mtimeNanos,
+        xattrs,
+        size,
+        content,
+        directory,
+        target,
+        deviceMajor,
+        deviceMinor);
   }
 
   /** Returns a copy with a different name. */

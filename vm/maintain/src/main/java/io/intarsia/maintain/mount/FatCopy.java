@@ -1,9 +1,9 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.library.host.HostProgram.Outcome;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.host.HostProgram.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /**
  * A FAT file system on a host whose kernel has no driver for it: a tmpfs with its files, which
  * mtools reads and writes back. Unchanged files keep their place on the disk.
@@ -100,7 +101,14 @@ final class FatCopy {
 
   private List<String> mtools(String program, String... arguments) {
     return Stream.concat(
-            Stream.of("env", "MTOOLS_SKIP_CHECK=1", "LC_ALL=C.UTF-8", "TZ=UTC", program, "-i", image.toString()),
+            Stream.of(
+                "env",
+                "MTOOLS_SKIP_CHECK=1",
+                "LC_ALL=C.UTF-8",
+                "TZ=UTC",
+                program,
+                "-i",
+                image.toString()),
             Stream.of(arguments))
         .toList();
   }

@@ -1,7 +1,5 @@
 package io.intarsia.maintain.mount;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.fuse.kernel.Chroot;
 import io.intarsia.library.error.LibraryException;
@@ -21,8 +19,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,12 @@ final class MountedSystem {
 
   /** The parts are files in {@code files}; {@code places} includes those that cannot be mounted. */
   MountedSystem(
-      Path files, Path root, List<PartitionDetails> places, List<Part> parts, PartMounter mounter, PartUsage usage) {
+      Path files,
+      Path root,
+      List<PartitionDetails> places,
+      List<Part> parts,
+      PartMounter mounter,
+      PartUsage usage) {
     this.files = files;
     this.root = root;
     this.places = places;
@@ -164,7 +169,8 @@ final class MountedSystem {
       }
       // A tmpfs does not keep the device attached, but another partition of the disk does.
       boolean staysAttached =
-          HostMounts.below(root).stream().anyMatch(each -> each.source().matches("/dev/loop\\d+p\\d+"));
+          HostMounts.below(root).stream()
+              .anyMatch(each -> each.source().matches("/dev/loop\\d+p\\d+"));
       String source = staysAttached ? devices.of(part).path() : "tmpfs";
       copies.add(FatCopy.mount(files.resolve(part.fileName()), source, directory));
     }

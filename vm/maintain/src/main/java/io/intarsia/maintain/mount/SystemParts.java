@@ -1,19 +1,15 @@
 package io.intarsia.maintain.mount;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.guest.FstabDevices;
 import io.intarsia.library.view.StoredPlace;
-import io.intarsia.library.view.VersionDetails;
-import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions and volumes that a guest mounts besides its root, such as {@code /boot}. */

@@ -81,7 +81,10 @@ final class TemporaryFile implements AutoCloseable {
     // chosen a label or the partition's UUID.
     files.add(
         new TemporaryFile(
-            root, "/etc/default/grub.d", "zz-intarsia.cfg", """
+            root,
+            "/etc/default/grub.d",
+            "zz-intarsia.cfg",
+"""
 case $GRUB_DEVICE:$GRUB_DISABLE_LINUX_PARTUUID:$GRUB_DEVICE_PARTUUID in
   *=*:*:* | *:false:?*) ;;
   *) GRUB_DISABLE_LINUX_UUID=false ;;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The image's number for each user ID, or each group ID, of the two bases that differs from it.
  * Accounts are matched by name.

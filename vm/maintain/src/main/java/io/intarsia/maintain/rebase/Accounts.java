@@ -1,15 +1,11 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.extract.PosixAcl;
-import java.util.ArrayList;
+import io.intarsia.library.manifest.DirectoryEntry;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 
 /** Renumbers a base's users and groups, in its account files, file owners and ACLs. */
 final class Accounts {

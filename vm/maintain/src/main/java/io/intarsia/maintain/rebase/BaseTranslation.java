@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Makes the files of both bases appear with the image's identity: its volumes, host name, machine
  * ID and account numbers. The merge and the package manager see only this view, so they cannot take

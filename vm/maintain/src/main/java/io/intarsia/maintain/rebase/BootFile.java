@@ -3,7 +3,10 @@ package io.intarsia.maintain.rebase;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-/** The kinds of file that are made for one disk and its installed kernels. The first match counts. */
+
+/**
+ * The kinds of file that are made for one disk and its installed kernels. The first match counts.
+ */
 enum BootFile {
   INITRAMFS("/boot/(initrd\\.img|initramfs|initrd)-[^/]+"),
   /** The links to the newest and the previous kernel. */

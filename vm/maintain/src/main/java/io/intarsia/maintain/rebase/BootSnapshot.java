@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /** The files in the boot directories of a mounted system, to tell later which were written. */
 record BootSnapshot(Path root, SortedMap<String, Stamp> files) {
   private static final int MAX_DEPTH = 8;

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /**
  * Brings the boot files up to date after the packages. The image's own tools generate what they
  * can. What only the base's builder made is taken from the base, for the installed kernels.
@@ -151,7 +152,8 @@ final class BootUpdate {
             && written.stream()
                 .filter(each -> generated.kernels().in(each).equals(release))
                 .map(BootFile::of)
-                .anyMatch(kind -> kind == BootFile.LOADER_ENTRY || kind == BootFile.UNIFIED_KERNEL));
+                .anyMatch(
+                    kind -> kind == BootFile.LOADER_ENTRY || kind == BootFile.UNIFIED_KERNEL));
   }
 
   private boolean takesInitramfs(String path, boolean isNew) throws IOException {

@@ -5,6 +5,7 @@ import io.intarsia.maintain.mount.GuestPath;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+
 /** A boot loader or unified kernel image, into which a builder may have compiled a UUID. */
 final class EfiProgram {
   private static final int WINDOW_BYTES = 1 << 20;

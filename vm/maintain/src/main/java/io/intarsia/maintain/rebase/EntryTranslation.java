@@ -4,6 +4,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+
 /**
  * Gives the directory entries of a base the image's account numbers and identifiers.
  *
@@ -24,6 +25,8 @@ record EntryTranslation(Accounts accounts, UnaryOperator<String> names) {
     return target == null
         ? owned
         : owned.withData(
-            entry.size(), entry.content(), SystemFiles.bytes(names.apply(SystemFiles.text(target))));
+            entry.size(),
+            entry.content(),
+            SystemFiles.bytes(names.apply(SystemFiles.text(target))));
   }
 }

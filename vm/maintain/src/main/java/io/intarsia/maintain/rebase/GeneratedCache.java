@@ -3,6 +3,7 @@ package io.intarsia.maintain.rebase;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Files that a program compiles from others. If both sides changed one, neither copy is right, so
  * the image's program generates it again.

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+
 /**
  * Takes the generated files out of a merge. {@link BootUpdate} brings them up to date once the
  * packages are installed.
@@ -78,7 +79,8 @@ final class GeneratedFiles {
       case MODULE_INDEX -> trees.willHave("depmod");
       case LOADER_MODULE -> true;
       case MENU -> isGeneratedMenu(path) || belongsToInstalledLoader(path);
-      case LOADER_ENTRY -> !kernels.in(path).isEmpty() && (!isOnAllSides || LoaderEntries.canMerge(trees, path));
+      case LOADER_ENTRY ->
+          !kernels.in(path).isEmpty() && (!isOnAllSides || LoaderEntries.canMerge(trees, path));
       // An earlier rebase may have translated the identifiers in it.
       case EFI_PROGRAM ->
           belongsToInstalledLoader(path)

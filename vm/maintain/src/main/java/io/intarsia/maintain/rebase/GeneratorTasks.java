@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 /**
  * Decides which files the image's own tools must generate, as commands for {@code generate.sh}. A
  * file that a package's script has just written is up to date, because files are merged first.

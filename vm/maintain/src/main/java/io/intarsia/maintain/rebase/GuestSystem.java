@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /** One side of a rebase: a version's layout, and the files that its system sees. */
 record GuestSystem(ImageReference version, DiskLayout layout, SystemFiles files) {
   /** The directories in which boot loaders look for {@code loader/entries}. */

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /** Translates the identifiers of a base's disk and machine to those of the image. */
 final class Identifiers {
   /** A host name such as "debian" is an ordinary word in any other file. */

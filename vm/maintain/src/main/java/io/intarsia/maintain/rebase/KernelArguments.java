@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** A line of a boot loader's settings, divided around the kernel arguments that it has. */
 record KernelArguments(String prefix, List<String> words, String suffix) {
   private static final List<Pattern> LINES =

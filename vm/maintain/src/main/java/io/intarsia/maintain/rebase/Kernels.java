@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+
 /** The releases of the kernels that any side of a rebase has, longest first. */
 record Kernels(List<String> releases) {
   private static final List<String> MODULES = List.of("/usr/lib/modules", "/lib/modules");

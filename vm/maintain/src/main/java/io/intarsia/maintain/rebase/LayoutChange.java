@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 /** Decides whether an image can stay on its own layout when the layout of its base changes. */
 record LayoutChange(GuestSystem common, GuestSystem ours, GuestSystem theirs) {
   private static final Map<String, String> BOOT_LOADERS =

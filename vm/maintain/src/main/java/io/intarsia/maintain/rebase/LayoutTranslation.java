@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /** Rewrites a base's settings as they would be if it had been built on the image's disk. */
 record LayoutTranslation(GuestSystem base, GuestSystem image, Identifiers identifiers) {
   boolean layoutsDiffer() {

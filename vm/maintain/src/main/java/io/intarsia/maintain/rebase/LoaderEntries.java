@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+
 /**
  * Merges the kernel arguments in boot loader entries. A merge of files cannot: a new kernel's entry
  * is a new file, which has either the image's arguments or the base's.
@@ -68,8 +69,6 @@ final class LoaderEntries {
   }
 
   private static List<String> arguments(String entry) {
-    return KernelArguments.all("", entry).stream()
-        .flatMap(line -> line.words().stream())
-        .toList();
+    return KernelArguments.all("", entry).stream().flatMap(line -> line.words().stream()).toList();
   }
 }

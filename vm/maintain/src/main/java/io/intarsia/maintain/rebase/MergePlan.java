@@ -1,9 +1,9 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.List;
 
 /** The plan of a rebase: removals deepest first, then changes with parents before children. */
 record MergePlan(

@@ -1,7 +1,5 @@
 package io.intarsia.maintain.rebase;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -18,6 +16,8 @@ import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the changes between two versions of a base to an image derived from it. */
@@ -78,7 +78,11 @@ public record Rebase(LibraryServices library, LiveImages images) {
   private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages) {}
 
   private static MergePlan plan(
-      ThreeTrees trees, PackageFiles packages, GeneratedFiles generated, RebaseRequest request, Progress progress)
+      ThreeTrees trees,
+      PackageFiles packages,
+      GeneratedFiles generated,
+      RebaseRequest request,
+      Progress progress)
       throws IOException {
     TreeMerge merge =
         new TreeMerge(trees, packages, request.resolution() == Conflict.Resolution.THEIRS);
@@ -120,7 +124,11 @@ public record Rebase(LibraryServices library, LiveImages images) {
       throws IOException {
     ImageReference ours = trees.ours();
     Migrations steps =
-        Migrations.of(GeneratedFiles.select(plan, false), trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
+        Migrations.of(
+            GeneratedFiles.select(plan, false),
+            trees.commonFiles(),
+            trees.ourFiles(),
+            trees.theirFiles());
     try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages;
       BootGuard guard = BootGuard.of(images, live);
@@ -169,7 +177,8 @@ public record Rebase(LibraryServices library, LiveImages images) {
           && !mounted.hasMounted(directory)) {
         throw new LibraryException(
             Stream.concat(
-                    Stream.of("the base image has changes in " + directory + ", which cannot be mounted"),
+                    Stream.of(
+                        "the base image has changes in " + directory + ", which cannot be mounted"),
                     mounted.notes().stream())
                 .collect(Collectors.joining("; ")));
       }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 /** Hides the differences between the accounts of two bases that only come from a new build. */
 record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs) {
   private static final String SHADOW = "/etc/shadow";

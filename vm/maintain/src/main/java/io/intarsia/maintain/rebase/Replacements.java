@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /** Replaces identifiers in text that has one character per byte, in a single pass. */
 final class Replacements {
   /** Longest first, so that {@code /dev/group/root} takes precedence over {@code group/root}. */
   private final SortedMap<String, String> targets =
-      new TreeMap<>(
-          Comparator.comparingInt(String::length).reversed().thenComparing(each -> each));
+      new TreeMap<>(Comparator.comparingInt(String::length).reversed().thenComparing(each -> each));
 
   private final Map<String, String> patterns = new HashMap<>();
   private @Nullable Pattern any;

@@ -1,18 +1,19 @@
 package io.intarsia.maintain.rebase;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.intarsia.library.patch.LineDifference;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A three-way merge of lists whose items have keys, such as the lines of {@code /etc/fstab} or the
  * words of a kernel command line. Unlike diff3, it merges changes to adjacent items.

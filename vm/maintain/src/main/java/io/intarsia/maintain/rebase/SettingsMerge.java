@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Merges the files in which a machine's identity shares lines with its settings: by mount point,
  * address or variable, and within a line by option.

@@ -1,10 +1,10 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.bytes.MemorySource;
-import io.intarsia.library.manifest.ContentId;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.TreeEntry;

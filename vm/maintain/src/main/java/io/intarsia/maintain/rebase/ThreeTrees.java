@@ -2,21 +2,17 @@ package io.intarsia.maintain.rebase;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.compare.EntryDifference;
-import io.intarsia.library.guest.Fstab;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.OpenTrees;
-import io.intarsia.library.tree.StoredVersion;
-import io.intarsia.library.tree.VersionSystems;
-import io.intarsia.maintain.mount.EditedSystem;
-import io.intarsia.maintain.mount.SystemParts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). Both bases appear with the image's identity. */
+/**
+ * The three sides of a rebase: the merge base, the image (ours) and the new base (theirs). Both
+ * bases appear with the image's identity.
+ */
 record ThreeTrees(
     Library library,
     OpenTrees open,
@@ -117,8 +113,7 @@ record ThreeTrees(
     return EntryDifference.equalsIgnoringTimes(ourFiles().stored(path), result.stored(path));
   }
 
-  private static @Nullable String name(GuestSystem system, String path)
-      throws IOException {
+  private static @Nullable String name(GuestSystem system, String path) throws IOException {
     return system.files().find(path) == null ? null : system.version().toString();
   }
 

@@ -144,7 +144,10 @@ final class TreeMerge {
       return;
     }
     if (ExcludedFiles.isExcluded(path)
-        || (isRebuilt && ExcludedFiles.isUniqueToBuild(path) && their != null && (our != null || entries.before != null))
+        || (isRebuilt
+            && ExcludedFiles.isUniqueToBuild(path)
+            && their != null
+            && (our != null || entries.before != null))
         || (ours.isMountPoint(path) && !theirs.isMountPoint(path))) {
       return;
     }
@@ -238,8 +241,12 @@ final class TreeMerge {
 
   private void mergeBothChanges(Entries entries) throws IOException {
     String path = entries.path;
-    if (SettingsMerge.handles(path) && isFile(entries.before) && isFile(entries.our) && isFile(entries.their)) {
-      String text = SettingsMerge.merge(path, common.read(path), ours.read(path), theirs.read(path));
+    if (SettingsMerge.handles(path)
+        && isFile(entries.before)
+        && isFile(entries.our)
+        && isFile(entries.their)) {
+      String text =
+          SettingsMerge.merge(path, common.read(path), ours.read(path), theirs.read(path));
       if (text != null) {
         write(entries, text);
         return;

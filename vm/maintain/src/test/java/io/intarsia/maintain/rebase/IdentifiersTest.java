@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
@@ -9,7 +11,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The spellings of identifiers. {@code RebuiltBaseTest} has them on real disks. */
 class IdentifiersTest {
@@ -60,7 +61,8 @@ class IdentifiersTest {
   }
 
   private static GuestVolume volume(String name, String uuid, String label, String deviceUuid) {
-    StoredPlace.Kind kind = name.contains("/") ? StoredPlace.Kind.VOLUME : StoredPlace.Kind.PARTITION;
+    StoredPlace.Kind kind =
+        name.contains("/") ? StoredPlace.Kind.VOLUME : StoredPlace.Kind.PARTITION;
     PartitionDetails details =
         new PartitionDetails(name, kind, null, 0, "", null, null, List.of(), null, false, null);
     return new GuestVolume(details, "ext4", uuid, label, deviceUuid);

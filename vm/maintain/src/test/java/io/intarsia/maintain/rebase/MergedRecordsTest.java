@@ -57,8 +57,7 @@ class MergedRecordsTest {
   void assignsAFreeIdToANewUser() {
     String ours = "root:x:0:0::/:\nweb:x:100:100::/:\nlog:x:102:100::/:\n";
     String theirs = "root:x:0:0::/:\nlog:x:100:100::/:\nmail:x:102:100::/:\n";
-    Accounts accounts =
-        new Accounts(numbers("root:x:0:0::/:\n", ours, theirs), Map.of(100L, 7L));
+    Accounts accounts = new Accounts(numbers("root:x:0:0::/:\n", ours, theirs), Map.of(100L, 7L));
     assertThat(accounts.renumber("/etc/passwd", theirs))
         .isEqualTo("root:x:0:0::/:\nlog:x:102:7::/:\nmail:x:101:7::/:\n");
   }

@@ -1,10 +1,11 @@
 package io.intarsia.maintain.rebase;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class SettingsMergeTest {
   /** A semicolon separates lines. */

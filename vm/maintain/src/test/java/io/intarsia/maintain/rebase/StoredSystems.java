@@ -91,7 +91,8 @@ final class StoredSystems implements AutoCloseable {
 
   MergePlan merge(boolean prefersTheirs) throws IOException {
     PackageFiles packages = PackageUpgrade.of(trees, null).files();
-    return new GeneratedFiles(trees).withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
+    return new GeneratedFiles(trees)
+        .withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
   }
 
   @Override

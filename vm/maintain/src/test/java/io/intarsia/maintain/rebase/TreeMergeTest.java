@@ -136,7 +136,8 @@ class TreeMergeTest {
   @Test
   void takesTheBasesNewEditOfAConfigurationFileThatOnlyBasesHaveEdited() throws Exception {
     MergePlan plan =
-        merge(CONFIGURED + "configured a 1; put etc/a first", "", "configured a 2; put etc/a second");
+        merge(
+            CONFIGURED + "configured a 1; put etc/a first", "", "configured a 2; put etc/a second");
 
     assertThat(paths(plan.changes())).containsExactly("/etc/a");
     assertThat(plan.conflicts()).isEmpty();
