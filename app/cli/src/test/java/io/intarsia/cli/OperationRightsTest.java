@@ -492,6 +492,13 @@ class OperationRightsTest {
             user.library
                 .edits()
                 .sendPart(List.of(id()), id(), true, OutputStream.nullOutputStream()));
+    addRule(
+        READER,
+        "EditService.sendParts(List,List,boolean,int,OutputStream)",
+        user ->
+            user.library
+                .edits()
+                .sendParts(List.of(id()), List.of(id()), true, 1, OutputStream.nullOutputStream()));
   }
 
   private void addBackupRules() {
@@ -1372,6 +1379,10 @@ class OperationRightsTest {
     try (LibraryServices remote = RemoteLibrary.open(home.resolve("socket"))) {
       assertThatThrownBy(
               () -> remote.edits().sendPart(open, secret, true, OutputStream.nullOutputStream()))
+          .hasMessageContaining("outside its versions");
+      List<String> both = List.of(open.getFirst(), secret);
+      assertThatThrownBy(() ->
+              remote.edits().sendParts(open, both, true, 1 << 20, OutputStream.nullOutputStream()))
           .hasMessageContaining("outside its versions");
     }
   }

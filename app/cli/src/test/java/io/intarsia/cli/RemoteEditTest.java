@@ -208,6 +208,30 @@ class RemoteEditTest {
     }
   }
 
+  /** No directory of the new base equals the old one's, and each has a changed file. */
+  @Test
+  void aRebaseTakesNoRequestForEachDirectoryOrFile() throws Exception {
+    DiskScript.run(
+        home,
+        """
+        directories=$(for a in $(seq 30); do seq -f "web/opt/$a/%g/sub" 20; done); mkdir -p $directories
+        for build in web next; do
+          for each in $directories; do echo $build $each >$each/file; done
+          mke2fs -qF -t ext4 -d web $build.raw 64M
+        done
+        """);
+    start(Setting.OWNER);
+    good("edit web --as app -- touch own");
+    good("checkin ~/next.raw web");
+    try (Relay relay = new Relay(store.port())) {
+      good("--store " + relay.url() + " rebase app --onto web");
+      assertThat(relay.requests("edit-part") + relay.requests("edit-parts"))
+          .as("requests for 2,400 directories and 600 files")
+          .isBetween(1L, 100L);
+    }
+    assertThat(good("cat app:/opt/17/9/sub/file")).isEqualTo("next web/opt/17/9/sub\n");
+  }
+
   @Test
   void aLargeChangeIsSentInFewRequests() throws Exception {
     start(Setting.OWNER);

@@ -12,6 +12,8 @@ import java.util.List;
 /** What a client needs to make a version from changes to a stored disk. */
 @Internal
 public interface EditService {
+  int MAX_PARTS = 1024;
+
   /** Throws unless the user may add a version to an image now. */
   void requireCheckIn(String name) throws IOException;
 
@@ -22,6 +24,17 @@ public interface EditService {
    * @param name its hexadecimal fingerprint
    */
   void sendPart(List<String> versions, String name, boolean isObject, OutputStream out)
+      throws IOException;
+
+  /**
+   * Like {@link #sendPart}, for up to {@link #MAX_PARTS} names. Each part follows its length as a
+   * 32-bit integer. The length is -1 for a damaged part, except that damage to the first is an
+   * error.
+   *
+   * @param maxBytes no further part is sent once this size is reached
+   */
+  void sendParts(
+      List<String> versions, List<String> names, boolean areObjects, int maxBytes, OutputStream out)
       throws IOException;
 
   /**

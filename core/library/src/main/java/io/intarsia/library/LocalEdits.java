@@ -1,6 +1,7 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -8,11 +9,7 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.PatchedDisk;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.transfer.Reach;
-import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspaces;
-import io.intarsia.store.ChunkReader;
-import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -20,7 +17,7 @@ import java.util.Optional;
 
 /** Serves the clients that edit the images of this store. */
 record LocalEdits(Library library, Workspaces workspaces) implements EditService {
-  private static final int MAX_VERSIONS = 16;
+  private static final int MAX_BATCH_BYTES = Budget.scaled(4 << 20);
 
   @Override
   public void requireCheckIn(String name) throws IOException {
@@ -38,31 +35,21 @@ record LocalEdits(Library library, Workspaces workspaces) implements EditService
   @Override
   public void sendPart(List<String> versions, String name, boolean isObject, OutputStream out)
       throws IOException {
-    if (versions.size() > MAX_VERSIONS) {
-      throw new LibraryException("cannot read more than " + MAX_VERSIONS + " versions at once");
-    }
-    Fingerprint part = parse(name);
     out.write(
-        workspaces.call(workspace -> {
-          for (String version : versions) {
-            Fingerprint id = parse(version);
-            VersionFinder.requireReadable(workspace, id);
-            if (Reach.ofVersion(workspace, id).has(part)) {
-              ChunkReader reader = workspace.store().reader();
-              return isObject ? reader.readObject(part).encode() : reader.readChunk(part);
-            }
-          }
-          throw new LibraryException(
-              "protocol error: the client requested data outside its versions");
-        }));
+        workspaces.call(workspace -> new ReadableParts(workspace, versions).read(name, isObject)));
   }
 
-  private static Fingerprint parse(String hex) throws LibraryException {
-    try {
-      return Fingerprint.parse(hex);
-    } catch (IllegalArgumentException e) {
-      throw new LibraryException("protocol error: invalid fingerprint", e);
+  @Override
+  public void sendParts(
+      List<String> versions, List<String> names, boolean areObjects, int maxBytes, OutputStream out)
+      throws IOException {
+    if (names.size() > MAX_PARTS) {
+      throw new LibraryException("protocol error: too many parts were requested at once");
     }
+    int limit = Math.clamp(maxBytes, 1, MAX_BATCH_BYTES);
+    out.write(
+        workspaces.call(
+            workspace -> new ReadableParts(workspace, versions).batch(names, areObjects, limit)));
   }
 
   @Override

@@ -1,11 +1,10 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.bytes.work.Budget;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.tree.TreeSource;
 import io.intarsia.store.ChunkReader;
@@ -15,28 +14,34 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the file trees of a server's versions, with a request for each object or chunk. */
+/**
+ * Reads the file trees of a server's versions, with the likely next objects or chunks in each
+ * request.
+ */
 final class ServerTrees implements TreeSource, ChunkReader {
   private final LibraryServices server;
 
   /** The ids of the versions that were looked up, the latest first. */
   private final CopyOnWriteArrayList<String> versions = new CopyOnWriteArrayList<>();
 
-  private final RecentlyUsed<Fingerprint, byte[]> parts =
-      new RecentlyUsed<>(Budget.scaled(32 << 20), bytes -> bytes.length + 128L);
-
-  private final SiblingPrefetch objects = new SiblingPrefetch(name -> load(name, true));
-  private final SiblingPrefetch chunks = new SiblingPrefetch(name -> load(name, false));
+  private final ServerParts objects;
+  private final ServerParts chunks;
+  private final NextObjects nextObjects;
+  private final NextChunks nextChunks;
 
   ServerTrees(LibraryServices server) {
     this.server = server;
+    this.objects = new ServerParts(server, versions, true);
+    this.chunks = new ServerParts(server, versions, false);
+    this.nextObjects = new NextObjects(objects::cached);
+    this.nextChunks = new NextChunks(chunks::lacks);
   }
 
   @Override
@@ -59,48 +64,55 @@ final class ServerTrees implements TreeSource, ChunkReader {
     return () -> {};
   }
 
-  private byte[] part(Fingerprint name, boolean isObject) throws IOException {
-    (isObject ? objects : chunks).reads(name);
-    return Retries.whileBroken(() -> load(name, isObject));
+  @Override
+  public void expectContents(List<ContentId> contents) throws IOException {
+    List<Fingerprint> lists =
+        contents.stream()
+            .filter(each -> each.kind() == ContentId.Kind.LIST)
+            .map(ContentId::requireFingerprint)
+            .toList();
+    List<Fingerprint> names = new ArrayList<>();
+    for (int i = 0; i < contents.size() && names.size() < NextChunks.MAX_KNOWN; i++) {
+      Fingerprint name = contents.get(i).fingerprint();
+      if (name != null && contents.get(i).kind() == ContentId.Kind.LIST) {
+        // A huge file has its chunks in further objects, and is predicted like any other.
+        byte[] list =
+            objects.read(
+                name,
+                () -> lists.stream().skip(lists.indexOf(name)).filter(objects::lacks).toList());
+        names.addAll(StoredObject.decode(list).chunkRefs());
+      } else if (name != null) {
+        names.add(name);
+      }
+    }
+    nextChunks.announce(names);
   }
 
-  private byte[] load(Fingerprint name, boolean isObject) throws IOException {
-    return parts.get(
-        name,
-        () -> {
-          ByteArrayOutputStream out = new ByteArrayOutputStream();
-          server.edits().sendPart(List.copyOf(versions), name.toHex(), isObject, out);
-          return out.toByteArray();
-        });
+  private byte[] chunk(Fingerprint name) throws IOException {
+    return chunks.read(name, () -> nextChunks.afterMiss(name));
   }
 
   @Override
   public StoredObject readObject(Fingerprint name) throws IOException {
-    StoredObject object = StoredObject.decode(part(name, true));
-    objects.add(object.objectRefs());
-    chunks.add(object.chunkRefs());
+    StoredObject object = StoredObject.decode(objects.read(name, nextObjects::afterMiss));
+    nextObjects.wasRead(object);
+    nextChunks.wasRead(object);
     return object;
   }
 
   @Override
   public byte[] readChunk(Fingerprint name) throws IOException {
-    return part(name, false).clone();
+    return chunk(name).clone();
   }
 
   @Override
   public void readChunk(Fingerprint name, int from, byte[] into, int offset, int length)
       throws IOException {
-    byte[] chunk = part(name, false);
+    byte[] chunk = chunk(name);
     if (length > chunk.length - from) {
       throw new InvalidObjectException("chunk " + name + " is shorter than its file requires");
     }
     System.arraycopy(chunk, from, into, offset, length);
-  }
-
-  /** Lets the threads that read ahead in a large file fetch its chunks. */
-  @Override
-  public void decode(Fingerprint chunk) throws IOException {
-    part(chunk, false);
   }
 
   /** Only the server knows where its data is. */
@@ -120,8 +132,5 @@ final class ServerTrees implements TreeSource, ChunkReader {
   }
 
   @Override
-  public void close() {
-    objects.stop();
-    chunks.stop();
-  }
+  public void close() {}
 }

@@ -177,6 +177,7 @@ public final class Dispatch {
       case CLOUD_VERSIONS -> result = inspection().cloudVersions(arg());
       case EDIT_BEGIN -> edits().requireCheckIn(arg());
       case EDIT_PART -> edits().sendPart(arg(), arg(), booleanArg(), arg());
+      case EDIT_PARTS -> edits().sendParts(arg(), arg(), booleanArg(), intArg(), arg());
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
       case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());

@@ -145,6 +145,7 @@ public enum Operation {
   UNBOOTABLE(Inspection.class),
   EDIT_BEGIN(EditService.class),
   EDIT_PART(EditService.class),
+  EDIT_PARTS(EditService.class),
   EDIT_FINISH(EditService.class),
 
   SPACE_ESTIMATE(SpaceService.class),

@@ -1,6 +1,7 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
@@ -97,6 +98,15 @@ public final class FileTree {
       use.close();
       throw e;
     }
+  }
+
+  /**
+   * Announces the files that are read next, from this or another open tree, which saves requests to
+   * a server.
+   */
+  @Internal
+  public void expect(List<DirectoryEntry> files) throws IOException {
+    version.trees().expect(files.stream().map(DirectoryEntry::content).toList());
   }
 
   /**

@@ -17,6 +17,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,6 +74,10 @@ public final class OpenTrees implements AutoCloseable {
       kept.close();
       throw e;
     }
+  }
+
+  void expect(List<ContentId> contents) throws IOException {
+    source.expectContents(contents);
   }
 
   ChunkReader reader() {

@@ -5,6 +5,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class BaseTranslation {
     translation.change.requireMergeable();
     translation.translateAccounts();
     translation.translateFile(DiskLayout.FSTAB);
-    translation.translateDirectory("", 0);
+    translation.translateChangedFiles();
     return translation;
   }
 
@@ -113,7 +114,25 @@ final class BaseTranslation {
   }
 
   /** Only files that differ between the bases matter to the merge. */
-  private void translateDirectory(String directory, int depth) throws IOException {
+  private void translateChangedFiles() throws IOException {
+    List<String> paths = new ArrayList<>();
+    findChanged("", 0, paths);
+    List<DirectoryEntry> small = new ArrayList<>();
+    for (String path : paths) {
+      for (SystemFiles side : List.of(common, theirs, ours)) {
+        DirectoryEntry entry = side.stored(path);
+        if (entry != null && entry.size() <= MAX_TEXT_BYTES && side.rewritten(entry) == null) {
+          small.add(entry);
+        }
+      }
+    }
+    theirs.tree().expect(small);
+    for (String path : paths) {
+      translateFile(path);
+    }
+  }
+
+  private void findChanged(String directory, int depth, List<String> paths) throws IOException {
     Set<String> names = new TreeSet<>(common.children(directory).keySet());
     names.addAll(theirs.children(directory).keySet());
     for (String name : names) {
@@ -125,13 +144,13 @@ final class BaseTranslation {
       DirectoryEntry their = theirs.stored(path);
       if (common.isDirectory(path) || theirs.isDirectory(path)) {
         if (depth < TreeMerge.MAX_DEPTH && !isSameDirectory(path, before, their)) {
-          translateDirectory(path, depth + 1);
+          findChanged(path, depth + 1, paths);
         }
       } else if (!path.equals(DiskLayout.FSTAB)
           && !Accounts.FILES.contains(path)
           && (!EntryDifference.equalsIgnoringTimes(before, their)
               || SettingsMerge.hasKernelArguments(path))) {
-        translateFile(path);
+        paths.add(path);
       }
     }
   }

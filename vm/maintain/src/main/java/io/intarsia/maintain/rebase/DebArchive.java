@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -50,6 +51,11 @@ final class DebArchive {
         pkg.record()
             .without(
                 "Status", "Config-Version", "Conffiles", "Triggers-Pending", "Triggers-Awaited");
+    files.expect(
+        Stream.concat(
+                database.scripts(pkg).values().stream(),
+                database.fileLocations(pkg).values().stream())
+            .toList());
     String name = index.length() + ".deb";
     Path file = directory.resolve(name);
     try (FileChannel channel =

@@ -32,6 +32,8 @@ final class MergeApplier {
   private void run(MergePlan plan, Path root, boolean replaces, Progress progress)
       throws IOException {
     progress.begin("merging files", bytes(plan));
+    theirs.expect(
+        plan.changes().stream().filter(Change.Copy.class::isInstance).map(Change::path).toList());
     try (TreePatch patch = theirs.tree().patch(root, progress)) {
       for (Change.Removal removal : plan.removals()) {
         patch.remove(SystemFiles.bytes(removal.path()));

@@ -122,14 +122,17 @@ final class RpmArchive {
   /** The hard links of a file are adjacent, and the last has the content. */
   private void writePayload(OutputStream out) throws IOException {
     Map<String, List<Integer>> inodes = new LinkedHashMap<>();
+    List<String> paths = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {
       RpmFile file = files.get(i);
       if (!file.isGhost()) {
         String inode =
             file.isRegular() && file.inode() != 0 ? "inode " + file.inode() : "file " + i;
         inodes.computeIfAbsent(inode, _ -> new ArrayList<>()).add(i);
+        paths.add(theirs.locate(file));
       }
     }
+    theirs.files().expect(paths);
     for (List<Integer> links : inodes.values()) {
       for (int index : links) {
         out.write(SystemFiles.bytes(member(index, links)));

@@ -11,7 +11,10 @@ import io.intarsia.library.tree.TreeEntry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -188,6 +191,18 @@ final class SystemFiles {
   String read(String path) throws IOException {
     TreeEntry entry = find(path);
     return entry == null || entry.type() != FileType.FILE ? "" : text(bytes(path, entry));
+  }
+
+  /** Announces the files that are read next, in this order. */
+  void expect(Collection<String> paths) throws IOException {
+    List<DirectoryEntry> entries = new ArrayList<>();
+    for (String path : paths) {
+      DirectoryEntry entry = stored(path);
+      if (entry != null && rewritten(entry) == null) {
+        entries.add(entry);
+      }
+    }
+    tree.expect(entries);
   }
 
   /** The bytes of a regular file. */
