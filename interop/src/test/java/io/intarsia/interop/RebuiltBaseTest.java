@@ -117,7 +117,7 @@ class RebuiltBaseTest {
       assertThat(text("/usr/local/bin/check")).endsWith(ROOT);
       Path mail = directory.resolve("mail-" + release);
       cli.good("extract", "web:/var/mail", mail);
-      assertThat(Tool.run("getfacl", "-n", mail.resolve("new")).text())
+      assertThat(Tool.run("getfacl", "-n", mail.resolve("mail/new")).text())
           .contains("owner: 101", "user:100:r");
     }
   }
