@@ -30,6 +30,8 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,22 +73,30 @@ public final class ClientClones implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments)
       throws Throwable {
     Object first = arguments == null ? null : arguments[0];
-    return switch (method.getName()) {
-      case "directory" -> directory;
-      case "liveRecords" -> records;
-      case "openTrees" -> new OpenTrees(new ServerTrees(self));
-      case "openDisk" ->
+    return switch (signature(method)) {
+      case "directory()" -> directory;
+      case "liveRecords()" -> records;
+      case "openTrees()" -> new OpenTrees(new ServerTrees(self));
+      case "openDisk(ImageReference,int)", "openDisk(String,int)" ->
           openDisk(Objects.requireNonNull(first), (Integer) Objects.requireNonNull(arguments[1]));
-      case "checkIn" ->
+      case "checkIn(ChangedDisk,CheckInRequest,Progress)",
+          "checkIn(GivenMachine,CheckInRequest,Progress)" ->
           checkIn(
               Objects.requireNonNull(first),
               (CheckInRequest) Objects.requireNonNull(arguments[1]),
               (Progress) Objects.requireNonNull(arguments[2]));
-      case "show" -> show((ImageReference) Objects.requireNonNull(first));
-      case "versions", "list", "image", "ancestors" ->
+      case "show(ImageReference)" -> show((ImageReference) Objects.requireNonNull(first));
+      case "versions(String)", "list()", "image(String)", "ancestors(ImageReference)" ->
           Retries.whileBroken(() -> forward(method, arguments));
       default -> forward(method, arguments);
     };
+  }
+
+  /** A name alone would also catch the overloads, which belong to the server. */
+  private static String signature(Method method) {
+    return Stream.of(method.getParameterTypes())
+        .map(Class::getSimpleName)
+        .collect(Collectors.joining(",", method.getName() + "(", ")"));
   }
 
   /** Each step of cloning and mounting looks the version up again. */
