@@ -8,7 +8,6 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.library.mirror.MirrorStatus.Result;
 import io.intarsia.library.mirror.MirrorStatuses;
-import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.frame.TwinCrc;
 import io.intarsia.store.record.RecordFile;
@@ -136,22 +135,6 @@ class MirrorRepairTest {
     }
     update(0);
     assertMirrorHas(good);
-  }
-
-  @Test
-  void backupStatusThatRepairDiscardsIsNotReportedAsLost() throws IOException {
-    createMirror(false);
-    try (Workspace workspace = new Workspace(store())) {
-      ServiceFiles.change(workspace, "backups/00", _ -> "\"entries\"");
-    }
-    update(0);
-    String file = "service/backups/00.json";
-    flip(store().resolve(file), 1);
-    run(0, "repair");
-
-    assertThat(update(0).err()).isEmpty();
-    assertThat(mirror().resolve(file)).hasSameBinaryContentAs(store().resolve(file));
-    assertThat(run(1, "backups").err()).contains("no VM has been backed up");
   }
 
   @Test

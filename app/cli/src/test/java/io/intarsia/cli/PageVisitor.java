@@ -65,6 +65,21 @@ final class PageVisitor implements AutoCloseable {
     return response;
   }
 
+  HttpResponse<String> send(
+      String method, String address, String type, String body, String... headers) throws Exception {
+    HttpRequest.Builder request =
+        request(address).header("Content-Type", type).method(method, BodyPublishers.ofString(body));
+    return send((headers.length == 0 ? request : request.headers(headers)).build());
+  }
+
+  /** Sends an API request that must succeed, and returns the response's body. */
+  String call(String method, String address, String type, String body, String... headers)
+      throws Exception {
+    HttpResponse<String> response = send(method, address, type, body, headers);
+    assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
+    return response.body();
+  }
+
   String page(String address) throws Exception {
     HttpResponse<String> response = send(request(address).build());
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);

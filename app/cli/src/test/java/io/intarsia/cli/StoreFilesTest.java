@@ -2,140 +2,297 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.bytes.WritableDisk;
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.live.LiveImages;
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.file.FileTrees;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.library.spare.CloudPosition;
+import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.store.FileRole;
+import io.intarsia.store.FileTrait;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreFile;
-import io.intarsia.store.crypt.Secret;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A feature that adds a file to the store must declare it in {@link StoreFile}. */
+/** Every file is declared in {@link StoreFile}, and has the protection that its role promises. */
 @Tag("slow")
+@ParameterizedClass(name = "encrypted: {0}")
+@ValueSource(booleans = {false, true})
 class StoreFilesTest {
-  private static final String KEY = "01".repeat(32);
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
+  private static final String REPAIRED = "all damage was repaired";
+  private static final String TOKENS = "service/tokens.json";
+  private static final String IMAGE = ServicePaths.of("glance/" + CompleteStore.SHARED);
 
-  @TempDir Path home;
-  private final List<String> options = new ArrayList<>();
+  @TempDir static Path home = Path.of("");
 
-  @ParameterizedTest(name = "encrypted: {0}")
-  @ValueSource(booleans = {false, true})
-  void everyFileIsMirroredOrDeclaredDispensable(boolean isEncrypted) throws Exception {
-    Path store = home.resolve(".intarsia");
-    Path mirror = home.resolve("mirror");
-    if (isEncrypted) {
-      options.addAll(List.of("--key-file", Files.writeString(home.resolve("key"), KEY).toString()));
-      run("init", "--encrypt");
+  @SuppressWarnings("NullAway.Init")
+  private static CompleteStore complete;
+
+  private static Map<String, Object> before = Map.of();
+
+  private final boolean isEncrypted;
+  private final Random random = new Random(SEED);
+
+  private enum Harm {
+    DAMAGE,
+    EMPTY,
+    DELETE
+  }
+
+  StoreFilesTest(boolean isEncrypted) {
+    this.isEncrypted = isEncrypted;
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void build(boolean isEncrypted) throws Exception {
+    complete = new CompleteStore(home.resolve(isEncrypted ? "encrypted" : "plain"), isEncrypted);
+    before = complete.view();
+  }
+
+  @AfterParameterizedClassInvocation
+  static void close() {
+    complete.close();
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    complete.reset();
+  }
+
+  @Test
+  void hasEveryDeclaredKindAndNoOther() throws IOException {
+    Set<StoreFile> missing = EnumSet.allOf(StoreFile.class);
+    for (String file : CompleteStore.files(complete.store)) {
+      StoreFile kind = StoreFile.require(file);
+      missing.remove(kind);
+      if (kind.isMirrored()) {
+        assertThat(complete.mirror.resolve(file))
+            .hasSameBinaryContentAs(complete.store.resolve(file));
+      }
+      byte[] bytes = Files.readAllBytes(complete.store.resolve(file));
+      if (isEncrypted && !kind.is(FileTrait.UNSEALED) && bytes.length > 0) {
+        assertThat(LittleEndian.i32(bytes, 12)).as("the key epoch of " + file).isEqualTo(2);
+      }
     }
-    useImages();
-    useServices(store);
-    readAsVm(store);
-    if (isEncrypted) {
-      run("key", "rotate", "--reencrypt");
-      assertThat(
-              Run.json(home, options.get(0), options.get(1), "stats")
-                  .get("readCacheBytes")
-                  .asLong())
-          .as("frames under the old key")
-          .isZero();
-    }
-    readAsVm(store);
-    run("reindex", "--text");
-    run("search", "os-release");
-    run("verify", "--sample", "50%");
-    run("mirror", mirror.toString());
+    missing.remove(StoreFile.LIVE_DIRECTORY); // needs a FUSE mount
+    assertThat(missing).isEqualTo(isEncrypted ? Set.of() : Set.of(StoreFile.KEYS));
+  }
 
+  /** By default, one file stands for its kind, and the harms take turns. */
+  @Test
+  void survivesTheLossOfAnyOneFile() throws Exception {
+    boolean isLong = Boolean.getBoolean("intarsia.long");
+    List<String> files = new ArrayList<>(CompleteStore.files(complete.store));
+    Collections.shuffle(files, random);
     Set<StoreFile> seen = EnumSet.noneOf(StoreFile.class);
-    try (Stream<Path> files = Files.walk(store)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String name = store.relativize(file).toString();
-        StoreFile kind = StoreFile.of(name);
-        assertThat(kind).as("the kind of %s", name).isNotNull();
-        seen.add(kind);
-        if (kind != null && kind.isMirrored()) {
-          assertThat(mirror.resolve(name)).hasSameBinaryContentAs(file);
+    List<String> failures = new ArrayList<>();
+    for (String file : files) {
+      StoreFile kind = StoreFile.require(file);
+      if (!seen.add(kind) && !isLong) {
+        continue;
+      }
+      List<Harm> harms = new ArrayList<>(List.of(Harm.values()));
+      Collections.shuffle(harms, new Random(SEED * 31 + kind.name().hashCode()));
+      for (Harm harm : isLong ? harms : List.of(harms.get(isEncrypted ? 1 : 0))) {
+        try {
+          assertSurvives(file, kind, harm);
+        } catch (AssertionError | IOException e) {
+          failures.add(harm + " " + file + ": " + e);
         }
       }
     }
-    Set<StoreFile> expected = EnumSet.allOf(StoreFile.class);
-    expected.remove(StoreFile.LIVE_DIRECTORY); // needs a FUSE mount
-    if (!isEncrypted) {
-      expected.remove(StoreFile.KEYS);
+    assertThat(failures).as("seed " + SEED).isEmpty();
+  }
+
+  private void assertSurvives(String file, StoreFile kind, Harm harm) throws Exception {
+    complete.reset();
+    harm(harm, file);
+    if (kind.role() == FileRole.ESSENTIAL) {
+      // A full verification would change the status of the backups.
+      boolean isNoticed =
+          complete.run("verify", "--sample", "99.9%").status() == ExitStatus.DAMAGE_FOUND;
+      boolean isRewritten = harm == Harm.DELETE && Files.exists(complete.store.resolve(file));
+      assertThat(isNoticed || isRewritten).as("verify notices it").isTrue();
     }
-    assertThat(seen).isEqualTo(expected);
-  }
-
-  private void useImages() throws Exception {
-    run("checkin", disk("first"), "disk");
-    run("config", "gc.slack", "0%");
-    run("checkin", disk("second"), "disk", "--keep-file");
-    run("remove", "disk@1");
-    run("gc");
-    run("protect", "disk@2");
-    run("packages", "--all");
-    run("stats", "disk");
-    run("clone", "disk", "vm");
-    run("config", "read-cache.size", "1GiB");
-  }
-
-  private void useServices(Path store) throws IOException {
-    try (Library library =
-            Libraries.open(store, () -> Secret.of(KEY.getBytes(StandardCharsets.US_ASCII)));
-        LiveImages images = new LiveImages(library);
-        WritableDisk disk = images.open("vm")) {
-      disk.write(0, new byte[] {1}, 0, 1);
-      library
-          .backups()
-          .report(new BackupAttempt("a", new UUID(0, 1) + "", "host", "disk", 2, null));
+    assertUpdateKeepsEssentialFiles();
+    String report =
+        complete
+            .good("repair", "--from", complete.staleMirror.toString(), complete.mirror.toString())
+            .text();
+    if (kind.role() == FileRole.TEMPORARY) {
+      assertThat(report).doesNotContain(REPAIRED);
+    } else {
+      assertThat(report).doesNotContain("not fully recovered");
     }
-    String password = Files.writeString(home.resolve("password"), "correct horse\n").toString();
-    run("user", "add", "anna.test", "--password-file", password);
-    run("token", "create", "--user", "anna.test");
-    run("publish", "disk");
-    run("notify", "--webhook", "http://127.0.0.1:9");
+    assertUnchanged();
   }
 
-  private static void readAsVm(Path store) throws IOException, InterruptedException {
-    try (Library library =
-            Libraries.open(store, () -> Secret.of(KEY.getBytes(StandardCharsets.US_ASCII)));
-        LiveImages images = new LiveImages(library);
-        WritableDisk disk = images.open("vm")) {
-      disk.read(0, (int) disk.size());
-      // The read cache is written in the background.
-      for (int i = 0; i < 600 && library.stats().readCacheBytes() == 0; i++) {
-        Thread.sleep(50);
+  @Test
+  void restoresAllServiceFilesFromACurrentMirror() throws Exception {
+    FileTrees.delete(complete.store.resolve("service"));
+    assertThat(complete.run("verify").text()).contains(IMAGE, TOKENS, "--from");
+    assertUpdateKeepsEssentialFiles();
+    assertThat(complete.run("repair").status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    complete.good("repair", "--from", complete.mirror.toString());
+    assertUnchanged();
+  }
+
+  @Test
+  void aStaleMirrorBringsNothingBack() throws Exception {
+    harm(Harm.DAMAGE, TOKENS, ServicePaths.copyOf(TOKENS));
+    harm(Harm.DELETE, IMAGE, ServicePaths.copyOf(IMAGE));
+    Run repair = complete.run("repair", "--from", complete.staleMirror.toString());
+    assertThat(repair.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    assertThat(repair.text()).contains(TOKENS + " was not restored").doesNotContain(REPAIRED);
+    assertThat(complete.good("repair", "--accept-lost-records").text()).contains(TOKENS);
+    complete.good("verify");
+    assertThat(complete.good("token").text()).doesNotContain("bert.test");
+    assertImageIsPrivate();
+  }
+
+  @Test
+  void restoresSettingsFromAMirrorOrReportsTheirLoss() throws Exception {
+    for (String file : StoreFile.SETTINGS.names()) {
+      Files.write(complete.store.resolve(file), new byte[1], StandardOpenOption.WRITE);
+    }
+    assertThat(complete.good("repair", "--from", complete.mirror.toString()).text())
+        .contains(REPAIRED);
+    assertUnchanged();
+    harm(Harm.EMPTY, "settings", "settings.copy");
+    assertThat(complete.json("repair").at("/lostFiles/0").asString()).isEqualTo("settings");
+  }
+
+  @Test
+  void aDeletionReachesTheMirrorAndIsNotUndone() throws IOException {
+    complete.good("publish", "--enable");
+    assertThat(complete.good("repair", "--from", complete.mirror.toString()).text())
+        .contains("no damage found");
+    assertThat(complete.good("mirror", complete.mirror.toString()).err()).isEmpty();
+    assertThat(CompleteStore.files(complete.mirror))
+        .noneMatch(file -> file.contains("publishing-disabled"));
+  }
+
+  @Test
+  void aStoreOfAnEarlierReleaseGainsProtectionWithItsFirstChange() throws Exception {
+    removeProtection();
+    complete.good("publish", "--disable");
+    harm(Harm.DELETE, IMAGE);
+    assertThat(complete.good("repair").text()).contains(REPAIRED);
+    assertUnchanged();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DAMAGE", "DELETE"})
+  void recoversAnImageThatWasLostBeforeTheUpgrade(Harm harm) throws Exception {
+    removeProtection();
+    harm(harm, IMAGE);
+    complete.run("mirror", complete.mirror.toString());
+    String report = complete.good("repair", "--from", complete.mirror.toString()).text();
+    if (harm == Harm.DAMAGE) {
+      assertUnchanged();
+    } else {
+      assertThat(report).doesNotContain(REPAIRED);
+      assertImageIsPrivate();
+    }
+  }
+
+  @Test
+  void keepsWhatAnEarlierReleaseHasRemoved() throws Exception {
+    String deleted = ServicePaths.of("glance/" + CompleteStore.DELETED);
+    for (String file : List.of(IMAGE, deleted)) {
+      String copy = ServicePaths.copyOf(file);
+      Files.copy(
+          complete.staleMirror.resolve(copy),
+          complete.store.resolve(copy),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    writePositionOfEarlierRelease();
+    String publications = "service/publications.json";
+    harm(Harm.DELETE, IMAGE, publications, ServicePaths.copyOf(publications));
+
+    complete.good("repair", "--from", complete.staleMirror.toString(), complete.mirror.toString());
+
+    assertThat(complete.view()).doesNotContainKeys(deleted, publications);
+    assertImageIsPrivate();
+  }
+
+  private static void removeProtection() throws IOException {
+    for (String file : CompleteStore.files(complete.store)) {
+      if (file.startsWith("service/copies") || StoreFile.INVENTORY.matches(file)) {
+        Files.delete(complete.store.resolve(file));
       }
-      assertThat(library.stats().readCacheBytes()).isPositive();
+    }
+    writePositionOfEarlierRelease();
+  }
+
+  private static void writePositionOfEarlierRelease() throws IOException {
+    BlobStore raw = StoreLocation.of(complete.store).blobs();
+    ServiceStore files =
+        new ServiceStore(
+            StoreKeys.open(raw, CompleteStore::key).blobs(raw), ServiceStore.Copies.NONE);
+    files.write(
+        CloudPosition.FILE, String.valueOf(files.read(CloudPosition.FILE)).replaceAll("\\D", ""));
+  }
+
+  private static void assertImageIsPrivate() throws Exception {
+    Map<String, Object> view = complete.view();
+    assertThat(view.get(IMAGE)).asString().contains("private").doesNotContain("withdrawn");
+    assertThat(view).containsValue(CompleteStore.SHARED.repeat(128));
+  }
+
+  private static void assertUnchanged() throws Exception {
+    Map<String, Object> after = complete.view();
+    before.forEach((what, seen) -> assertThat(after.get(what)).as(what).isEqualTo(seen));
+    assertThat(after).containsOnlyKeys(before.keySet());
+  }
+
+  private static void assertUpdateKeepsEssentialFiles() throws IOException {
+    complete.run("mirror", complete.mirror.toString());
+    Path saved = CompleteStore.saved(complete.mirror);
+    for (String file : CompleteStore.files(saved)) {
+      StoreFile kind = StoreFile.of(file);
+      // A rewritten copy has a new seal.
+      if (kind != null && kind.role() == FileRole.ESSENTIAL && !file.equals("settings.copy")) {
+        assertThat(complete.mirror.resolve(file)).hasSameBinaryContentAs(saved.resolve(file));
+      }
     }
   }
 
-  private String disk(String name) throws Exception {
-    Path tree = home.resolve(name);
-    Files.writeString(
-        Files.createDirectories(tree.resolve("etc")).resolve("os-release"), "ID=" + name);
-    String image = home.resolve(name + ".raw").toString();
-    ProcessBuilder builder =
-        new ProcessBuilder("mke2fs", "-q", "-F", "-t", "ext2", "-d", tree.toString(), image, "1m");
-    builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
-    assertThat(builder.inheritIO().start().waitFor()).isZero();
-    return image;
-  }
-
-  private void run(String... words) {
-    Run.good(home, Stream.concat(options.stream(), Stream.of(words)).toArray(String[]::new));
+  private void harm(Harm harm, String... names) throws IOException {
+    for (String name : names) {
+      Path file = complete.store.resolve(name);
+      byte[] bytes = Files.readAllBytes(file);
+      Files.delete(file);
+      if (bytes.length > 0) {
+        bytes[random.nextInt(bytes.length)] ^= 0x10;
+      }
+      if (harm != Harm.DELETE) {
+        Files.write(file, harm == Harm.EMPTY ? new byte[0] : bytes);
+      }
+    }
   }
 }

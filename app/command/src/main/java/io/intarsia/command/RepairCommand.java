@@ -44,7 +44,8 @@ final class RepairCommand extends LibraryCommand {
           "End the hold that follows the loss of a record. First check the owners, permissions,"
               + " locks and protected versions.",
           "If the lost record has not been discarded yet, discard it without trying the mirror, and"
-              + " start the hold. This cannot be undone.");
+              + " start the hold. This cannot be undone.",
+          "Also give up the files in service/ that have no usable copy in the store.");
 
   RepairCommand(Intarsia program) {
     super(
@@ -53,8 +54,8 @@ final class RepairCommand extends LibraryCommand {
         "Reads the whole store. Damaged packs are first repaired from their parity data. If chunks are still missing,"
             + " Intarsia looks for the same data elsewhere in this store, and then in the sources given with --from.",
         "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index, the image catalog"
-            + " and the list of packs that gc is about to delete. The header, keys, settings, accounts and records are"
-            + " restored from their spare copies, and records also from the catalog or a copy of the store in --from.",
+            + " and the list of packs that gc is about to delete. Records, keys, settings, accounts, OpenStack images and other essential files are"
+            + " restored from their spare copies, and most also from a copy of the store in --from, unless that is outdated.",
         "In a cluster, it first refills an empty database from the bucket, or rolls a restored one forward.",
         "If a record has no copy left, 'intarsia repair' itself discards it, which cannot be undone. If you have a copy"
             + " of the store, use --from on the first run. A store with a mirror stops instead and shows how to"
@@ -84,8 +85,19 @@ final class RepairCommand extends LibraryCommand {
             ? "the store is not on hold"
             : "accepted the loss of %s; the store is no longer on hold. If a mirror has a lost record, it has diverged; start a new mirror elsewhere"
                 .formatted(Counts.text(lost, "record", "records"));
-    RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), List.of(note), List.of(), 0);
-    printReport(true, json -> json(json, result), text -> text.line(note));
+    List<String> files = LocalServices.of(library).serviceFiles().discardLost();
+    List<String> notes = new ArrayList<>();
+    files.forEach(file -> notes.add("accepted the loss of " + file));
+    notes.add(note);
+    RepairResult result = new RepairResult(0, 0, 0, 0, List.of(), notes, List.of(), 0, files);
+    printReport(
+        true,
+        json -> json(json, result),
+        text -> {
+          for (String line : notes) {
+            text.line(line);
+          }
+        });
     return ExitStatus.DONE;
   }
 
@@ -132,6 +144,7 @@ final class RepairCommand extends LibraryCommand {
         .put("notes", result.notes())
         .array("damaged", result.damaged(), DamageText::json)
         .put("damagedLeftOut", result.damagedLeftOut())
+        .put("lostFiles", result.lostFiles())
         .endObject();
   }
 
@@ -169,11 +182,21 @@ final class RepairCommand extends LibraryCommand {
         && result.damaged().stream().noneMatch(VerifyReport::isInFiles)) {
       return;
     }
-    text.line(
-        result.damaged().isEmpty()
+    text.line(conclusion(result));
+  }
+
+  private static String conclusion(RepairResult result) {
+    if (!result.damaged().isEmpty()) {
+      return "the remaining damage can only be repaired from another copy; use 'intarsia repair --from STORE|FILE'"
+          + (result.damaged().stream()
+                  .anyMatch(damage -> result.lostFiles().contains(damage.file()))
+              ? ". If there is none, 'intarsia repair --accept-lost-records' gives up the files in service/"
+              : "");
+    }
+    return (result.lostFiles().isEmpty()
             ? "all damage was repaired"
-                + (result.lost() > 0 ? "; run 'intarsia gc' to delete the damaged packs" : "")
-            : "the remaining damage can only be repaired from another copy; use 'intarsia repair --from"
-                + " STORE|FILE'");
+            : "the store is usable, but the content of %s was not fully recovered"
+                .formatted(Counts.text(result.lostFiles().size(), "file", "files")))
+        + (result.lost() > 0 ? "; run 'intarsia gc' to delete the damaged packs" : "");
   }
 }

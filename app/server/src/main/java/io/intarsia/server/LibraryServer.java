@@ -169,10 +169,11 @@ public final class LibraryServer implements AutoCloseable {
     server.setRequestLog(accessLog == null ? null : new AccessLog(accessLog));
     server.setStopTimeout(Long.MAX_VALUE);
     try {
+      completeCopies(library, log);
       if (library.list().size() >= MANY_IMAGES) {
         warmUp(library, jobs, uploads);
       }
-      server.start();
+      started.listen(socket == null ? String.valueOf(address) : socket.toString());
       settings.schedules().forEach(scheduler::follow);
       scheduler.everyMinute(library::recordUsage);
       started.notifier =
@@ -182,14 +183,34 @@ public final class LibraryServer implements AutoCloseable {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
       }
       return started;
+    } catch (IOException | RuntimeException e) {
+      started.close();
+      throw e;
     } catch (Exception e) {
       started.close();
+      throw new LibraryException("cannot start the server: " + e.getMessage(), e);
+    }
+  }
+
+  private void listen(String address) throws LibraryException {
+    try {
+      server.start();
+    } catch (Exception e) {
       throw new LibraryException(
           "cannot listen on '"
-              + (socket == null ? address : socket)
+              + address
               + "': "
               + (e.getCause() == null ? e : e.getCause()).getMessage(),
           e);
+    }
+  }
+
+  /** The previous server may have been of a release that does not maintain them. */
+  private static void completeCopies(LocalServices library, Consumer<String> log) {
+    try {
+      library.serviceFiles().completeCopies();
+    } catch (IOException e) {
+      log.accept("cannot update the store's spare copies: " + e.getMessage());
     }
   }
 

@@ -16,7 +16,9 @@ import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.remote.client.ClientClones;
 import io.intarsia.remote.client.RemoteLibrary;
+import io.intarsia.remote.protocol.Operations;
 import io.intarsia.server.user.LocalUsers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -90,6 +92,34 @@ class LibraryServerTest {
     byte[] bytes = new byte[SIZE];
     new Random(seed).nextBytes(bytes);
     return Files.write(directory.resolve("disk" + seed), bytes);
+  }
+
+  @Test
+  void reportsAnErrorOfTheStoreAsSuch() {
+    IOException failure = new IOException("the catalog is unreadable");
+    LocalServices broken =
+        Operations.proxy(
+            LocalServices.class,
+            (_, method, arguments) -> {
+              if (method.getName().equals("list")) {
+                throw failure;
+              }
+              return method.invoke(local, arguments);
+            });
+    ServerSettings settings = ServerSettings.ofSocket(directory.resolve("other"));
+    assertThatThrownBy(
+            () -> LibraryServer.start(broken, settings, new LocalUsers(Set.of()), _ -> {}, null))
+        .isSameAs(failure);
+  }
+
+  @Test
+  void aClientWithClonesForwardsOtherCheckIns() throws IOException {
+    try (Library client =
+        ClientClones.of(RemoteLibrary.open(socket), directory.resolve("clones"), _ -> {})) {
+      assertThat(
+              client.checkIn(CheckInRequest.of(disk(77), "forwarded"), Progress.none()).version())
+          .isOne();
+    }
   }
 
   @Test

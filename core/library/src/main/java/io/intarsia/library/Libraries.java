@@ -159,7 +159,7 @@ public final class Libraries {
    * @param library must have been opened by this class, for an administrator
    */
   public static ServiceFiles serviceFiles(Library library) throws IOException {
-    return LocalServices.of(library).serviceFiles();
+    return LocalServices.of(library).serviceFiles().withForeignFiles();
   }
 
   /**

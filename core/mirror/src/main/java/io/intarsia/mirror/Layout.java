@@ -1,10 +1,12 @@
 package io.intarsia.mirror;
 
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.heal.StoreParity;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The files of a mirror, by their paths relative to its root. {@link StoreFile} defines them. */
 final class Layout {
@@ -55,7 +57,7 @@ final class Layout {
   }
 
   static boolean isService(String file) {
-    return StoreFile.SERVICE.matches(file) || isManifestCopy(file);
+    return ServicePaths.matches(file);
   }
 
   static boolean isManifestCopy(String file) {
@@ -75,7 +77,9 @@ final class Layout {
 
   /** Caches and temporary files that a plain copy of a store has, and that would go stale. */
   static boolean isDerived(String file) {
-    return StoreFile.FINDINGS.matches(file) || StoreFile.SEARCH.matches(file);
+    return Stream.of(
+            StoreFile.VERIFICATION, StoreFile.SUSPECT_PACK, StoreFile.SEARCH, StoreFile.INVENTORY)
+        .anyMatch(kind -> kind.matches(file));
   }
 
   /** The matching files, sorted. */

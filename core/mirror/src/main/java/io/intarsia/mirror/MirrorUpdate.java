@@ -7,11 +7,13 @@ import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.service.SmallFiles;
+import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.library.spare.StoredText;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.PackId;
+import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
@@ -382,15 +384,16 @@ final class MirrorUpdate {
 
   /** Skips damaged service files, and returns whether there were none. */
   private boolean uploadIntact(List<String> changed) throws IOException {
+    Store store = workspace.store();
+    BlobStore plain = store.parts().keys().blobs(StoreLocation.of(snapshot.directory()).blobs());
     List<String> intact = new ArrayList<>();
     for (String file : changed) {
-      try {
-        if (Layout.isService(file)) {
-          ServiceFiles.read(workspace, ServiceFiles.nameOf(file));
-        }
+      DamagedException found =
+          Layout.isService(file) ? StoredText.read(plain, file).damage() : null;
+      if (found == null) {
         intact.add(file);
-      } catch (DamagedException e) {
-        progress.note("skipped a damaged file: " + e.getMessage());
+      } else {
+        progress.note("skipped a damaged file: " + found.getMessage());
       }
     }
     upload(intact, Mode.REPLACE);
@@ -400,24 +403,41 @@ final class MirrorUpdate {
   /** Deletes what the store no longer needs. No step leaves the index with a missing pack. */
   private void prune() throws IOException {
     List<String> unneeded = Layout.select(before.files().keySet(), file -> !isNeeded(file));
-    for (String lost : Layout.select(unneeded, SmallFiles::isPermanent)) {
-      progress.note(
-          "the store has lost %s; the mirror keeps it, and you can copy it back with rclone"
-              .formatted(lost));
-    }
     delete(Layout.select(unneeded, Layout::isSegment));
     uploadChanged(StoreFile.CONDEMNED::matches);
     if (unneeded.contains(Condemned.KEY) && !Condemned.NONE.equals(damage.condemned())) {
       uploadCondemned(Condemned.NONE); // a delayed deletion could hit the next writer's list
     }
-    delete(Layout.select(unneeded, MirrorUpdate::isDisposable));
+    List<String> disposable = Layout.select(withoutLost(unneeded), MirrorUpdate::isDisposable);
+    // A spare copy without its original would look like a loss.
+    delete(Layout.select(disposable, StoreFile.SERVICE_COPY::matches));
+    delete(Layout.select(disposable, file -> !StoreFile.SERVICE_COPY.matches(file)));
+  }
+
+  private List<String> withoutLost(List<String> unneeded) throws IOException {
+    Store store = workspace.store();
+    List<String> deleted = new ArrayList<>();
+    for (String file : unneeded) {
+      if (SmallFiles.isLost(store, file)) {
+        progress.note(
+            "the store has lost %s; the mirror keeps it. %s"
+                .formatted(
+                    file,
+                    Layout.isService(file)
+                        ? "Run 'intarsia repair --from REMOTE'"
+                        : "You can copy it back with rclone"));
+      } else if (!ServiceStore.isEssential(file) || !store.parts().blobs().exists(file)) {
+        deleted.add(file); // otherwise it was restored after the snapshot
+      }
+    }
+    return deleted;
   }
 
   private static boolean isDisposable(String file) {
     return Layout.isPack(file)
         || Layout.isParity(file)
         || Layout.isDerived(file)
-        || (Layout.isService(file) && !SmallFiles.isPermanent(file));
+        || Layout.isService(file);
   }
 
   private List<String> changed(List<String> sampled) throws IOException {

@@ -8,6 +8,7 @@ import io.intarsia.library.maintenance.OutdatedLiveImages;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.workspace.Hold;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -99,7 +100,9 @@ public final class VerifyReport {
     if (packLostData || kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
       advice.add(
           "run 'intarsia repair --from STORE|FILE' to restore the lost data from another copy");
-    } else if (kinds.contains(Kind.RECORD)) {
+    } else if (kinds.contains(Kind.RECORD)
+        || damaged.stream().anyMatch(each -> ServiceStore.isEssential(each.file()))
+        || damaged.stream().filter(each -> each.kind() == Kind.SETTINGS).count() > 1) {
       advice.add(
           "run 'intarsia repair' to rebuild the damaged files, with '--from BACKUP' if you have a backup of this store");
     } else if (!kinds.isEmpty()) {

@@ -136,6 +136,7 @@ class HealthCheckTest {
     library.reportScan(
         "", List.of(ScanOutcome.of(new ImageReference("base", 1), true, List.of("a"))));
     Path file = home.resolve("store/service/findings/1.json");
+    Files.delete(home.resolve("store/service/copies-findings/1.json"));
     Files.delete(file);
     Files.writeString(file, "damaged");
     HealthCheck health = HealthCheck.of(library, null, now);

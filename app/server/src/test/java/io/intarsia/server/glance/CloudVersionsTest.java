@@ -18,7 +18,7 @@ import io.intarsia.library.openstack.CloudChanges;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.stable.StableFiles;
-import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -315,15 +315,16 @@ class CloudVersionsTest {
   }
 
   @Test
-  void aDamagedFileCostsAtMostItsImage() throws IOException {
+  void aFileWithoutAnIntactCopyCostsAtMostItsImage() throws IOException {
     String second = checkIn(2);
     Path service = directory.resolve("store/service");
     for (String file : List.of("glance-position", "glance-versions/1", "glance/" + first)) {
       Files.writeString(service.resolve(file + ".json"), "damaged");
+      Files.delete(service.resolveSibling(ServicePaths.copyOf(ServicePaths.of(file))));
       assertThat(listed(USER)).containsExactly(second);
       second = checkIn(file.length());
     }
-    cloud.library.repair(List.of(), KeySource.NONE, Progress.none());
+    assertThat(cloud.library.serviceFiles().discardLost()).hasSize(1);
     assertThat(download(first).statusCode()).isEqualTo(404);
     assertThat(create(first)).isEqualTo(409);
     assertThat(cloud.library.removeAllButLast(name, 1, true).versions()).containsExactly(2, 3, 4);

@@ -268,6 +268,7 @@ class NotificationsTest {
     notifications.send(null, now);
     Path settings = home.resolve("store/service/notify.json");
     Path aside = Files.move(settings, home.resolve("aside"));
+    Files.delete(home.resolve("store/service/copies/notify.json"));
     Files.writeString(settings, "damaged");
     notifications.send(null, now);
     notifications.send(null, now.plus(Duration.ofHours(1)));

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.database;
 
+import io.intarsia.store.FileTrait;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
@@ -9,22 +10,23 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The end of the recovery log, and the changes that it still lacks. Thread-safe. */
 public record LogRows(CheckedDatabase database) {
   private static final String BLOB_KEYS = "(" + String.join("|", BlobStore.BLOB_FOLDERS) + ").*";
 
-  /**
-   * The keys whose changes wait for the next entry. Blobs matter only once a value refers to them.
-   * The others are derived data and status reports, which change often, and even when the bucket is
-   * down.
-   */
+  /** The keys whose changes wait for the next entry, in a syntax that PostgreSQL shares. */
   private static final Pattern DEFERRED =
       Pattern.compile(
-          "^("
-              + BLOB_KEYS
-              + "|verified|damage|suspects/.*|service/(runs|usage)[.]json"
-              + "|service/(jobs|schedules|notified|manifests|boot|stable|nightly-partial)/.*)$");
+          Stream.of(StoreFile.values())
+              .filter(kind -> kind.is(FileTrait.LOGGED_LATER))
+              .map(kind ->
+                  kind.names().isEmpty()
+                      ? kind.folder() + ".*"
+                      : String.join("|", kind.names()).replace(".", "[.]"))
+              .collect(Collectors.joining("|", "^(", ")$")));
 
   /** The store's ID, from its header. */
   static final String STORE =

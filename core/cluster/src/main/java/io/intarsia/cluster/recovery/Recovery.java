@@ -101,9 +101,9 @@ public record Recovery(DatabaseCheck check, RecoveryLog log, Bucket bucket, Path
               rows -> {
                 copy.replay(rows);
                 // the log may lack a logout
-                rows.accept(
-                    new Changes.Entry(
-                        RecoveryLog.BROWSER_SESSIONS, Changes.Entry.DELETED, new byte[0]));
+                for (String key : RecoveryLog.BEST_EFFORT_KEYS) {
+                  rows.accept(new Changes.Entry(key, Changes.Entry.DELETED, new byte[0]));
+                }
               });
     } catch (DamagedException e) {
       if (!check.timelines().head().equals(head)) {

@@ -8,6 +8,8 @@ import io.intarsia.cluster.database.LogRows.Staged;
 import io.intarsia.cluster.database.Task;
 import io.intarsia.cluster.database.Values;
 import io.intarsia.cluster.object.Bucket;
+import io.intarsia.store.FileTrait;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.error.ClusterException;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -21,6 +23,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +34,12 @@ public final class RecoveryLog {
   /** How long work that needs only the database waits for the bucket. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
-  /** Operators must be able to log in to the web UI while the bucket is down. */
-  static final String BROWSER_SESSIONS = "service/sessions.json";
+  /** The keys that can change while the bucket is down, so that operators can still log in. */
+  static final List<String> BEST_EFFORT_KEYS =
+      Stream.of(StoreFile.values())
+          .filter(kind -> kind.is(FileTrait.LOGGED_IF_POSSIBLE))
+          .flatMap(kind -> kind.names().stream())
+          .toList();
 
   private final LogRows rows;
   private final Values values;
@@ -53,9 +60,9 @@ public final class RecoveryLog {
   /** Replaces a value. When this returns true, the change survives the loss of the database. */
   public boolean replace(long session, String key, long before, byte @Nullable [] bytes)
       throws IOException {
-    if (LogRows.isDeferred(key) || key.equals(BROWSER_SESSIONS)) {
+    if (LogRows.isDeferred(key) || BEST_EFFORT_KEYS.contains(key)) {
       boolean isReplaced = values.replace(session, key, before, bytes).isPresent();
-      if (key.equals(BROWSER_SESSIONS)) {
+      if (BEST_EFFORT_KEYS.contains(key)) {
         tryCatchUp();
       }
       return isReplaced;

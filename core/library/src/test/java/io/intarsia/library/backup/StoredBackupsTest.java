@@ -372,10 +372,12 @@ class StoredBackupsTest {
       backUp(library, "web");
       Path file = files("service/backups").getFirst();
       Files.writeString(file, "damaged");
+      Files.delete(files("service/copies-backups").getFirst());
       assertThat(onlyStatus(library).failed()).isTrue();
       backUp(library, "web");
       assertThat(lastGoodVersion(library)).isEqualTo("web@2");
       Files.writeString(file, "damaged");
+      Files.delete(files("service/copies-backups").getFirst());
       library.backups().forget(onlyStatus(library).vm());
       assertThat(library.backups().list()).isEmpty();
     }

@@ -250,23 +250,6 @@ class LostRecordTest {
   }
 
   @Test
-  void essentialServiceFilesAreRestoredAndOthersDiscarded() throws IOException {
-    run(library -> {
-      for (String name : List.of("accounts", "tokens", "sessions")) {
-        Libraries.serviceFiles(library).change(name, _ -> "old");
-        Libraries.serviceFiles(library).change(name, _ -> "new");
-      }
-    });
-    Shell.run(store.resolve("service"), "rm accounts.json; : >tokens.json; : >sessions.json");
-
-    assertThat(repair().damagedFiles()).isEqualTo(3);
-
-    assertThat(store.resolve("service/accounts.json")).content().startsWith("new");
-    assertThat(store.resolve("service/tokens.json")).content().startsWith("new");
-    assertThat(store.resolve("service/sessions.json")).doesNotExist();
-  }
-
-  @Test
   void commitsBackfillMissingRecordCopiesInBatches() throws IOException {
     run(library -> {
       checkIn(library, "a", 1);

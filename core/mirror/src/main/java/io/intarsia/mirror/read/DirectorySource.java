@@ -1,5 +1,6 @@
 package io.intarsia.mirror.read;
 
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.Blob;
@@ -23,7 +24,7 @@ public record DirectorySource(Path root) implements MirrorSource {
     List<String> files = new ArrayList<>(StoreFile.mirroredNames());
     files.add(MirrorListing.LAST_RECORD);
     files.addAll(blobs().list(Checkpoint.FOLDER));
-    files.addAll(blobs().list(StoreFile.SERVICE.folder()));
+    files.addAll(blobs().list(ServicePaths.FOLDER));
     files.removeIf(StoreFile.MANIFEST_COPY::matches);
     return describe(files);
   }

@@ -1,6 +1,7 @@
 package io.intarsia.mirror.read;
 
 import io.intarsia.bytes.RangeList;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -13,6 +14,7 @@ import io.intarsia.store.range.Downloads;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +38,7 @@ record MirrorBlobs(
     BlobStore local,
     BlobStore scratch)
     implements BlobStore {
-  private static final String SERVICE = StoreFile.SERVICE.folder();
+  private static final String SERVICE = ServicePaths.FOLDER;
   private static final List<String> NAMES = StoreFile.mirroredNames();
   private static final List<String> FOLDERS = StoreFile.mirroredFolders();
   private static final int FEW_SERVICE_FILES = 128;
@@ -132,8 +134,11 @@ record MirrorBlobs(
       return local.list(prefix);
     }
     if (prefix.startsWith(SERVICE) && !MirrorListing.isData(prefix)) {
-      metadata.prefetch(prefix, _ -> true); // whoever lists them reads them
-      Map<String, MirrorSource.Listed> all = client.list(SERVICE);
+      // Whoever lists them reads them, but rarely needs the spare copies.
+      metadata.prefetch(
+          prefix, file -> prefix.equals(SERVICE) || !StoreFile.SERVICE_COPY.matches(file));
+      Map<String, MirrorSource.Listed> all = new HashMap<>(client.list(SERVICE));
+      all.keySet().removeIf(StoreFile.SERVICE_COPY::matches);
       if (all.size() <= FEW_SERVICE_FILES) {
         // A VM's status is spread over several folders.
         metadata.prefetch(

@@ -16,7 +16,7 @@ public interface MirrorSource extends AutoCloseable {
           StoreFile.PACK.folder(),
           StoreFile.PARITY.folder(),
           StoreFile.SEGMENT.folder(),
-          "service/manifests/");
+          StoreFile.MANIFEST_COPY.folder());
 
   /** A listed file; {@code time} tells apart the contents that a name has had, and may be empty. */
   record Listed(long size, String time) {}

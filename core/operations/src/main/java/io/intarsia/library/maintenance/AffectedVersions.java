@@ -12,6 +12,8 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.library.history.AutomaticVersion;
 import io.intarsia.library.service.ManifestCopies;
 import io.intarsia.library.service.SmallFiles;
+import io.intarsia.library.spare.ServiceCheck;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.StoreCatalog;
 import io.intarsia.library.workspace.Workspace;
@@ -87,7 +89,7 @@ public final class AffectedVersions implements AutoCloseable {
     SmallFiles.completeCopies(workspace.store(), lacksRecordCopies);
     ManifestCopies.addMissing(workspace, catalog.roots());
     List<DamagedException> damages = new ArrayList<>(ManifestCopies.findDamaged(workspace));
-    damages.addAll(SmallFiles.findDamaged(workspace));
+    damages.addAll(ServiceCheck.of(ServiceStore.of(workspace.store())).damages());
     return damages;
   }
 

@@ -147,11 +147,8 @@ final class RecordRepair {
     Store store = opened.store();
     Source own = new Source("the catalog", catalog::record);
     List<Source> others = new ArrayList<>(List.of(own));
-    for (RepairSource source : sources.list()) {
-      if (source instanceof StoreRepairSource(String name, Store other)
-          && other.header().id().equals(store.header().id())) {
-        others.add(new Source(name, number -> read(name, other, number)));
-      }
+    for (StoreRepairSource copy : sources.copiesOf(store.header())) {
+      others.add(new Source(copy.name(), number -> read(copy.name(), copy.store(), number)));
     }
     List<Long> left = new ArrayList<>();
     for (long number : lost) {

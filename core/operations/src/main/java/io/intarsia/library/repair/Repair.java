@@ -17,12 +17,15 @@ import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
+import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.error.DamagedException;
@@ -48,6 +51,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Repairs a store: verifies it, salvages intact data from damaged packs, fetches lost data from the
@@ -64,6 +68,7 @@ public final class Repair {
   private final List<String> notes = new ArrayList<>();
   private final List<String> reindexed = new ArrayList<>();
   private final Set<PackId> absent = new HashSet<>();
+  private final Set<String> lostFiles = new TreeSet<>();
   private long lost;
   private long restored;
   private boolean ignoresMirror;
@@ -136,7 +141,7 @@ public final class Repair {
         collectDamage(remaining, files, packs);
       }
       repairHeaderAndKeys();
-      repairSettings();
+      repairSettings(sources);
       if (rebuildIndex(files)) {
         // packs that depend on the repaired ones can only be verified now
         var afterRebuild = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
@@ -155,15 +160,15 @@ public final class Repair {
         rebuildIndex(new HashSet<>()); // only the versions known now may need a lost segment
       }
       try (Workspace opened = new Workspace(workspace)) {
+        Store store = opened.store();
+        files.addAll(
+            new ServiceRepair(store, sources.copiesOf(store.header()), notes, lostFiles).run());
         restore(opened, packs, sources);
         // The final verification writes them again.
         for (String file : ManifestCopies.deleteDamaged(opened)) {
           files.add(file);
           notes.add(file + ", a copy of a version's manifests, was damaged and has been discarded");
         }
-        Map<String, String> serviceFiles = SmallFiles.repair(opened);
-        files.addAll(serviceFiles.keySet());
-        notes.addAll(serviceFiles.values());
         if (mayLackChanges) {
           new LostChanges(opened, notes).recover();
         }
@@ -205,7 +210,8 @@ public final class Repair {
         reindexed,
         notes,
         after.damaged(),
-        after.damagedLeftOut());
+        after.damagedLeftOut(),
+        List.copyOf(lostFiles));
   }
 
   /** Requires a store of a supported version. A damaged header can be restored from its copy. */
@@ -275,7 +281,7 @@ public final class Repair {
     }
   }
 
-  private void repairSettings() throws IOException {
+  private void repairSettings(RepairSources sources) throws IOException {
     StoreHeader header = Store.header(location);
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();
@@ -285,7 +291,9 @@ public final class Repair {
       String restored = settings.repair();
       if (restored != null) {
         notes.add(restored + " was damaged or missing and has been restored from its copy");
-      } else if (!settings.damages().isEmpty()) {
+      } else if (!settings.damages().isEmpty()
+          && !restoreSettings(settings, sources.copiesOf(header))) {
+        lostFiles.add(settings.key());
         blobs.delete(settings.copy());
         blobs.delete(settings.key());
         notes.add(
@@ -293,6 +301,24 @@ public final class Repair {
                 + " undelete.days, set it again before gc runs");
       }
     }
+  }
+
+  /** Older settings could reopen new images to everybody, so the copy must match what is left. */
+  private boolean restoreSettings(CopiedValue settings, List<StoreRepairSource> copies)
+      throws IOException {
+    for (StoreRepairSource copy : copies) {
+      Store other = copy.store();
+      for (String file : StoreFile.SETTINGS.names()) {
+        if (SmallFiles.isIntact(other, other.location().blobs(), file)
+            && FileRemains.match(location, file, other.location(), file)) {
+          byte[] bytes = Blobs.readAll(other.parts().blobs(), file, settings.maxBytes());
+          settings.replace(Replacement.begin(settings.blobs(), settings.key()), bytes);
+          notes.add("the settings were damaged and have been restored from " + copy.name());
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean rebuildIndex(Set<String> files) throws IOException {

@@ -13,6 +13,8 @@ import java.util.List;
  * @param notes messages about unusable sources and about rebuilt or restored parts
  * @param damaged the remaining damage; empty after a complete repair
  * @param damagedLeftOut the number of damaged items not listed
+ * @param lostFiles the metadata files whose content was not recovered in full, even if the store is
+ *     intact again
  */
 public record RepairResult(
     long damagedFiles,
@@ -22,10 +24,34 @@ public record RepairResult(
     List<String> reindexed,
     List<String> notes,
     List<Damage> damaged,
-    long damagedLeftOut) {
+    long damagedLeftOut,
+    List<String> lostFiles) {
   public RepairResult {
     reindexed = List.copyOf(reindexed);
     notes = List.copyOf(notes);
     damaged = List.copyOf(damaged);
+    lostFiles = List.copyOf(lostFiles);
+  }
+
+  /** A result without lost files. */
+  public RepairResult(
+      long damagedFiles,
+      long lost,
+      long restored,
+      double seconds,
+      List<String> reindexed,
+      List<String> notes,
+      List<Damage> damaged,
+      long damagedLeftOut) {
+    this(
+        damagedFiles,
+        lost,
+        restored,
+        seconds,
+        reindexed,
+        notes,
+        damaged,
+        damagedLeftOut,
+        List.of());
   }
 }

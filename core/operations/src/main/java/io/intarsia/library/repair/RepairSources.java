@@ -2,6 +2,7 @@ package io.intarsia.library.repair;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.Store;
+import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
@@ -63,6 +64,18 @@ final class RepairSources implements AutoCloseable {
 
   List<RepairSource> list() {
     return sources;
+  }
+
+  /** The sources that are mirrors or plain copies of a store. */
+  List<StoreRepairSource> copiesOf(StoreHeader header) {
+    List<StoreRepairSource> copies = new ArrayList<>();
+    for (RepairSource source : sources) {
+      if (source instanceof StoreRepairSource other
+          && other.store().header().id().equals(header.id())) {
+        copies.add(other);
+      }
+    }
+    return copies;
   }
 
   /** An object from the first source that has it. */

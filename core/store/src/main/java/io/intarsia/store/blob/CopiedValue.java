@@ -64,12 +64,13 @@ public record CopiedValue(BlobStore blobs, String key, String copy, int maxBytes
 
   /**
    * Completes a replacement of {@link #key}. The old copy goes first: after a crash, it could
-   * otherwise bring back a permission that this change revokes.
+   * otherwise bring back a permission that this change revokes. It stays only if it is the last
+   * intact file.
    *
    * @param bytes null to delete the value
    */
   public void replace(Replacement begun, byte @Nullable [] bytes) throws IOException {
-    if (blobs.exists(copy) && (bytes == null || blobs.exists(key))) {
+    if (blobs.exists(copy) && (bytes == null || state(key).bytes() != null)) {
       blobs.delete(copy);
       blobs.sync(copy.substring(0, copy.lastIndexOf('/') + 1));
     }

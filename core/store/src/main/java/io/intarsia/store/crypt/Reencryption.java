@@ -1,12 +1,13 @@
 package io.intarsia.store.crypt;
 
+import io.intarsia.store.FileTrait;
 import io.intarsia.store.Progress;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Re-encrypts files with the current data key. The plaintext is unchanged, so references stay
@@ -22,10 +25,10 @@ import java.util.Map;
  * Safe to interrupt and rerun.
  */
 final class Reencryption {
-  private static final String SETTINGS = "settings";
-  private static final String VERIFIED = "verified";
-  private static final String DAMAGE = "damage";
-  private static final String GC_BUDGET = "mirrors/gc-budget";
+  /** These need another lock than the commit lock, or are deleted instead. */
+  private static final Set<StoreFile> BLOBS =
+      Set.of(StoreFile.PACK, StoreFile.SEGMENT, StoreFile.SEARCH);
+
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final SealedBlobs blobs;
@@ -44,27 +47,37 @@ final class Reencryption {
   ReencryptResult run(Progress progress) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.GC)) {
       reencryptPacks(progress);
-      dropOlder("search/");
+      dropOlder(StoreFile.SEARCH.folder());
       try (var _ = coordination.lock(Coordination.Lock.INDEX)) {
-        reencryptFolder("index/");
+        reencryptFolder(StoreFile.SEGMENT.folder());
         try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
-          reencryptFolder("records/");
-          reencryptFolder("service/");
-          reencryptFile(Condemned.KEY);
-          reencryptFile(SETTINGS);
-          reencryptFile(SETTINGS + ".copy");
-          reencryptFile(VERIFIED);
-          reencryptFile(DAMAGE);
-          reencryptFile(GC_BUDGET);
+          for (String key : sealedValues()) {
+            reencryptFile(key);
+          }
         }
       }
     }
     return new ReencryptResult(epoch, bytes, List.copyOf(damaged));
   }
 
+  /** Includes unknown files in the same folders, which a later release may have written. */
+  private Set<String> sealedValues() throws IOException {
+    Set<String> keys = new TreeSet<>();
+    Set<String> listed = new TreeSet<>();
+    for (StoreFile kind : StoreFile.values()) {
+      if (!kind.is(FileTrait.UNSEALED) && !BLOBS.contains(kind)) {
+        keys.addAll(kind.names());
+        if (kind.names().isEmpty() && listed.add(kind.folder())) {
+          keys.addAll(blobs.list(kind.folder()));
+        }
+      }
+    }
+    return keys;
+  }
+
   private void reencryptPacks(Progress progress) throws IOException {
     Map<String, Long> sizes = new LinkedHashMap<>();
-    for (String key : blobs.list("packs/")) {
+    for (String key : blobs.list(StoreFile.PACK.folder())) {
       try {
         sizes.put(key, blobs.size(key));
       } catch (NoSuchFileException e) {

@@ -1,6 +1,7 @@
 package io.intarsia.store.heal;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
@@ -50,6 +51,7 @@ public final class ParityBlobs implements BlobStore {
 
   @Override
   public BlobWriter create(String key) throws IOException {
+    StoreFile.require(key);
     BlobWriter writer = raw.create(key);
     return maxPackBytes > 0 && isPack(key) && !isPostponed(key)
         ? new ParityWriter(
@@ -59,6 +61,7 @@ public final class ParityBlobs implements BlobStore {
 
   @Override
   public BlobWriter createLosable(String key) throws IOException {
+    StoreFile.require(key);
     return raw.createLosable(key);
   }
 
@@ -179,6 +182,7 @@ public final class ParityBlobs implements BlobStore {
 
   @Override
   public boolean replace(String key, long before, byte @Nullable [] bytes) throws IOException {
+    StoreFile.require(key);
     return raw.replace(key, before, bytes);
   }
 

@@ -1,13 +1,11 @@
 package io.intarsia.library.cloud;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.record.ServiceText;
-import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.Blobs;
-import io.intarsia.store.blob.Replacement;
+import io.intarsia.library.spare.CloudPosition;
+import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -20,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service files of the cloud: see docs/internals/formats/openstack.md. A damaged file reads as
+ * The service files of the cloud: see docs/internals/formats/openstack.md. A lost file reads as
  * missing, but its ID stays taken. Not thread-safe.
  */
 public final class CloudFiles {
@@ -29,15 +27,15 @@ public final class CloudFiles {
   private static final String DELETED = "glance-deleted/";
   private static final String STATES = "glance-versions/";
 
-  private final BlobStore blobs;
+  private final ServiceStore files;
   private final boolean isWriter;
   private final Map<String, Optional<String>> unsaved = new HashMap<>();
 
   /**
    * @param isWriter whether the caller holds the commit lock; otherwise changes stay in memory
    */
-  public CloudFiles(BlobStore blobs, boolean isWriter) {
-    this.blobs = blobs;
+  public CloudFiles(ServiceStore files, boolean isWriter) {
+    this.files = files;
     this.isWriter = isWriter;
   }
 
@@ -52,11 +50,21 @@ public final class CloudFiles {
 
   /** The number of a log record up to which all have been applied. */
   @Nullable Long position() throws IOException {
-    return read(POSITION, Long::valueOf);
+    CloudPosition saved = savedPosition();
+    return saved == null ? null : saved.record();
+  }
+
+  private @Nullable CloudPosition savedPosition() throws IOException {
+    return CloudPosition.decode(read(POSITION, text -> text));
   }
 
   void savePosition(long record) throws IOException {
-    write(POSITION, Long.toString(record));
+    boolean hasCurrentCopies =
+        files.copies() == ServiceStore.Copies.MAINTAINED
+            && Optional.ofNullable(savedPosition())
+                .map(CloudPosition::hasCurrentCopies)
+                .orElse(true);
+    write(POSITION, new CloudPosition(record, hasCurrentCopies).encode());
   }
 
   @Nullable ImageState state(long image) throws IOException {
@@ -89,7 +97,7 @@ public final class CloudFiles {
 
   /** A number that changes with an image's stored record. */
   public long stamp(String id) throws IOException {
-    return Blobs.stampIfPresent(blobs, ServiceText.key(IMAGES + id));
+    return files.stamp(ServicePaths.of(IMAGES + id));
   }
 
   public Set<String> ids() throws IOException {
@@ -112,16 +120,6 @@ public final class CloudFiles {
 
   void forget(String id) throws IOException {
     write(IMAGES + id, null);
-    if (isWriter) {
-      blobs.sync("service/" + IMAGES);
-    }
-  }
-
-  /** The file that reserves the ID of an image's record; null for other service files. */
-  public static @Nullable String reservationOf(String name) {
-    return name.startsWith(IMAGES) || name.startsWith(DELETED)
-        ? DELETED + name.substring(name.indexOf('/') + 1)
-        : null;
   }
 
   private static boolean isId(@Nullable String text) {
@@ -132,8 +130,8 @@ public final class CloudFiles {
 
   private Set<String> list(String folder) throws IOException {
     Set<String> ids = new TreeSet<>();
-    List<String> names = new ArrayList<>(ServiceText.list(blobs, folder));
-    names.addAll(unsaved.keySet());
+    List<String> names = new ArrayList<>(unsaved.keySet());
+    files.list(ServicePaths.FOLDER + folder).forEach(file -> names.add(ServicePaths.nameOf(file)));
     for (String name : names) {
       if (name.startsWith(folder) && isId(name.substring(folder.length()))) {
         ids.add(name.substring(folder.length()));
@@ -144,7 +142,7 @@ public final class CloudFiles {
 
   private boolean exists(String name) throws IOException {
     Optional<String> text = unsaved.get(name);
-    return text == null ? blobs.exists(ServiceText.key(name)) : text.isPresent();
+    return text == null ? files.exists(ServicePaths.of(name)) : text.isPresent();
   }
 
   private <T> @Nullable T read(String name, Function<String, T> decoder) throws IOException {
@@ -152,12 +150,9 @@ public final class CloudFiles {
     if (text != null) {
       return text.map(decoder).orElse(null);
     }
-    String key = ServiceText.key(name);
     try {
-      return decoder.apply(
-          ServiceText.decode(key, Blobs.readAll(blobs, key, ServiceText.MAX_FILE_BYTES)));
-    } catch (NoSuchFileException e) {
-      return null;
+      String stored = files.read(ServicePaths.of(name));
+      return stored == null ? null : decoder.apply(stored);
     } catch (DamagedException | IllegalArgumentException e) {
       DebugLog.ignored("cannot read a file of the OpenStack image service", e);
       return null;
@@ -166,8 +161,7 @@ public final class CloudFiles {
 
   private void write(String name, @Nullable String text) throws IOException {
     if (isWriter) {
-      Replacement.begin(blobs, ServiceText.key(name))
-          .with(text == null ? null : ServiceText.encode(name, text));
+      files.write(ServicePaths.of(name), text);
     } else {
       unsaved.put(name, Optional.ofNullable(text));
     }

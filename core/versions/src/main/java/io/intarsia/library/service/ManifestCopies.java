@@ -5,6 +5,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.spare.SpareCopies;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -49,7 +50,12 @@ public final class ManifestCopies {
    */
   public static void save(Workspace workspace, Fingerprint manifest) {
     try {
-      if (isWritable(workspace) && ServiceFiles.read(workspace, name(manifest)) == null) {
+      if (!isWritable(workspace)) {
+        return;
+      }
+      if (ServiceFiles.read(workspace, name(manifest)) != null) {
+        new SpareCopies(workspace.store()).updateOnce(); // as writing the copy would
+      } else {
         write(workspace, manifest);
       }
     } catch (IOException e) {

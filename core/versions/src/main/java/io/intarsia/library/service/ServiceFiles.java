@@ -1,19 +1,20 @@
 package io.intarsia.library.service;
 
 import io.intarsia.bytes.Internal;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.record.ServiceText;
+import io.intarsia.library.spare.ServiceStore;
+import io.intarsia.library.spare.SpareCopies;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
-import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.Blobs;
-import io.intarsia.store.blob.CopiedValue;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,25 +29,25 @@ public final class ServiceFiles {
   /** The longest text, in bytes. */
   public static final int MAX_BYTES = ServiceText.MAX_BYTES;
 
-  /** The files that have a spare copy: they control access, or only a person can recreate them. */
-  static final List<String> ESSENTIAL =
-      List.of("accounts", "tokens", "publications", "publishing-disabled", "notify");
-
-  static final String COPIES = "copies/";
-
-  /** Matches the lists that are emptied, because a mirror would take a deleted one for lost. */
-  private static final String PERMANENT_LISTS = "backups/..";
-
-  /** Matches the names of the files that no command deletes. */
-  static final String PERMANENT = "(" + COPIES + ")?(accounts|tokens)|" + PERMANENT_LISTS;
-
   private final Workspaces workspaces;
+  private final boolean allowsForeign;
 
   /**
    * @param workspaces of an administrator
    */
   public ServiceFiles(Workspaces workspaces) {
+    this(workspaces, false);
+  }
+
+  private ServiceFiles(Workspaces workspaces, boolean allowsForeign) {
     this.workspaces = workspaces;
+    this.allowsForeign = allowsForeign;
+  }
+
+  /** The view for other programs, which cannot declare their files in {@link StoreFile}. */
+  @Internal
+  public ServiceFiles withForeignFiles() {
+    return new ServiceFiles(workspaces, true);
   }
 
   /** Computes a file's new text from its current one. */
@@ -66,7 +67,7 @@ public final class ServiceFiles {
    *
    * @param name of letters, digits, {@code -} and {@code /}
    * @return null if there is none
-   * @throws DamagedException if its checksum does not match
+   * @throws DamagedException if it is damaged or lost, and has no intact spare copy
    */
   public @Nullable String read(String name) throws IOException {
     return workspaces.call(workspace -> Optional.ofNullable(read(workspace, name))).orElse(null);
@@ -74,18 +75,13 @@ public final class ServiceFiles {
 
   /** Reads a text within a running call. */
   public static @Nullable String read(Workspace workspace, String name) throws IOException {
-    return read(workspace.store(), name);
+    return ServiceStore.of(workspace.store()).read(ServicePaths.of(name));
   }
 
   /** A number that almost certainly changes when the text does; 0 if the file does not exist. */
   public long stamp(String name) throws IOException {
-    return workspaces.call(workspace -> {
-      Store store = workspace.store();
-      long stamp = Blobs.stampIfPresent(store.parts().blobs(), ServiceText.key(name));
-      return stamp == BlobStore.ABSENT && hasCopy(store, name)
-          ? Blobs.stampIfPresent(store.parts().blobs(), ServiceText.key(COPIES + name))
-          : stamp;
-    });
+    return workspaces.call(
+        workspace -> ServiceStore.of(workspace.store()).stamp(ServicePaths.of(name)));
   }
 
   /** This host, if services on other hosts share these files; otherwise null. */
@@ -106,50 +102,71 @@ public final class ServiceFiles {
 
   /** Lists a folder within a running call. */
   public static List<String> list(Workspace workspace, String folder) throws IOException {
-    return ServiceText.list(workspace.store().parts().blobs(), folder);
+    return ServiceStore.of(workspace.store()).list(ServicePaths.FOLDER + folder).stream()
+        .map(ServicePaths::nameOf)
+        .toList();
   }
 
   /** The name of the text in a file, whose path is relative to the store. */
   public static String nameOf(String file) {
-    return ServiceText.nameOf(file);
+    return ServicePaths.nameOf(file);
   }
 
-  /** Throws if this file is missing or damaged, whatever the state of its copy. */
-  static void check(BlobStore blobs, String file) throws IOException {
-    ServiceText.decode(file, Blobs.readAll(blobs, file, ServiceText.MAX_FILE_BYTES));
+  /** Adds the spare copies that an earlier release has not written, if the store is writable. */
+  @Internal
+  public void completeCopies() throws IOException {
+    workspaces.run(
+        workspace -> SmallFiles.completeCopies(workspace.store(), /* includesRecords= */ false));
+  }
+
+  /**
+   * Gives up the essential files that have no usable copy in the store, and returns their paths.
+   */
+  @Internal
+  public List<String> discardLost() throws IOException {
+    return workspaces.call(workspace -> SmallFiles.discardLost(workspace.store()));
   }
 
   /** Replaces a text, or deletes it, while no other process does. */
   public void change(String name, Change change) throws IOException {
-    workspaces.run(workspace -> change(workspace, name, change));
+    workspaces.run(workspace -> replace(workspace, declared(name, allowsForeign), change, false));
   }
 
   /** Changes a text within a running call. */
   public static void change(Workspace workspace, String name, Change change) throws IOException {
-    change(workspace, name, change, false);
+    replace(workspace, declared(name, false), change, false);
   }
 
-  /** Replaces a non-essential text, treating a damaged one as missing. */
+  /** Replaces a text, treating it as missing if it is damaged and has no intact spare copy. */
   public void changeOrBeginAnew(String name, Change change) throws IOException {
-    workspaces.run(workspace -> changeOrBeginAnew(workspace, name, change));
+    workspaces.run(workspace -> replace(workspace, declared(name, allowsForeign), change, true));
   }
 
   /** The variant for use within a running call. */
   public static void changeOrBeginAnew(Workspace workspace, String name, Change change)
       throws IOException {
-    change(workspace, name, change, true);
+    replace(workspace, declared(name, false), change, true);
   }
 
-  private static void change(Workspace workspace, String name, Change change, boolean ignoresDamage)
-      throws IOException {
+  private static String declared(String name, boolean allowsForeign) {
+    String file = ServicePaths.of(name);
+    StoreFile kind = StoreFile.require(file);
+    if (!allowsForeign && (kind == StoreFile.FOREIGN || kind == StoreFile.SERVICE_COPY)) {
+      throw new IllegalArgumentException(file + " is not declared in StoreFile");
+    }
+    return file;
+  }
+
+  private static void replace(
+      Workspace workspace, String file, Change change, boolean ignoresDamage) throws IOException {
     Store store = workspace.store();
     store.requireWritable();
-    BlobStore blobs = store.parts().blobs();
+    ServiceStore files = ServiceStore.of(store);
+    String after;
     try (var _ = store.parts().coordination().lock(Coordination.Lock.COMMIT)) {
-      Replacement replacement = Replacement.begin(blobs, ServiceText.key(name));
-      String after;
+      Replacement replacement = Replacement.begin(files.blobs(), file);
       try {
-        String before = read(store, name);
+        String before = files.read(file);
         after = change.apply(before);
         if (after == null && before == null) {
           return;
@@ -160,42 +177,17 @@ public final class ServiceFiles {
         }
         after = change.apply(null);
       }
-      if (after == null && name.matches(PERMANENT_LISTS)) {
-        after = EntryList.empty();
+      if (after == null && StoreFile.BACKUP_LIST.matches(file)) {
+        after = EntryList.empty(); // earlier releases take a deleted list for lost
       }
-      byte[] bytes = after == null ? null : ServiceText.encode(name, after);
-      if (hasCopy(store, name)) {
-        withCopy(store, name).replace(replacement, bytes);
-      } else {
-        replacement.with(bytes);
-      }
+      files.write(replacement, after);
     }
-  }
-
-  private static boolean hasCopy(Store store, String name) {
-    return ESSENTIAL.contains(name) && store.location().keepsCopies();
-  }
-
-  /** One of the {@link #ESSENTIAL} files, and its copy. */
-  static CopiedValue withCopy(Store store, String name) {
-    return new CopiedValue(
-        store.parts().blobs(),
-        ServiceText.key(name),
-        ServiceText.key(COPIES + name),
-        ServiceText.MAX_FILE_BYTES,
-        ServiceText::decode);
-  }
-
-  private static @Nullable String read(Store store, String name) throws IOException {
-    try {
-      byte[] all =
-          hasCopy(store, name)
-              ? withCopy(store, name).read()
-              : Blobs.readAll(
-                  store.parts().blobs(), ServiceText.key(name), ServiceText.MAX_FILE_BYTES);
-      return all == null ? null : ServiceText.decode(ServiceText.key(name), all);
-    } catch (NoSuchFileException e) {
-      return null;
+    if (after != null) { // a deletion may be meant to free space
+      try {
+        new SpareCopies(store).updateOnce();
+      } catch (IOException e) {
+        DebugLog.ignored("cannot add the spare copies of service files", e); // the change is done
+      }
     }
   }
 }

@@ -19,6 +19,7 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
@@ -381,7 +382,9 @@ public final class Workspace implements AutoCloseable {
   /** The OpenStack images, for one operation that reads them. Takes no lock. */
   public CloudCatalog cloud(Catalog current) throws IOException {
     return new CloudCatalog(
-        new CloudFiles(keys().blobs(location.blobs()), false), current, this::hasSeveralDisks);
+        new CloudFiles(ServiceStore.of(location, keys().blobs(location.blobs())), false),
+        current,
+        this::hasSeveralDisks);
   }
 
   /** Changes OpenStack images under the commit lock. */
@@ -393,7 +396,7 @@ public final class Workspace implements AutoCloseable {
 
   private CloudCatalog lockedCloud(Catalog current) throws IOException {
     return new CloudCatalog(
-        new CloudFiles(store().parts().blobs(), true), current, this::hasSeveralDisks);
+        new CloudFiles(ServiceStore.of(store()), true), current, this::hasSeveralDisks);
   }
 
   private boolean hasSeveralDisks(Version version) throws IOException {

@@ -16,6 +16,7 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ReadableVersions;
+import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.blob.MemoryBlobs;
@@ -70,7 +71,10 @@ class OutdatedImagesTest {
       new ReadableVersions(
           PERMISSIONS,
           catalog,
-          new CloudCatalog(new CloudFiles(new MemoryBlobs(), false), catalog, _ -> false));
+          new CloudCatalog(
+              new CloudFiles(new ServiceStore(new MemoryBlobs(), ServiceStore.Copies.NONE), false),
+              catalog,
+              _ -> false));
 
   private VersionId add(long image, @Nullable VersionId parent, boolean isDefault) {
     Image old = images.get(image);

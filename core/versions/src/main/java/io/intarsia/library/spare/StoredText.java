@@ -1,0 +1,36 @@
+package io.intarsia.library.spare;
+
+import io.intarsia.library.record.ServiceText;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.error.DamagedException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import org.jspecify.annotations.Nullable;
+
+/** The text of one checksummed file, or its damage; neither if the file does not exist. */
+public record StoredText(@Nullable String text, @Nullable DamagedException damage) {
+  static final StoredText MISSING = new StoredText(null, null);
+
+  public static StoredText read(BlobStore blobs, String file) throws IOException {
+    try {
+      byte[] bytes = Blobs.readAll(blobs, file, ServiceText.MAX_FILE_BYTES);
+      return new StoredText(ServiceText.decode(file, bytes), null);
+    } catch (NoSuchFileException e) {
+      return MISSING;
+    } catch (DamagedException e) {
+      return new StoredText(null, e);
+    }
+  }
+
+  public boolean exists() {
+    return text != null || damage != null;
+  }
+
+  @Nullable String textOrThrow() throws DamagedException {
+    if (damage != null) {
+      throw damage;
+    }
+    return text;
+  }
+}
