@@ -189,6 +189,7 @@ final class CompleteStore implements AutoCloseable {
     good("user", "remove", "bert.test");
     good("unpublish", "secret");
     good("publish", "--disable");
+    good("gc"); // only a mirrored store has a budget
   }
 
   private static String newImage(String id) {
