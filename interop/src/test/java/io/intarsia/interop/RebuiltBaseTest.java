@@ -170,6 +170,10 @@ class RebuiltBaseTest {
       assertThat(text("/boot/efi/" + MACHINE + "/" + release + "/initrd")).startsWith("build-1");
       assertThat(text("/boot/efi/EFI/tools/rescue.efi")).endsWith(builds + " " + ROOT);
     }
+    cli.good("edit", "web", "--", "sh", "-c", "echo mine | tee boot/vmlinuz-6.3 boot/efi/*/6.3/linux");
+    build("systemd_boot 6.3 quiet; echo newer | tee boot/vmlinuz-6.3 boot/efi/*/6.3/linux; finish");
+    cli.good("rebase", "web", "--onto", "base", "--ours");
+    assertThat(text("/boot/efi/" + MACHINE + "/6.3/linux")).isEqualTo("mine");
     cli.good("checkout", "web", directory.resolve("web.raw"));
     Tool.script(directory, "dd if=web.raw of=esp bs=1M skip=1 count=4; fsck.vfat -n esp");
   }

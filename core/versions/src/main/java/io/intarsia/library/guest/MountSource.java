@@ -50,10 +50,8 @@ record MountSource(StoredImage image, GuestFileSystems fileSystems) {
 
   private List<StoredPlace> candidates(Fstab.Line line, String from, List<Fstab.Line> fstab)
       throws IOException {
-    if (line.device()
-        .matches(
-            "/dev/(md\\d+(p\\d+)?|md/.*:.*|disk/by-id/md-name-.*)")) { // these depend on the host
-      // name
+    if (line.device().matches("/dev/(md\\d+(p\\d+)?|md/.*:.*|disk/by-id/md-name-.*)")) {
+      // These names depend on the host name.
       return image.places().stream().filter(place -> place.name().startsWith("md/")).toList();
     }
     Fstab.Line anyType = new Fstab.Line(line.device(), line.directory(), "auto", line.options());
@@ -75,6 +73,10 @@ record MountSource(StoredImage image, GuestFileSystems fileSystems) {
     }
     if (FileSystems.hasReader(line.type()) && !family(line.type()).equals(family(fs.type()))) {
       return "is " + fs.type() + ", not " + line.type();
+    }
+    String uuid = line.device().replaceFirst("(?i)^UUID=", "");
+    if (fs.type().matches("vfat|ext.|xfs|btrfs") && uuid.equalsIgnoreCase(fs.uuid()) && !uuid.equals(fs.uuid())) {
+      return "must be written as " + fs.uuid(); // udev's links are case-sensitive
     }
     String subvolume = fs.type().equals("btrfs") ? line.subvolume() : null;
     return subvolume == null || new GuestDirectory(fileSystems.reader(), fs, "").has(subvolume)

@@ -128,7 +128,7 @@ record BootCheck(
       throw new LibraryException(
           "the change would make the image unbootable: "
               + now.problem
-              + ". The image was not changed. If it does not need to boot, have your command remove grub.cfg too");
+              + ". The image was not changed. If it does not need to boot, remove its boot menu too");
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.regex.Pattern;
 import io.intarsia.library.extract.PosixAcl;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ final class Accounts {
   static final String GROUPS = "/etc/group";
 
   static final List<String> FILES = List.of(USERS, GROUPS, "/etc/shadow", "/etc/gshadow");
+  private static final Pattern MOUNT_OWNER = Pattern.compile("\\b([ug]id=)(\\d+)");
 
   private final Map<Long, Long> users;
   private final Map<Long, Long> groups;
@@ -58,6 +60,13 @@ final class Accounts {
       }
     }
     return String.join("\n", lines);
+  }
+
+  /** Renumbers the mount options {@code uid=} and {@code gid=}. */
+  String renumberMounts(String fstab) {
+    return MOUNT_OWNER
+        .matcher(fstab)
+        .replaceAll(id -> id.group(1) + number(id.group(1).equals("uid=") ? users : groups, id.group(2)));
   }
 
   private static String number(Map<Long, Long> changed, String text) {

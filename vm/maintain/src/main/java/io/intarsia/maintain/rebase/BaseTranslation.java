@@ -40,6 +40,7 @@ final class BaseTranslation {
   private final LayoutTranslation fromCommon;
   private final LayoutTranslation fromTheirs;
   private final boolean isRebuilt;
+  private final Set<String> keptLogins;
 
   private BaseTranslation(GuestSystem common, GuestSystem ours, GuestSystem theirs)
       throws IOException {
@@ -49,9 +50,11 @@ final class BaseTranslation {
     this.theirs = theirs.files();
     this.fromCommon = new LayoutTranslation(common, ours, new Identifiers(common, ours, common));
     this.fromTheirs = new LayoutTranslation(theirs, ours, new Identifiers(theirs, ours, common));
+    RebuiltAccounts accounts = new RebuiltAccounts(this.common, this.ours, this.theirs);
     this.isRebuilt =
         !common.layout().root().uuid().equals(theirs.layout().root().uuid())
-            || new RebuiltAccounts(this.common, this.ours, this.theirs).wereCreatedAgain();
+            || accounts.wereCreatedAgain();
+    this.keptLogins = isRebuilt ? accounts.usedLogins() : Set.of();
   }
 
   /** Changes what the files of {@code common} and {@code theirs} read as. */
@@ -68,6 +71,20 @@ final class BaseTranslation {
   /** Whether the new base was built from scratch, and not by changing the old one. */
   boolean isRebuilt() {
     return isRebuilt;
+  }
+
+  /** Where the image does not follow its base. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (!change.differences().isEmpty()) {
+      warnings.add("the image keeps its disk layout: " + String.join("; ", change.differences()));
+    }
+    if (!keptLogins.isEmpty()) {
+      warnings.add(
+          "the base image no longer has these accounts, but they stay because the image has changed them or their home directories; check their groups and sudo rules: "
+              + String.join(", ", keptLogins));
+    }
+    return warnings;
   }
 
   LayoutChange layouts() {
@@ -94,6 +111,10 @@ final class BaseTranslation {
     Accounts newAccounts = new Accounts(users.theirs(), groups.theirs());
     common.translate(new EntryTranslation(oldAccounts, fromCommon.identifiers()::translateUnique));
     theirs.translate(new EntryTranslation(newAccounts, fromTheirs.identifiers()::translateUnique));
+    rewrite(
+        DiskLayout.FSTAB,
+        oldAccounts.renumberMounts(text(common, DiskLayout.FSTAB)),
+        newAccounts.renumberMounts(text(theirs, DiskLayout.FSTAB)));
     for (Map.Entry<String, String> file : before.entrySet()) {
       String path = file.getKey();
       rewrite(

@@ -129,7 +129,7 @@ final class BootUpdate {
 
   private boolean takesFromBase(String path) throws IOException {
     boolean isNew = trees.ourFiles().find(path) == null;
-    if (generated.belongsToInstalledLoader(path)) {
+    if (generated.belongsToInstalledLoader(path) || keepsOtherBuild(generated.kernels().in(path))) {
       return false;
     }
     return switch (Objects.requireNonNull(BootFile.of(path))) {
@@ -142,6 +142,14 @@ final class BootUpdate {
       case LOADER_ENTRY -> !hasNewEntry(path) && !generated.isChangedByBoth(path);
       case KERNEL_COPY -> !hasNewEntry(path);
     };
+  }
+
+  /** Whether the image stays on its own build of a kernel release, as it does with a hold. */
+  private boolean keepsOtherBuild(String release) throws IOException {
+    String kernel = "/boot/vmlinuz-" + release;
+    DirectoryEntry our = trees.ourFiles().stored(kernel);
+    DirectoryEntry their = trees.theirFiles().stored(kernel);
+    return our != null && their != null && !EntryDifference.haveSameContent(our, their) && !written.contains(kernel);
   }
 
   /** Whether the image's tools have written this file, or an entry for its kernel. */
@@ -178,8 +186,9 @@ final class BootUpdate {
     if (generated.isGeneratedMenu(path)) {
       return !written.contains(path);
     }
-    Predicate<GuestSystem> hasOwnBoot = each -> each.layout().mounts().containsKey("/boot");
-    if (hasOwnBoot.test(trees.ourSystem()) == hasOwnBoot.test(trees.theirSystem())) {
+    String ours = trees.ourSystem().layout().bootLocation();
+    String theirs = trees.theirSystem().layout().bootLocation();
+    if (ours.equals(theirs)) {
       return true;
     }
     if (!written.contains(path)) {
@@ -187,20 +196,19 @@ final class BootUpdate {
           .translation()
           .layouts()
           .refusal(
-              "%s a separate /boot, unlike the image, and no program in the image generates %s"
-                  .formatted(hasOwnBoot.test(trees.theirSystem()) ? "has" : "lacks", path));
+              "has /boot %s, the image has it %s, and no program in the image generates %s".formatted(theirs, ours, path));
     }
     return false;
   }
 
-  /** Replaces a copy of an initramfs with the image's own. */
+  /** Replaces a copy of a kernel or initramfs with the image's own. */
   private void updateCopy(String path, boolean isFromBase) throws IOException {
     SystemFiles origin = isFromBase ? trees.theirFiles() : trees.ourFiles();
     DirectoryEntry copy = origin.stored(path);
     for (Map.Entry<String, TreeEntry> each : origin.children("/boot").entrySet()) {
       String original = "/boot/" + each.getKey();
       if (copy != null
-          && BootFile.of(original) == BootFile.INITRAMFS
+          && (BootFile.of(original) == BootFile.INITRAMFS || original.startsWith("/boot/vmlinuz-"))
           && EntryDifference.haveSameContent(copy, each.getValue().stored())
           && (isFromBase || (written.contains(original) && !written.contains(path)))) {
         Path file = GuestPath.file(mounted.root(), original);

@@ -111,7 +111,9 @@ final class DebArchive {
             files.find(files.resolveParent(path)) != null; // it may have been deleted in the base
         conffiles.append(exists ? path + "\n" : "");
       }
-      script(tar, "conffiles", conffiles.toString());
+      if (!conffiles.isEmpty()) {
+ script(tar, "conffiles", conffiles.toString());
+}
       for (Map.Entry<String, String> script : database.scripts(pkg).entrySet()) {
         if (!script.getKey().equals("list") && !script.getKey().equals("conffiles")) {
           script(tar, script.getKey(), files.read(script.getValue()));

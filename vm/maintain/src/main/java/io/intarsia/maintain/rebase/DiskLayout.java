@@ -147,6 +147,16 @@ record DiskLayout(
         : volume.description() + (subvolume == null ? "" : ", subvolume " + subvolume);
   }
 
+  /** Where {@code /boot} is, which determines the paths in a boot menu. */
+  String bootLocation() {
+    Fstab.Line line = fstab.getOrDefault("/boot", fstab.get("/"));
+    String subvolume = line == null ? null : line.subvolume();
+    if (subvolume != null) {
+      return "in the subvolume " + subvolume;
+    }
+    return mounts.containsKey("/boot") ? "on its own volume" : "on the root file system";
+  }
+
   /** Whether a boot menu for this layout suits the other, once its identifiers are translated. */
   boolean bootsLike(DiskLayout other) {
     return scheme.equals(other.scheme)

@@ -18,11 +18,11 @@ record KernelArguments(String prefix, List<String> words, String suffix) {
           .map(Pattern::compile)
           .toList();
   private static final Pattern DISK_ARGUMENT =
-      Pattern.compile("(root|rootflags|rootfstype|resume|rd\\.(lvm|md|luks)\\.\\w+)=.*");
+      Pattern.compile("(root|rootflags|rootfstype|resume|resume_offset|rd\\.(lvm|md|luks)\\.\\w+)=.*");
 
   /** Null if the line has no kernel arguments. */
   static @Nullable KernelArguments of(String path, String line) {
-    if (path.endsWith("/cmdline")) {
+    if (isCommandLine(path)) {
       return line.isBlank() ? null : new KernelArguments("", split(line), "");
     }
     for (Pattern pattern : LINES) {
@@ -32,6 +32,11 @@ record KernelArguments(String prefix, List<String> words, String suffix) {
       }
     }
     return null;
+  }
+
+  /** Whether a file has nothing but kernel arguments. */
+  static boolean isCommandLine(String path) {
+    return path.endsWith("/cmdline") || path.endsWith("/cmdline.txt");
   }
 
   static List<KernelArguments> all(String path, String text) {

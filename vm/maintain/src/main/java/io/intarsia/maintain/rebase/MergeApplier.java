@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.UnwritableException;
 import io.intarsia.library.extract.TreePatch;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -50,6 +52,10 @@ final class MergeApplier {
               patch.write(path, write.attributes(), SystemFiles.bytes(write.text()));
         }
       }
+    } catch (UnwritableException e) {
+      // Its advice is for files on the host.
+      String cause = String.valueOf(e.getMessage()).replaceFirst("; [^;']*$", "");
+      throw new LibraryException("in the image, " + cause.replace("/.intarsia-new", "") + "; the image was not changed", e);
     }
     progress.end();
   }

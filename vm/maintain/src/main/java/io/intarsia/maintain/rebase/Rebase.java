@@ -87,11 +87,8 @@ public record Rebase(LibraryServices library, LiveImages images) {
     TreeMerge merge =
         new TreeMerge(trees, packages, request.resolution() == Conflict.Resolution.THEIRS);
     MergePlan plan = generated.withoutFalseConflicts(merge.run());
-    merge.warnings().forEach(warning -> progress.note(trees.ours() + ": " + warning));
-    List<String> differences = trees.translation().layouts().differences();
-    if (!differences.isEmpty()) {
-      progress.note(trees.ours() + " keeps its disk layout: " + String.join("; ", differences));
-    }
+    Stream.concat(trees.translation().warnings().stream(), merge.warnings().stream())
+        .forEach(warning -> progress.note(trees.ours() + ": " + warning));
     String command = request.command();
     return command == null || request.dryRun()
         ? plan

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.Objects;
+import java.util.TreeSet;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -71,14 +73,38 @@ record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs)
     String path = users ? Accounts.USERS : Accounts.GROUPS;
     Map<String, List<String>> dropped = records(common, path);
     dropped.keySet().removeAll(records(theirs, path).keySet());
+    Set<String> logins = usedLogins();
     dropped
         .values()
-        .removeIf(fields ->
-            !fields.get(2).matches(SYSTEM_ID)
-                || (users
-                    && !fields.getLast().matches(".*/(nologin|false)")
-                    && !fields.get(fields.size() - 2).startsWith("/var/")));
+        .removeIf(fields -> !isService(fields, users) && !logins.contains(fields.getFirst()));
     return dropped.keySet();
+  }
+
+  private static boolean isService(List<String> fields, boolean isUser) {
+    return fields.get(2).matches(SYSTEM_ID)
+        && (!isUser || fields.getLast().matches(".*/(nologin|false)") || home(fields).startsWith("/var/"));
+  }
+
+  private static String home(List<String> user) {
+    return SystemFiles.normalize(user.get(user.size() - 2));
+  }
+
+  /** The login accounts that the new base lacks, and that the image has used. */
+  Set<String> usedLogins() throws IOException {
+    Map<String, List<String>> dropped = records(ours, Accounts.USERS);
+    dropped.keySet().retainAll(records(common, Accounts.USERS).keySet());
+    dropped.keySet().removeAll(records(theirs, Accounts.USERS).keySet());
+    Set<String> used = new TreeSet<>();
+    for (List<String> user : dropped.values()) {
+      String name = user.getFirst();
+      boolean isUsed =
+          !Objects.equals(records(common, SHADOW).get(name), records(ours, SHADOW).get(name))
+              || (!home(user).isEmpty() && !TreeMerge.isSameBelow(home(user), common, ours, 0));
+      if (isUsed && !isService(user, true)) {
+        used.add(name);
+      }
+    }
+    return used;
   }
 
   private static Map<String, List<String>> records(SystemFiles files, String path)

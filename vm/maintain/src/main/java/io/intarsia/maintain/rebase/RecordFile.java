@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Files of keyed records, which are merged record by record. */
 enum RecordFile {
   /** Accounts: colon-separated fields, the first of which is the key. */
-  ACCOUNTS("/etc/(passwd|shadow|subuid|subgid)"),
+  ACCOUNTS("/etc/(passwd|shadow)"),
+  /** The ranges of IDs that users have for their containers. */
+  RANGES("/etc/sub[ug]id"),
   /** Like accounts, with a list of members at the end. */
   GROUPS("/etc/(group|gshadow)"),
   /** Lines that are their own key. */
@@ -43,7 +45,8 @@ enum RecordFile {
   Merged merge(String common, String ours, String theirs, boolean prefersTheirs) {
     Map<String, String> before = records(common);
     Map<String, String> our = records(ours);
-    Map<String, String> their = records(theirs);
+    Map<String, String> their =
+        this == RANGES ? SubordinateIds.beside(our, before, records(theirs)) : records(theirs);
     Map<String, String> all = new LinkedHashMap<>(our);
     their.forEach(all::putIfAbsent);
     StringBuilder text = new StringBuilder();
@@ -68,7 +71,7 @@ enum RecordFile {
     if (Objects.equals(before, our)) {
       return their;
     }
-    return (this == ACCOUNTS || this == GROUPS) && our != null && their != null
+    return this != LINES && this != PATHS && our != null && their != null
         ? mergeFields(before == null ? added(their) : before, our, their)
         : "";
   }
@@ -126,7 +129,7 @@ enum RecordFile {
 
   private String key(String line) {
     return switch (this) {
-      case ACCOUNTS, GROUPS -> line.substring(0, Math.max(0, line.indexOf(':')));
+      case ACCOUNTS, GROUPS, RANGES -> line.substring(0, Math.max(0, line.indexOf(':')));
       case PATHS -> line.substring(line.lastIndexOf(' ') + 1);
       default -> line;
     };

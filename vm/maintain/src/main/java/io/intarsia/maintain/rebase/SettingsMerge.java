@@ -1,5 +1,6 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -8,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the files in which a machine's identity shares lines with its settings: by mount point,
- * address or variable, and within a line by option.
+ * host or variable, and within a line by option.
  */
 final class SettingsMerge {
   private static final String HOSTS = "/etc/hosts";
+  private static final String OWN_ADDRESS = "127.0.1.1";
   private static final Pattern BOOT_SETTINGS =
       Pattern.compile(
           "/etc/default/grub(\\.d/[^/]+)?|/(etc|usr/lib)/kernel/cmdline|/etc/dracut\\.conf\\.d/[^/]+"
-              + "|/(boot|efi)/(.*/)?(loader/entries/[^/]+|grub\\.cfg|grubenv|extlinux\\.conf|syslinux\\.cfg)");
+              + "|/(boot|efi)/(.*/)?(loader/entries/[^/]+|grub\\.cfg|grubenv|cmdline\\.txt|extlinux\\.conf|syslinux\\.cfg)");
   private static final int OPTIONS_FIELD = 3;
 
   private SettingsMerge() {}
@@ -33,7 +35,7 @@ final class SettingsMerge {
     SequenceMerge.ItemMerge inner =
         switch (path) {
           case DiskLayout.FSTAB -> SettingsMerge::mergeMount;
-          case HOSTS -> (before, our, their) -> mergeList(" ", before, our, their);
+          case HOSTS -> SettingsMerge::mergeHost;
           default -> (before, our, their) -> mergeArguments(path, before, our, their);
         };
     List<String> lines =
@@ -54,9 +56,18 @@ final class SettingsMerge {
     if (path.equals(DiskLayout.FSTAB)) {
       return words.size() > 1 && words.get(1).startsWith("/") ? words.get(1) : words.getFirst();
     }
-    return path.endsWith("/cmdline")
+    if (path.equals(HOSTS) && words.size() > 1 && !words.getFirst().equals(OWN_ADDRESS)) {
+      return words.get(1) + (words.getFirst().contains(":") ? " IPv6" : " IPv4");
+    }
+    return KernelArguments.isCommandLine(path)
         ? path
         : line.strip().replaceFirst("^(set|export)\\s+", "").split("[\\s=]", -1)[0];
+  }
+
+  private static @Nullable String mergeHost(String common, String ours, String theirs) {
+    long addresses =
+        Stream.of(common, ours, theirs).map(line -> KernelArguments.split(line).getFirst()).distinct().count();
+    return addresses == 1 ? mergeList(" ", common, ours, theirs) : null;
   }
 
   private static @Nullable String mergeMount(String common, String ours, String theirs) {

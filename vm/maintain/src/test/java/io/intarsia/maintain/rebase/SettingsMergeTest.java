@@ -20,6 +20,9 @@ class SettingsMergeTest {
           /etc/fstab | a / ext4 | b /b xfs;a / ext4 | a / ext4;c /b xfs | conflict
           /etc/fstab | a / ext4;b /b xfs | a / ext4 | a / ext4;b /b xfs ro | conflict
           /etc/hosts | ::1 a | ::1 a #mine | ::1 a b | conflict
+          /etc/hosts | ::1 a | ::1 a;::2 b | ::1 a;::2 c | ::1 a;::2 b;::2 c
+          /etc/hosts | ::1 a | ::2 a | ::3 a | conflict
+          /boot/firmware/cmdline.txt | ro | ro a | ro b | ro a b
           /etc/default/grub | A=1;B=1 | A=2;B=1 | A=1;B=2 | A=2;B=2
           /etc/default/grub | A=1 | A=2 | A=3 | conflict
           /etc/kernel/cmdline | ro quiet | ro quiet a | ro b a | ro b a

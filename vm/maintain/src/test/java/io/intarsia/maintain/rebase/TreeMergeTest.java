@@ -134,6 +134,37 @@ class TreeMergeTest {
   }
 
   @Test
+  void keepsALoginAccountThatTheImageHasUsed() throws Exception {
+    MergePlan plan =
+        merge(
+            "put etc/passwd debian:x:1000:0::/home/debian:; put etc/subuid debian:100000:10",
+            "put home/debian/key 1",
+            "put etc/passwd admin:x:1000:0::/home/admin:; put etc/subuid admin:100000:10");
+
+    assertThat(plan.changes()).map(each -> ((Change.Write) each).text())
+        .containsExactly("debian:x:1000:0::/home/debian:\nadmin:x:1001:0::/home/admin:\n", "admin:100010:10\n");
+  }
+
+  @Test
+  void ignoresNumbersAndNamesThatDifferOnlyBecauseOfANewBuild() throws Exception {
+    MergePlan plan =
+        merge(
+            """
+            build() {
+              put etc/passwd log:x:$1:0::/:; put etc/hostname $2
+              put etc/fstab "/dev/vda / auto subvolid=$1\\ntmpfs /log tmpfs uid=$1"
+              put etc/default/grub "GRUB_CMDLINE_LINUX='resume_offset=$1'"
+              put etc/postfix/main.cf "myhostname = $2\\nsyslog_facility = mail"
+            }
+            build 256 first
+            """,
+            "",
+            "build 257 mail");
+
+    assertThat(plan).isEqualTo(new MergePlan(List.of(), List.of(), List.of()));
+  }
+
+  @Test
   void takesTheBasesNewEditOfAConfigurationFileThatOnlyBasesHaveEdited() throws Exception {
     MergePlan plan =
         merge(
