@@ -67,6 +67,7 @@ class BootGuardTest {
           mounts / from UUID=dddd        | fstab s/aaaa/dddd/
           p4, not the root file system   | fstab '1s/^[^ ]*/LABEL=HOME/'
           mounts /boot from /dev/vda7    | fstab s/sda2/vda7/
+          must be written as 1234-ABCD   | fstab s/ABCD/abcd/
           is ext4, not xfs               | fstab /HOME/s/ext4/xfs/
           mounts /usr from LABEL=USR     | echo LABEL=USR /usr ext4 defaults >>etc/fstab
           sets root=PARTUUID=dddd        | entry s/cccc/dddd/

@@ -228,6 +228,9 @@ class EditTest {
         "mkdir var/lib/dbus; " + write + "var/lib/dbus/machine-id");
     cli.good("edit", "dbus", "--chroot", "--", "/bin/sh", "-c", write + "/var/lib/dbus/machine-id");
     assertThat(cli.good("ls", "dbus:/var/lib/dbus")).asString(UTF_8).doesNotContain("machine-id");
+    cli.good("edit", "dbus", "--", "ln", "-s", "/etc/machine-id", "var/lib/dbus");
+    cli.good("edit", "dbus", "--", "sh", "-c", "cd var/lib/dbus; rm *; " + write + "machine-id");
+    assertThat(cli.json("ls", "dbus:/var/lib/dbus").toString()).contains("/etc/machine-id");
     assertThat(cli.run("edit", "dbus", "--", "sh", "-c", write + "etc/machine-id").err())
         .contains("has created a machine ID");
   }

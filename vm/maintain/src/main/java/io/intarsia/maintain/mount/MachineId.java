@@ -24,11 +24,17 @@ final class MachineId {
 
   private final @Nullable String dbusId;
 
+  /** The original target, if D-Bus had a link to systemd's file. */
+  private final @Nullable Path dbusLink;
+
   MachineId(Path root) throws IOException {
     this.root = root;
     this.hadSystemd = hasSystemd();
     this.id = read(ID);
     this.dbusId = read(DBUS_ID);
+    Path directory = GuestPath.directory(root, "/var/lib/dbus");
+    Path link = directory == null ? null : directory.resolve("machine-id");
+    this.dbusLink = link != null && Files.isSymbolicLink(link) ? Files.readSymbolicLink(link) : null;
   }
 
   private boolean hasSystemd() throws IOException {
@@ -67,6 +73,9 @@ final class MachineId {
     }
     if (original == null) {
       Files.delete(file);
+      if (path.equals(DBUS_ID) && dbusLink != null) {
+        Files.createSymbolicLink(file, dbusLink);
+      }
     } else {
       Files.writeString(file, original, StandardCharsets.ISO_8859_1);
     }

@@ -13,7 +13,7 @@ final class Accounts {
   static final String USERS = "/etc/passwd";
   static final String GROUPS = "/etc/group";
 
-  static final List<String> FILES = List.of(USERS, GROUPS, "/etc/shadow", "/etc/gshadow");
+  static final List<String> FILES = List.of(USERS, GROUPS, "/etc/shadow", "/etc/gshadow", "/etc/subuid", "/etc/subgid");
   private static final Pattern MOUNT_OWNER = Pattern.compile("\\b([ug]id=)(\\d+)");
 
   private final Map<Long, Long> users;

@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.io.IOException;
@@ -31,26 +33,37 @@ record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs)
 
   /** The old base's account file, changed so that the merge ignores these differences. */
   String mergeBase(String path) throws IOException {
-    Set<String> kept = keptAccounts(path.equals(Accounts.USERS) || path.equals(SHADOW));
+    Set<String> kept = keptAccounts(!path.matches("/etc/(group|gshadow)"));
     Map<String, List<String>> our = records(ours, path);
     Map<String, List<String>> their = records(theirs, path);
     StringBuilder text = new StringBuilder();
-    records(common, path)
-        .forEach((name, fields) -> {
-          List<String> other = their.getOrDefault(name, fields);
-          if (path.equals(SHADOW) && isSaltedAgain(fields, our.getOrDefault(name, fields), other)) {
-            fields.set(1, other.get(1));
-          }
-          if (path.equals(SHADOW) && hasOwnDate(fields, our.getOrDefault(name, fields), other)) {
-            fields.set(2, other.get(2));
-          }
-          if (!kept.contains(name)) {
-            // An account that the image has removed stays removed.
-            boolean isRemoved = path.equals(SHADOW) && !our.containsKey(name);
-            text.append(String.join(":", isRemoved ? other : fields)).append('\n');
-          }
-        });
+    for (String line : common.read(path).lines().toList()) {
+      List<String> fields = Arrays.asList(line.split(":", -1));
+      String name = fields.getFirst();
+      List<String> other = their.get(name);
+      if (path.equals(SHADOW) && fields.size() > 2 && other != null) {
+        fields = passwordBase(fields, our.get(name), other);
+      }
+      if (!kept.contains(name)) {
+        text.append(String.join(":", fields)).append('\n');
+      }
+    }
     return text.toString();
+  }
+
+  private static List<String> passwordBase(
+      List<String> before, @Nullable List<String> our, List<String> their) {
+    if (our == null) {
+      return their; // an account that the image has removed stays removed
+    }
+    List<String> fields = new ArrayList<>(before);
+    if (isSaltedAgain(before, our, their)) {
+      fields.set(1, their.get(1));
+    }
+    if (hasOwnDate(before, our, their)) {
+      fields.set(2, their.get(2));
+    }
+    return fields;
   }
 
   /** A build hashes the same password differently, which must not conflict with the image's own. */

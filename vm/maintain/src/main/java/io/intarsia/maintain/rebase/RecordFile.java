@@ -121,7 +121,8 @@ enum RecordFile {
     Map<String, String> records = new LinkedHashMap<>();
     for (String line : text.split("\n", -1)) {
       if (!line.isBlank()) {
-        records.put(key(line), line + "\n");
+        // A user can have several ranges.
+        records.merge(key(line), line + "\n", (old, next) -> this == RANGES ? old + next : next);
       }
     }
     return records;

@@ -34,6 +34,7 @@ record SubordinateIds(String user, long first, long count) {
 
   private static List<SubordinateIds> parse(Map<String, String> lines) {
     return lines.values().stream()
+        .flatMap(String::lines)
         .map(LINE::matcher)
         .filter(Matcher::matches)
         .map(line -> new SubordinateIds(line.group(1), Long.parseLong(line.group(2)), Long.parseLong(line.group(3))))

@@ -136,6 +136,13 @@ prepare() {
     { { plan $(allowed "$@") && pin_unneeded; } || ! cat /run/plan; }
 }
 
+# Each kernel is another package, so their remains would pile up in dpkg's database.
+purge_kernels() {
+  for package in $(planned Remv /run/plan | grep -E '^linux-(image|modules)-.*[0-9]\.'); do
+    dpkg --purge "$package" || return
+  done
+}
+
 upgrade() {
   # Image builders run grub-install themselves, and grub-pc fails if it then knows no disk.
   # generate.sh installs the boot loader in that case.
@@ -143,6 +150,7 @@ upgrade() {
     grub-pc/install_devices_empty grub-pc/install_devices_empty >/run/answers
   export DEBCONF_DB_OVERRIDE='File{/run/answers}'
   apt dist-upgrade $added &&
+    purge_kernels &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
     test -z "$(dpkg --audit | tee /dev/stderr)" &&

@@ -142,7 +142,7 @@ class TreeMergeTest {
             "put etc/passwd admin:x:1000:0::/home/admin:; put etc/subuid admin:100000:10");
 
     assertThat(plan.changes()).map(each -> ((Change.Write) each).text())
-        .containsExactly("debian:x:1000:0::/home/debian:\nadmin:x:1001:0::/home/admin:\n", "admin:100010:10\n");
+        .containsExactly("debian:x:1000:0::/home/debian:\nadmin:x:1001:0::/home/admin:\n", "debian:100000:10\nadmin:100010:10\n");
   }
 
   @Test
