@@ -229,8 +229,7 @@ final class CompleteStore implements AutoCloseable {
    */
   Map<String, Object> view() throws Exception {
     Map<String, Object> view = new TreeMap<>();
-    for (String command :
-        List.of("list", "config gc.slack", "user", "token", "publish", "search os-release")) {
+    for (String command : List.of("list", "user", "token", "publish", "search os-release")) {
       view.put(command, json(command.split(" ", -1)));
     }
     view.put("checkout", Arrays.hashCode(good("checkout", "disk", "-").out()));
@@ -253,6 +252,7 @@ final class CompleteStore implements AutoCloseable {
             .isEqualTo(409);
       }
       view.put("backups", library.backups().list().stream().map(BackupStatus::vm).toList());
+      view.put("settings", library.settings());
       view.put("runs", library.backups().runsOn("host"));
       ServiceFiles files = Libraries.serviceFiles(library);
       for (String name : files.list("")) {

@@ -55,7 +55,6 @@ class StoreFilesTest {
   private static Map<String, Object> before = Map.of();
 
   private final boolean isEncrypted;
-  private final Random random = new Random(SEED);
 
   private enum Harm {
     DAMAGE,
@@ -102,15 +101,13 @@ class StoreFilesTest {
     assertThat(missing).isEqualTo(isEncrypted ? Set.of() : Set.of(StoreFile.KEYS));
   }
 
-  /** By default, one file stands for its kind, and the harms take turns. */
+  /** By default, the first file stands for its kind, and the harms take turns. */
   @Test
   void survivesTheLossOfAnyOneFile() throws Exception {
     boolean isLong = Boolean.getBoolean("intarsia.long");
-    List<String> files = new ArrayList<>(CompleteStore.files(complete.store));
-    Collections.shuffle(files, random);
     Set<StoreFile> seen = EnumSet.noneOf(StoreFile.class);
     List<String> failures = new ArrayList<>();
-    for (String file : files) {
+    for (String file : CompleteStore.files(complete.store)) {
       StoreFile kind = StoreFile.require(file);
       if (!seen.add(kind) && !isLong) {
         continue;
@@ -288,7 +285,7 @@ class StoreFilesTest {
       byte[] bytes = Files.readAllBytes(file);
       Files.delete(file);
       if (bytes.length > 0) {
-        bytes[random.nextInt(bytes.length)] ^= 0x10;
+        bytes[new Random(SEED).nextInt(bytes.length)] ^= 0x10;
       }
       if (harm != Harm.DELETE) {
         Files.write(file, harm == Harm.EMPTY ? new byte[0] : bytes);
