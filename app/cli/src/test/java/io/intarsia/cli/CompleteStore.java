@@ -252,7 +252,7 @@ final class CompleteStore implements AutoCloseable {
             .isEqualTo(409);
       }
       view.put("backups", library.backups().list().stream().map(BackupStatus::vm).toList());
-      view.put("settings", library.settings());
+      view.put("settings", library.settings().gc());
       view.put("runs", library.backups().runsOn("host"));
       ServiceFiles files = Libraries.serviceFiles(library);
       for (String name : files.list("")) {
