@@ -79,6 +79,13 @@ once() {
   touch "$scratch/$1.complete"
 }
 
+# rebuilt_bases BUILDER
+rebuilt_bases() {
+  mkdir -p "$scratch/builders"
+  interop/builders/prepare.sh "$scratch/builders" "$1"
+  interop/builders/rebase.sh "$scratch/builders" "$1"
+}
+
 boot_debian() {
   once disks interop/boot/disks.sh
   interop/boot/debian.sh "$scratch/disks"
@@ -291,6 +298,10 @@ bootstrap='mount debian tools mmdebstrap:mmdebstrap'
 for front_end in dnf zypper dnf5; do
   part rpm/$front_end "$bootstrap createrepo-c:createrepo_c" 'program interop/rpm-rebase.sh' \
     "program interop/rpm-rebase.sh $front_end"
+done
+
+for builder in mkosi vmdb2; do
+  part builders/$builder "$bootstrap cpio:cpio jq:jq mtools:mcopy zstd:zstd" 'program interop/builders' "program rebuilt_bases $builder"
 done
 
 part boot/debian "$bootstrap systemd:systemctl" 'program interop/boot/disks.sh interop/boot/debian.sh' 'program boot_debian'
