@@ -52,8 +52,8 @@ def content(path, data):
         data = data.replace(identifier, b"<" + role + b">")
     if path in ("/etc/passwd", "/etc/group", "/etc/shadow", "/etc/gshadow"):
         return [account(path, line) for line in data.decode().splitlines()]
-    if path in ("/var/lib/dpkg/status", "/var/lib/apt/extended_states", "/var/cache/debconf/config.dat"):
-        return fields_by_record(data.decode())
+    if re.fullmatch(r"/var/(lib/dpkg/status|lib/apt/extended_states|cache/debconf/.*\.dat)", path):
+        return fields_by_record(data.decode(errors="backslashreplace"))
     if path.startswith("/boot/loader/entries/"):
         return boot_entry(data.decode())
     if re.fullmatch(r"/var/lib/dpkg/info/.*\.list", path):
