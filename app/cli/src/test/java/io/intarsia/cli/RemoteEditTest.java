@@ -203,7 +203,7 @@ class RemoteEditTest {
     start(Setting.OWNER);
     try (Relay relay = new Relay(store.port())) {
       good("--store " + relay.url() + " edit web --no-mount -- sh ~/scatter {}");
-      assertThat(relay.requests("disk")).as("requests for 200 reads").isBetween(32L, 130L);
+      assertThat(relay.requests("disk")).as("requests for 200 reads").isBetween(8L, 130L);
       assertThat(relay.bytes()).isLessThan(1_000_000);
     }
   }
@@ -225,6 +225,7 @@ class RemoteEditTest {
     good("checkin ~/next.raw web");
     try (Relay relay = new Relay(store.port())) {
       good("--store " + relay.url() + " rebase app --onto web");
+      assertThat(relay.requests("disk")).as("requests for blocks and holes").isLessThan(100);
       assertThat(relay.requests("edit-part") + relay.requests("edit-parts"))
           .as("requests for 2,400 directories and 600 files")
           .isBetween(1L, 100L);

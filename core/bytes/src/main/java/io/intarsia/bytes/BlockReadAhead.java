@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A block cache for slow sources, whose read-ahead grows on sequential reads. Thread-safe. */
 public final class BlockReadAhead {
-  /** Bytes that one request asks for at most, except {@link #inBatches}. */
+  /** Bytes that one request asks for at most, except {@link #inBatches} and {@link #forGuest}. */
   public static final int MAX_REQUEST = 1 << 20;
 
   static final int BLOCK = 64 << 10;
@@ -59,7 +59,8 @@ public final class BlockReadAhead {
   /** For a guest, which waits for each of its scattered reads; see {@link GuestReads}. */
   public static BlockReadAhead forGuest(long size, long cacheBytes, Requests requests) {
     int cachedBlocks = Math.clamp(cacheBytes / BLOCK, CACHED_BLOCKS, Integer.MAX_VALUE);
-    return new BlockReadAhead(size, requests, REQUEST, cachedBlocks, new GuestReads());
+    return new BlockReadAhead(
+        size, requests, GuestReads.MAX_AREA_BYTES / BLOCK, cachedBlocks, new GuestReads());
   }
 
   /** For a source that answers one request at a time. Sequential reads ask for 8 MiB at once. */
@@ -89,7 +90,9 @@ public final class BlockReadAhead {
       guest.read(from, to);
       if (LongStream.range(first, end).anyMatch(block -> blocks.known(block) == null)) {
         long area = guest.areaBytes();
-        loadAligned(from, to, GuestReads.MIN_AREA_BYTES); // a short request is answered sooner
+        if (guest.isShortJob()) {
+          loadAligned(from, to, GuestReads.MIN_AREA_BYTES); // a short request is answered sooner
+        }
         loadAligned(from, to, area);
       }
     }

@@ -9,16 +9,18 @@ import static io.intarsia.bytes.BlockReadAhead.BLOCK;
  */
 final class GuestReads {
   static final int MIN_AREA_BYTES = 256 << 10;
-  private static final int MAX_AREA_BYTES = 4 << 20;
+  static final int MAX_AREA_BYTES = 4 << 20;
   private static final int MAX_CREDIT_BYTES = 256 << 20;
 
   /** Installing a package with apt reads a sixth of the largest areas that it touches. */
   private static final int CREDIT_PER_BYTE = 10;
 
   private static final int RECENT_BLOCKS = 384;
+  private static final int SHORT_JOB_BYTES = 128 << 20;
 
   private final RecentlyUsed<Long, Boolean> recent = new RecentlyUsed<>(RECENT_BLOCKS);
   private long creditBytes = MAX_AREA_BYTES;
+  private long fetchedBytes;
 
   void read(long from, long to) {
     creditBytes = Math.min(MAX_CREDIT_BYTES, creditBytes + CREDIT_PER_BYTE * (to - from));
@@ -29,6 +31,12 @@ final class GuestReads {
 
   void fetched(int bytes) {
     creditBytes = Math.max(0, creditBytes - bytes);
+    fetchedBytes += bytes;
+  }
+
+  /** Whether the delay of each read still matters more than the number of requests. */
+  boolean isShortJob() {
+    return fetchedBytes < SHORT_JOB_BYTES;
   }
 
   /** Whether the guest has recently read from a block. */

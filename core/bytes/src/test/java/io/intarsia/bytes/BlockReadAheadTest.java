@@ -26,7 +26,7 @@ class BlockReadAheadTest {
         size,
         128 * MIB,
         (offset, length) -> {
-          assertThat(length).isBetween(1, BlockReadAhead.MAX_REQUEST);
+          assertThat(length).isBetween(1, GuestReads.MAX_AREA_BYTES);
           assertThat(offset + length).isLessThanOrEqualTo(size);
           requests.add(offset);
           fetchedBytes += length;
@@ -73,12 +73,21 @@ class BlockReadAheadTest {
   }
 
   @Test
+  void aLongJobTakesAboutOneRequestForEachArea() throws IOException {
+    BlockReadAhead disk = disk(400L * MIB);
+    for (long area = 0; area < 100; area++) {
+      read(disk, (4 * area + 1) * MIB, MIB / 2);
+    }
+    assertThat(requests).hasSizeLessThan(180);
+  }
+
+  @Test
   void aSequentialReaderSoonStopsWaiting() throws IOException {
     BlockReadAhead disk = disk(6000L * MIB);
     for (int offset = 0; offset < 32 * MIB; offset += 128 << 10) {
       read(disk, offset, 128 << 10);
     }
     assertThat(roundTrips).isLessThanOrEqualTo(3);
-    assertThat(fetchedBytes).isLessThanOrEqualTo(41 * MIB);
+    assertThat(fetchedBytes).isLessThanOrEqualTo(44 * MIB);
   }
 }

@@ -4,8 +4,10 @@ import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.BlockReadAhead;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.remote.protocol.Extents;
 import io.intarsia.remote.protocol.RemoteDamageException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -14,9 +16,12 @@ import java.util.function.Consumer;
 /** A server's disk under a local overlay. Reads are cached, with their neighbors. */
 final class BackingDisk extends AbstractSource {
   private static final long CACHE_BYTES = Budget.scaled(256 << 20);
+  private static final long REGION_BYTES = 32 << 20;
+  private static final int CACHED_REGIONS = 128;
 
   private final ByteSource remote;
   private final BlockReadAhead blocks;
+  private final RecentlyUsed<Long, Extents> regions = new RecentlyUsed<>(CACHED_REGIONS);
   private final Consumer<IOException> failures;
 
   /** {@code failures} receives the errors of reads, which a guest sees only as EIO. */
@@ -57,12 +62,21 @@ final class BackingDisk extends AbstractSource {
 
   @Override
   public long nextData(long offset) throws IOException {
-    return remote.nextData(offset);
+    Extents known = extentsAround(offset);
+    return known.covers(offset) ? known.nextData(offset) : remote.nextData(offset);
   }
 
   @Override
   public long nextHole(long offset) throws IOException {
-    return remote.nextHole(offset);
+    Extents known = extentsAround(offset);
+    return known.covers(offset) ? known.nextHole(offset) : remote.nextHole(offset);
+  }
+
+  /** Each discard of a guest asks for holes, in no particular order. */
+  private Extents extentsAround(long offset) throws IOException {
+    long start = offset - offset % REGION_BYTES;
+    return regions.get(
+        start, () -> Extents.of(remote, start, Math.min(size, start + REGION_BYTES)));
   }
 
   @Override

@@ -70,7 +70,7 @@ final class RemoteCall {
     boolean isOpen = false;
     try (OfferedFiles _ = sendRequest(exchange)) {
       if (operation.opensDisk()) {
-        Object disk = new RemoteFiles(exchange.wire()).disk(exchange::close);
+        Object disk = RemoteFiles.ofServer(exchange.wire()).disk(exchange::close);
         isOpen = true;
         return disk;
       }

@@ -14,16 +14,21 @@ import java.util.List;
  * @param to the end of the range: in a hole, or at the end of the source
  * @param bounds alternating start and end offsets of data, ascending
  */
-record Extents(long from, long to, List<Long> bounds) {
+public record Extents(long from, long to, List<Long> bounds) {
   private static final int MAX_BOUNDS = 4000;
 
   static final Extents NONE = new Extents(0, 0, List.of());
 
   /** The extents from an offset on, as many as fit in one message. */
   static Extents of(ByteSource source, long offset) throws IOException {
+    return of(source, offset, source.size());
+  }
+
+  /** The same, but only those that begin before {@code end}. */
+  public static Extents of(ByteSource source, long offset, long end) throws IOException {
     List<Long> bounds = new ArrayList<>();
     long data = source.nextData(offset);
-    while (data < source.size() && bounds.size() < MAX_BOUNDS) {
+    while (data < end && bounds.size() < MAX_BOUNDS) {
       long hole = source.nextHole(data);
       bounds.add(data);
       bounds.add(hole);
@@ -32,16 +37,16 @@ record Extents(long from, long to, List<Long> bounds) {
     return new Extents(offset, data, bounds);
   }
 
-  boolean covers(long offset) {
+  public boolean covers(long offset) {
     return offset >= from && offset < to;
   }
 
-  long nextData(long offset) {
+  public long nextData(long offset) {
     int next = firstAfter(offset);
     return next % 2 == 1 ? offset : next < bounds.size() ? bounds.get(next) : to;
   }
 
-  long nextHole(long offset) {
+  public long nextHole(long offset) {
     int next = firstAfter(offset);
     return next % 2 == 1 ? bounds.get(next) : offset;
   }

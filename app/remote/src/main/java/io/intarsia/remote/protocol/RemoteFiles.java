@@ -10,6 +10,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,13 @@ public final class RemoteFiles {
 
   public RemoteFiles(Wire wire) {
     this(wire, false);
+  }
+
+  /**
+   * The files of a server, which streams its replies and so can answer several requests at once.
+   */
+  public static RemoteFiles ofServer(Wire wire) {
+    return new RemoteFiles(wire, true);
   }
 
   /**
@@ -110,7 +118,10 @@ public final class RemoteFiles {
           throw new MalformedMessageException(
               "the client sent no data for offset " + (offset + at + sent));
         }
-      } catch (MalformedMessageException | InterruptedIOException e) {
+      } catch (MalformedMessageException
+          | InterruptedIOException
+          | EOFException
+          | SocketException e) {
         throw e;
       } catch (IOException e) {
         failure = Objects.requireNonNullElse(failure, e);
