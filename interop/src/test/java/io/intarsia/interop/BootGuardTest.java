@@ -130,17 +130,17 @@ class BootGuardTest {
     Cli own = Cli.create(directory.resolve("family"));
     own.good("checkin", directory.resolve("disk"), "base");
     own.good("edit", "base", "--as", "web", "--", "touch", "web");
-    Tool.script(directory, "sed s/LABEL=HOME/LABEL=GONE/ disk >broken");
+    Tool.script(directory, "sed 's/root BOOT/root GONE/' disk >broken");
     own.good("checkin", directory.resolve("broken"), "base");
-    own.refused("LABEL=GONE", "rebase", "web", "--onto", "base@2");
+    own.refused("searches for 'GONE'", "rebase", "web", "--onto", "base@2");
 
     own.good("edit", "base", "--", "touch", "later");
     JsonNode found = own.json("outdated", "--unbootable");
     assertThat(found.findValuesAsString("image")).containsExactly("base");
     assertThat(found.findValuesAsString("lastGood")).containsExactly("1");
-    assertThat(found.get(0).get("problems")).singleElement().asString().contains("/home");
+    assertThat(found.get(0).get("problems").toString()).contains("'GONE'");
 
-    own.good("edit", "base", "--", "sed", "-i", "s/GONE/HOME/", "etc/fstab");
+    own.good("edit", "base", "--", "sed", "-i", "s/GONE/BOOT/", "boot/grub2/grub.cfg");
     assertThat(own.json("outdated", "--unbootable")).isEmpty();
   }
 }
