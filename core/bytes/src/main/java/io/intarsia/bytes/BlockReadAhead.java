@@ -128,11 +128,14 @@ public final class BlockReadAhead {
         : Math.ceilDiv(end + run, requestBlocks) * requestBlocks;
   }
 
-  /** Asks for a block, and for the missing ones that follow it. */
+  /** Asks for a block and the missing ones after it; in a long job, even across cached ones. */
   private Future<byte[]> request(long first, long limit) {
+    boolean joinsGaps = guest != null && !guest.isShortJob();
     long end = first + 1;
-    while (end < limit && blocks.known(end) == null) {
-      end++;
+    for (long block = end; block < limit && (joinsGaps || block == end); block++) {
+      if (blocks.known(block) == null) {
+        end = block + 1;
+      }
     }
     int length = (int) (Math.min(size, end * BLOCK) - first * BLOCK);
     if (guest != null) {
