@@ -3,7 +3,7 @@
 #
 #   1  the latest point release
 #   2  adds the pending security updates, and creates the system accounts in another order
-#   3  adds a kernel argument, and a package whose account takes the next free IDs
+#   3  adds a kernel argument, and a package whose account takes IDs that the derived images use
 mirror=${DEBIAN_MIRROR:-http://deb.debian.org/debian}
 sources="deb $mirror bookworm main"
 packages=systemd-sysv,udev,linux-image-cloud-amd64,zstd,e2fsprogs,fdisk,iproute2,sudo,cloud-init,cloud-guest-utils,apt
