@@ -170,7 +170,8 @@ class RebuiltBaseTest {
       assertThat(text("/boot/efi/" + MACHINE + "/" + release + "/initrd")).startsWith("build-1");
       assertThat(text("/boot/efi/EFI/tools/rescue.efi")).endsWith(builds + " " + ROOT);
     }
-    cli.good("edit", "web", "--", "sh", "-c", "echo mine | tee boot/vmlinuz-6.3 boot/efi/*/6.3/linux");
+    cli.good(
+        "edit", "web", "--", "sh", "-c", "echo mine | tee boot/vmlinuz-6.3 boot/efi/*/6.3/linux");
     build("systemd_boot 6.3 quiet; echo newer | tee boot/vmlinuz-6.3 boot/efi/*/6.3/linux; finish");
     cli.good("rebase", "web", "--onto", "base", "--ours");
     assertThat(text("/boot/efi/" + MACHINE + "/6.3/linux")).isEqualTo("mine");

@@ -75,7 +75,9 @@ record MountSource(StoredImage image, GuestFileSystems fileSystems) {
       return "is " + fs.type() + ", not " + line.type();
     }
     String uuid = line.device().replaceFirst("(?i)^UUID=", "");
-    if (fs.type().matches("vfat|ext.|xfs|btrfs") && uuid.equalsIgnoreCase(fs.uuid()) && !uuid.equals(fs.uuid())) {
+    if (fs.type().matches("vfat|ext.|xfs|btrfs")
+        && uuid.equalsIgnoreCase(fs.uuid())
+        && !uuid.equals(fs.uuid())) {
       return "must be written as " + fs.uuid(); // udev's links are case-sensitive
     }
     String subvolume = fs.type().equals("btrfs") ? line.subvolume() : null;

@@ -34,7 +34,8 @@ final class MachineId {
     this.dbusId = read(DBUS_ID);
     Path directory = GuestPath.directory(root, "/var/lib/dbus");
     Path link = directory == null ? null : directory.resolve("machine-id");
-    this.dbusLink = link != null && Files.isSymbolicLink(link) ? Files.readSymbolicLink(link) : null;
+    this.dbusLink =
+        link != null && Files.isSymbolicLink(link) ? Files.readSymbolicLink(link) : null;
   }
 
   private boolean hasSystemd() throws IOException {

@@ -1,19 +1,20 @@
 package io.intarsia.maintain.rebase;
 
-import java.util.regex.Pattern;
 import io.intarsia.library.extract.PosixAcl;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Renumbers a base's users and groups, in its account files, file owners and ACLs. */
 final class Accounts {
   static final String USERS = "/etc/passwd";
   static final String GROUPS = "/etc/group";
 
-  static final List<String> FILES = List.of(USERS, GROUPS, "/etc/shadow", "/etc/gshadow", "/etc/subuid", "/etc/subgid");
+  static final List<String> FILES =
+      List.of(USERS, GROUPS, "/etc/shadow", "/etc/gshadow", "/etc/subuid", "/etc/subgid");
   private static final Pattern MOUNT_OWNER = Pattern.compile("\\b([ug]id=)(\\d+)");
 
   private final Map<Long, Long> users;
@@ -66,7 +67,8 @@ final class Accounts {
   String renumberMounts(String fstab) {
     return MOUNT_OWNER
         .matcher(fstab)
-        .replaceAll(id -> id.group(1) + number(id.group(1).equals("uid=") ? users : groups, id.group(2)));
+        .replaceAll(
+            id -> id.group(1) + number(id.group(1).equals("uid=") ? users : groups, id.group(2)));
   }
 
   private static String number(Map<Long, Long> changed, String text) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -149,7 +148,10 @@ final class BootUpdate {
     String kernel = "/boot/vmlinuz-" + release;
     DirectoryEntry our = trees.ourFiles().stored(kernel);
     DirectoryEntry their = trees.theirFiles().stored(kernel);
-    return our != null && their != null && !EntryDifference.haveSameContent(our, their) && !written.contains(kernel);
+    return our != null
+        && their != null
+        && !EntryDifference.haveSameContent(our, their)
+        && !written.contains(kernel);
   }
 
   /** Whether the image's tools have written this file, or an entry for its kernel. */
@@ -196,7 +198,8 @@ final class BootUpdate {
           .translation()
           .layouts()
           .refusal(
-              "has /boot %s, the image has it %s, and no program in the image generates %s".formatted(theirs, ours, path));
+              "has /boot %s, the image has it %s, and no program in the image generates %s"
+                  .formatted(theirs, ours, path));
     }
     return false;
   }

@@ -112,8 +112,8 @@ final class DebArchive {
         conffiles.append(exists ? path + "\n" : "");
       }
       if (!conffiles.isEmpty()) {
- script(tar, "conffiles", conffiles.toString());
-}
+        script(tar, "conffiles", conffiles.toString());
+      }
       for (Map.Entry<String, String> script : database.scripts(pkg).entrySet()) {
         if (!script.getKey().equals("list") && !script.getKey().equals("conffiles")) {
           script(tar, script.getKey(), files.read(script.getValue()));

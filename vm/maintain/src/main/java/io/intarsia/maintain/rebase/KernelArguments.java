@@ -18,7 +18,8 @@ record KernelArguments(String prefix, List<String> words, String suffix) {
           .map(Pattern::compile)
           .toList();
   private static final Pattern DISK_ARGUMENT =
-      Pattern.compile("(root|rootflags|rootfstype|resume|resume_offset|rd\\.(lvm|md|luks)\\.\\w+)=.*");
+      Pattern.compile(
+          "(root|rootflags|rootfstype|resume|resume_offset|rd\\.(lvm|md|luks)\\.\\w+)=.*");
 
   /** Null if the line has no kernel arguments. */
   static @Nullable KernelArguments of(String path, String line) {

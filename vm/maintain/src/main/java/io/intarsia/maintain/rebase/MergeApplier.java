@@ -55,7 +55,9 @@ final class MergeApplier {
     } catch (UnwritableException e) {
       // Its advice is for files on the host.
       String cause = String.valueOf(e.getMessage()).replaceFirst("; [^;']*$", "");
-      throw new LibraryException("in the image, " + cause.replace("/.intarsia-new", "") + "; the image was not changed", e);
+      throw new LibraryException(
+          "in the image, " + cause.replace("/.intarsia-new", "") + "; the image was not changed",
+          e);
     }
     progress.end();
   }

@@ -1,15 +1,15 @@
 package io.intarsia.maintain.rebase;
 
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.TreeSet;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Hides the differences between the accounts of two bases that only come from a new build. */
 record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs) {
@@ -95,7 +95,9 @@ record RebuiltAccounts(SystemFiles common, SystemFiles ours, SystemFiles theirs)
 
   private static boolean isService(List<String> fields, boolean isUser) {
     return fields.get(2).matches(SYSTEM_ID)
-        && (!isUser || fields.getLast().matches(".*/(nologin|false)") || home(fields).startsWith("/var/"));
+        && (!isUser
+            || fields.getLast().matches(".*/(nologin|false)")
+            || home(fields).startsWith("/var/"));
   }
 
   private static String home(List<String> user) {

@@ -1,10 +1,10 @@
 package io.intarsia.maintain.rebase;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +66,10 @@ final class SettingsMerge {
 
   private static @Nullable String mergeHost(String common, String ours, String theirs) {
     long addresses =
-        Stream.of(common, ours, theirs).map(line -> KernelArguments.split(line).getFirst()).distinct().count();
+        Stream.of(common, ours, theirs)
+            .map(line -> KernelArguments.split(line).getFirst())
+            .distinct()
+            .count();
     return addresses == 1 ? mergeList(" ", common, ours, theirs) : null;
   }
 

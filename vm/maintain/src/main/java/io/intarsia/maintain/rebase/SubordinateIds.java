@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /** A line of {@code /etc/subuid} or {@code /etc/subgid}. Two users must not share any ID. */
 record SubordinateIds(String user, long first, long count) {
   private static final Pattern LINE = Pattern.compile("([^:]+):(\\d{1,10}):(\\d{1,10})\\s*");
@@ -19,7 +20,10 @@ record SubordinateIds(String user, long first, long count) {
     List<SubordinateIds> own = parse(ours);
     List<SubordinateIds> offered = parse(theirs);
     long free =
-        Stream.concat(own.stream(), offered.stream()).mapToLong(SubordinateIds::end).max().orElse(0);
+        Stream.concat(own.stream(), offered.stream())
+            .mapToLong(SubordinateIds::end)
+            .max()
+            .orElse(0);
     Map<String, String> lines = new LinkedHashMap<>(theirs);
     for (SubordinateIds range : offered) {
       if (own.stream().anyMatch(range::collidesWith)) {
@@ -37,7 +41,9 @@ record SubordinateIds(String user, long first, long count) {
         .flatMap(String::lines)
         .map(LINE::matcher)
         .filter(Matcher::matches)
-        .map(line -> new SubordinateIds(line.group(1), Long.parseLong(line.group(2)), Long.parseLong(line.group(3))))
+        .map(line ->
+            new SubordinateIds(
+                line.group(1), Long.parseLong(line.group(2)), Long.parseLong(line.group(3))))
         .toList();
   }
 

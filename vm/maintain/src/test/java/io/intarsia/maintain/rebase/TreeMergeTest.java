@@ -141,8 +141,11 @@ class TreeMergeTest {
             "put home/debian/key 1",
             "put etc/passwd admin:x:1000:0::/home/admin:; put etc/subuid admin:100000:10");
 
-    assertThat(plan.changes()).map(each -> ((Change.Write) each).text())
-        .containsExactly("debian:x:1000:0::/home/debian:\nadmin:x:1001:0::/home/admin:\n", "debian:100000:10\nadmin:100010:10\n");
+    assertThat(plan.changes())
+        .map(each -> ((Change.Write) each).text())
+        .containsExactly(
+            "debian:x:1000:0::/home/debian:\nadmin:x:1001:0::/home/admin:\n",
+            "debian:100000:10\nadmin:100010:10\n");
   }
 
   @Test
