@@ -100,7 +100,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -357,7 +356,7 @@ class OperationRightsTest {
     addRule(
         READER,
         "Inspection.unbootable(ImageReference)",
-        user -> Optional.ofNullable(user.library.inspection().unbootable(SECRET)));
+        user -> user.library.inspection().unbootable(SECRET));
     addRule(READER, "Library.ancestors(ImageReference)", user -> user.library.ancestors(SECRET));
     addRule(READER, "Library.derived(String)", user -> user.library.derived("secret"));
     addRule(

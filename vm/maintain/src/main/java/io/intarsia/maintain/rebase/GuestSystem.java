@@ -92,7 +92,7 @@ record GuestSystem(ImageReference version, DiskLayout layout, SystemFiles files)
     }
     paths.sort(
         Comparator.comparing(
-            path -> "0" + MACHINE_ID.matcher(path).replaceAll(""), VersionOrder.DPKG::compare));
+            path -> "0" + MACHINE_ID.matcher(path).replaceAll(""), VersionOrder.DPKG));
     return paths;
   }
 
