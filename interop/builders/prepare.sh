@@ -15,6 +15,11 @@ cd "$1"
 builder=$2
 shift 2
 [ $# -gt 0 ] || set -- 1 2 3
+case $builder in
+mkosi) script=$here/mkosi.sh ;;
+vmdb2) script=$here/vmdb2.sh ;;
+*) echo "unknown builder '$builder'; use mkosi or vmdb2" >&2 && exit 2 ;;
+esac
 export INTARSIA_STORE=$PWD/$builder.store
 
 has() { intarsia show "$1" >/dev/null 2>&1; }
@@ -42,7 +47,7 @@ if [ ! -d tools ]; then
 fi
 [ -d "$INTARSIA_STORE" ] || intarsia -q init
 for build; do
-  [ -e "$builder-$build.raw" ] || "$here/$builder.sh" tools "$build" "$builder-$build.raw"
+  [ -e "$builder-$build.raw" ] || "$script" tools "$build" "$builder-$build.raw"
   has "base@$build" || intarsia -q checkin "$builder-$build.raw" base
   [ -e vnstat.deb ] || download_package
   has "edited-$build" || intarsia -q edit "base@$build" --as "edited-$build" -m changes --chroot -- sh -c "$(<"$here/changes.sh")" <vnstat.deb

@@ -81,7 +81,8 @@ class HealthCheckTest {
     checkIn("web", new ImageReference("base", 1));
     library.backups().report(new BackupAttempt("my vm", new UUID(0, 1) + "", "h", "web", 1, null));
     assertThat(commands(library, now)).isEmpty();
-    checkIn("base", null);
+    Path updated = Files.writeString(home.resolve("updated"), "new ".repeat(1024));
+    library.checkIn(CheckInRequest.of(updated, "base"), Progress.none());
     library.reportScan(
         "", List.of(ScanOutcome.of(new ImageReference("web", 1), true, List.of("CVE-1 in bash"))));
     Instant later = now.plus(Duration.ofDays(2));

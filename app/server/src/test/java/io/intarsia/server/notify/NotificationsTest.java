@@ -317,8 +317,9 @@ class NotificationsTest {
       for (String readable : List.of("web", "foreign")) {
         library.changeAccess(readable, List.of(new AccessGrant(anna.name(), AccessRight.READ)));
       }
+      Path updated = Files.writeString(home.resolve("updated"), "new ".repeat(1024));
       for (String base : List.of("web", "secret")) {
-        library.checkIn(CheckInRequest.of(disk, base), Progress.none());
+        library.checkIn(CheckInRequest.of(updated, base), Progress.none());
       }
       notifications.send(null, now);
       notifications.send(null, now);
