@@ -87,10 +87,19 @@ class BootCommandsTest {
     checkIn("good", diskThatPrints("\033[1mWelcome\r\ntiny login: "));
     JsonNode result = Run.json(home, "test-boot", "good");
     assertThat(result.get("result").asString()).isEqualTo("passed");
+    assertThat(result.get("failedServices")).isEmpty();
+    assertThat(result.get("failedServicesComplete").asBoolean()).isFalse();
     assertThat(Path.of(result.get("consoleLog").asString())).content().contains("\nWelcome\n");
     assertThat(ImageIO.read(Path.of(result.get("screenshot").asString()).toFile()).getWidth())
         .isGreaterThanOrEqualTo(640);
     assertThat(Run.json(home, "live")).isEmpty();
+  }
+
+  @Test
+  void namesAFailedServiceButPasses() throws IOException {
+    checkIn("web", diskThatPrints("web login: [FAILED] Failed to start nginx.service.\r\n"));
+    assertThat(Run.good(home, "test-boot", "web").text())
+        .contains("web@1: passed", "failed services: nginx.service (possibly others)");
   }
 
   /** The code writes to the ACPI power management port, or to the reset control register. */
@@ -172,7 +181,8 @@ class BootCommandsTest {
         """;
     byte[] other = diskThatPrints("You are in emergency mode.");
     backUp("web", definition, other, other, diskThatPrints("web login: "));
-    assertThat(Run.good(home, "test-boot", "web").text()).contains("web@1: passed");
+    assertThat(Run.good(home, "test-boot", "web").text())
+        .contains("web@1: passed", "failed services: unknown");
     assertThat(Run.json(home, "live")).isEmpty();
   }
 

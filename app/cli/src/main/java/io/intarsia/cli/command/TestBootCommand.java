@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
+import io.intarsia.boot.probe.FailedServices;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
@@ -32,6 +33,7 @@ final class TestBootCommand extends VmCommand {
         "Boots a temporary clone in QEMU, without network access. The test passes when a login prompt appears,"
             + " systemd reaches its default target, or the guest agent reports a running system. For a VM backup, the"
             + " test uses the VM's firmware and all of its disks. Neither root nor libvirt is needed.",
+        "Failed systemd services are listed, but do not fail the test.",
         "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }
@@ -70,8 +72,16 @@ final class TestBootCommand extends VmCommand {
     }
   }
 
+  private static String describe(FailedServices failed) {
+    if (failed.names().isEmpty()) {
+      return failed.isKnown() ? "none" : "unknown";
+    }
+    return String.join(", ", failed.names()) + (failed.complete() ? "" : " (possibly others)");
+  }
+
   private void print(BootResult result, BootArtifacts files) throws IOException {
     double seconds = result.duration().toMillis() / 1000.0;
+    FailedServices failed = result.failedServices();
     printReport(
         result.outcome() == Outcome.PASSED,
         json ->
@@ -80,6 +90,8 @@ final class TestBootCommand extends VmCommand {
                 .put("version", Objects.requireNonNull(result.image().version()))
                 .put("result", BackupCheck.text(result.outcome()))
                 .put("reason", result.reason())
+                .put("failedServices", failed.names())
+                .put("failedServicesComplete", failed.complete())
                 .putSeconds("seconds", seconds)
                 .put(
                     "consoleLog", files.consoleLog() == null ? null : files.consoleLog().toString())
@@ -94,6 +106,7 @@ final class TestBootCommand extends VmCommand {
                       BackupCheck.text(result.outcome()),
                       Durations.text(seconds),
                       result.reason()));
+          text.line("failed services: " + describe(failed));
           if (files.consoleLog() != null) {
             text.line("console log: " + files.consoleLog());
           }

@@ -22,7 +22,10 @@ record RunPlan(Launch launch, @Nullable String obstacle) {
 
   static RunPlan of(LibraryServices library, RunRequest request) throws IOException {
     Machine machine = Machines.of(library, request.image(), request.options().firmware());
-    GuestFiles files = new GuestFiles(library, machine.image());
+    return of(machine, new GuestFiles(library, machine.image()), request);
+  }
+
+  static RunPlan of(Machine machine, GuestFiles files, RunRequest request) throws IOException {
     boolean cloudInit = files.hasCloudInit();
     boolean credentials = files.acceptsCredentials();
     boolean readable = files.areReadable();

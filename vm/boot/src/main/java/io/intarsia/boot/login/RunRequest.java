@@ -41,6 +41,13 @@ public record RunRequest(
     Duration timeout,
     boolean keep) {
 
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+
+  /** For a throwaway clone without network access. */
+  static RunRequest isolated(ImageReference image, VmOptions options) {
+    return new RunRequest(image, null, options, null, false, false, List.of(), List.of(), null, null, null, List.of(), false, DEFAULT_TIMEOUT, false);
+  }
+
   /** The same request with another timeout and disk size. */
   public RunRequest with(Duration newTimeout, @Nullable Long newDiskBytes) {
     return new RunRequest(

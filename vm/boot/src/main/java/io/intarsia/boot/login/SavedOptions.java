@@ -3,7 +3,6 @@ package io.intarsia.boot.login;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.intarsia.boot.machine.Machine.Firmware;
-import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
@@ -87,7 +86,7 @@ public record SavedOptions(VmOptionsFile file) {
         null,
         List.of(),
         true,
-        BootTest.DEFAULT_TIMEOUT,
+        RunRequest.DEFAULT_TIMEOUT,
         true);
   }
 
@@ -184,7 +183,7 @@ public record SavedOptions(VmOptionsFile file) {
   public String runCommand(String name) {
     List<String> words = new ArrayList<>(List.of("intarsia run live/" + name + " --detach"));
     words.addAll(asArguments());
-    if (Long.parseLong(file.value("timeout")) != BootTest.DEFAULT_TIMEOUT.toSeconds()) {
+    if (Long.parseLong(file.value("timeout")) != RunRequest.DEFAULT_TIMEOUT.toSeconds()) {
       words.add("--timeout " + file.value("timeout"));
     }
     return String.join(" ", words);

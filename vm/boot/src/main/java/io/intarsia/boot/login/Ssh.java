@@ -125,7 +125,8 @@ record Ssh(Path directory, int port, Duration timeout) {
     return line.substring(0, Math.min(line.length(), 300)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 
-  private String errors() throws IOException {
+  /** The start of what the last quiet command wrote to its standard error. */
+  String errors() throws IOException {
     try (InputStream in = Files.newInputStream(directory.resolve(ERROR_LOG))) {
       return new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
     }

@@ -32,6 +32,14 @@ public record GuestFiles(LibraryServices library, ImageReference image) {
     return hasAny("/usr/lib/tmpfiles.d/provision.conf");
   }
 
+  public boolean hasSystemd() throws IOException {
+    return hasAny("/usr/bin/systemctl", "/bin/systemctl");
+  }
+
+  public boolean hasGuestAgent() throws IOException {
+    return hasAny("/usr/sbin/qemu-ga", "/usr/bin/qemu-ga");
+  }
+
   public boolean hasSshServer() throws IOException {
     return hasAny("/usr/sbin/sshd", "/usr/bin/sshd");
   }

@@ -1,11 +1,15 @@
 package io.intarsia.boot.probe;
 
+import io.intarsia.boot.login.Deadline;
 import io.intarsia.boot.qemu.JsonChannel;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.host.Json;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the guest agent for the system's state until closed. The agent can answer early in the boot
@@ -13,6 +17,7 @@ import java.util.Base64;
  */
 final class AgentMonitor implements AutoCloseable {
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration STATE_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   enum State {
@@ -27,6 +32,7 @@ final class AgentMonitor implements AutoCloseable {
   private final JsonChannel agent;
   private final Thread thread;
   private volatile State state = State.SILENT;
+  private long round;
 
   AgentMonitor(JsonChannel agent) {
     this.agent = agent;
@@ -38,15 +44,27 @@ final class AgentMonitor implements AutoCloseable {
     return state;
   }
 
+  boolean runsCommands() {
+    State now = state;
+    return now == State.STARTING || now == State.RUNNING;
+  }
+
+  /** Runs a shell script, and returns its standard output; null if it did not finish. */
+  synchronized @Nullable String output(String script, Duration timeout) throws IOException {
+    String input = Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8));
+    try {
+      return synchronize()
+          ? execute("\"path\":\"/bin/sh\",\"input-data\":\"" + input + "\"", timeout)
+          : null;
+    } catch (EOFException e) {
+      return null; // QEMU's monitor reports why
+    }
+  }
+
   private void watch() {
     try {
-      for (long round = 1; ; round++) {
-        String id = Long.toString(round);
-        if (agent.call(
-                "guest-sync", "\"id\":" + id, REPLY_TIMEOUT, r -> r.text("return").equals(id))
-            != null) {
-          state = queryState();
-        }
+      while (true) {
+        updateState();
         Thread.sleep(POLL_INTERVAL.multipliedBy(2));
       }
     } catch (IOException | InterruptedException e) {
@@ -54,40 +72,59 @@ final class AgentMonitor implements AutoCloseable {
     }
   }
 
-  private State queryState() throws IOException, InterruptedException {
-    Json started =
-        agent.call(
-            "guest-exec",
-            "\"path\":\"systemctl\",\"arg\":[\"is-system-running\"],\"capture-output\":true",
-            REPLY_TIMEOUT);
-    if (started == null) {
-      return State.STARTING;
+  private synchronized void updateState() throws IOException {
+    if (synchronize()) {
+      String output =
+          execute("\"path\":\"systemctl\",\"arg\":[\"is-system-running\"]", STATE_TIMEOUT);
+      state = output == null ? State.STARTING : parse(output);
     }
-    String pid = started.text("return/pid");
-    while (pid.matches("[0-9]{1,10}")) {
-      Thread.sleep(POLL_INTERVAL);
-      Json status = agent.call("guest-exec-status", "\"pid\":" + pid, REPLY_TIMEOUT);
-      if (status == null) {
-        return State.STARTING;
-      } else if (!status.text("return/exited").equals("false")) {
-        return parse(status.text("return/out-data"));
-      }
-    }
-    return State.OPAQUE;
   }
 
-  private static State parse(String base64) {
-    try {
-      return switch (new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8)
-          .strip()) {
-        case "running", "degraded" -> State.RUNNING;
-        case "maintenance" -> State.EMERGENCY;
-        case "initializing", "starting", "stopping" -> State.STARTING;
-        default -> State.OPAQUE;
-      };
-    } catch (IllegalArgumentException e) {
-      return State.OPAQUE;
+  /** Skips late replies to earlier commands. Returns whether the agent answers. */
+  private boolean synchronize() throws IOException {
+    String id = Long.toString(++round);
+    return agent.call("guest-sync", "\"id\":" + id, REPLY_TIMEOUT, r -> r.text("return").equals(id))
+        != null;
+  }
+
+  /** Returns a program's output, which is empty if the agent refuses; null on a timeout. */
+  private @Nullable String execute(String arguments, Duration timeout) throws IOException {
+    Deadline deadline = Deadline.after(timeout);
+    Json started = agent.call("guest-exec", arguments + ",\"capture-output\":true", REPLY_TIMEOUT);
+    if (started == null) {
+      return null;
     }
+    String pid = started.text("return/pid");
+    if (!pid.matches("[0-9]{1,10}")) {
+      return "";
+    }
+    while (!deadline.hasPassed()) {
+      Waits.await("the guest agent", () -> Thread.sleep(POLL_INTERVAL));
+      Json status = agent.call("guest-exec-status", "\"pid\":" + pid, REPLY_TIMEOUT);
+      if (status == null) {
+        return null;
+      } else if (!status.text("return/exited").equals("false")) {
+        return decode(status.text("return/out-data"));
+      }
+    }
+    return null;
+  }
+
+  private static String decode(String base64) {
+    try {
+      return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      return "";
+    }
+  }
+
+  private static State parse(String output) {
+    return switch (output.strip()) {
+      case "running", "degraded" -> State.RUNNING;
+      case "maintenance" -> State.EMERGENCY;
+      case "initializing", "starting", "stopping" -> State.STARTING;
+      default -> State.OPAQUE;
+    };
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason a human-readable phrase, such as {@code login prompt}; never text from the guest
  * @param consoleLog the last MiB of the serial console, without control characters
  * @param screenshot the final screen as a PNG file; null if there is none
+ * @param testOutput the last 16 KiB that the test command printed, without control characters
  */
 public record BootResult(
     ImageReference image,
@@ -20,4 +21,6 @@ public record BootResult(
     String reason,
     Duration duration,
     String consoleLog,
-    byte @Nullable [] screenshot) {}
+    byte @Nullable [] screenshot,
+    FailedServices failedServices,
+    String testOutput) {}

@@ -1,5 +1,8 @@
 package io.intarsia.boot.probe;
 
+import io.intarsia.boot.login.Deadline;
+import io.intarsia.boot.login.RunRequest;
+import io.intarsia.boot.login.UnattendedLogin;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.machine.Machine;
@@ -19,20 +22,20 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Boots throw-away clones of versions, cut off from the network, and reports whether they come up.
  * Several tests may run at once, each on a platform thread.
  *
- * @param library a local store or a cluster, not a server
+ * @param library one that can create live images on this host
+ * @param timeout for the boot, and again for a test command
  * @param notes receives warnings
  */
 public record BootTest(
     LibraryServices library, VmOptions options, Duration timeout, Consumer<String> notes) {
-  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+  public static final Duration DEFAULT_TIMEOUT = RunRequest.DEFAULT_TIMEOUT;
 
   /** How long a guest must stay up after its first sign of success. */
   private static final Duration MIN_UPTIME = Duration.ofSeconds(5);
@@ -44,6 +47,15 @@ public record BootTest(
    *     nothing about the version
    */
   public BootResult run(ImageReference image) throws IOException {
+    return run(image, null);
+  }
+
+  /**
+   * The same, with a test command for {@code /bin/sh}, which runs as root once the boot has
+   * finished. The version passes only if it exits with 0 in time. The outcome is unknown if the
+   * guest offers no way to run it.
+   */
+  public BootResult run(ImageReference image, @Nullable String command) throws IOException {
     Machine machine;
     try {
       machine = Machines.of(library, image, options.firmware());
@@ -64,37 +76,43 @@ public record BootTest(
       // A host need not be able to emulate every guest that it stores.
       return notStarted(machine.image(), Outcome.UNKNOWN, String.valueOf(e.getMessage()));
     }
-    // A backup is already set up, and must not be initialized as a new instance.
-    boolean seed =
-        machine.backup() == null && new GuestFiles(library, machine.image()).hasCloudInit();
     try (ScratchDirectory scratch = ScratchDirectory.create();
         Clones clones = Clones.serve(library, machine, "test-boot", scratch)) {
-      if (seed) {
-        scratch.writeSeed(null, "#cloud-config\nssh_genkeytypes: [ecdsa, ed25519]\n", Map.of());
-      }
-      return boot(new Launch(machine, options, false, List.of(), seed, false), scratch, clones);
+      return boot(machine, command, scratch, clones);
     }
   }
 
   private static BootResult notStarted(ImageReference image, Outcome outcome, String reason) {
-    return new BootResult(image, outcome, reason, Duration.ZERO, "", null);
+    return new BootResult(image, outcome, reason, Duration.ZERO, "", null, FailedServices.UNKNOWN, "");
   }
 
-  private BootResult boot(Launch launch, ScratchDirectory scratch, Clones clones)
+  private BootResult boot(
+      Machine machine, @Nullable String command, ScratchDirectory scratch, Clones clones)
       throws IOException {
+    GuestFiles files = new GuestFiles(library, machine.image());
+    UnattendedLogin login = new UnattendedLogin(files, machine, options, command != null, scratch);
+    Launch launch = login.prepare(clones, notes);
     try (Qemu qemu = Qemu.start(launch, scratch, notes);
         AgentMonitor agent = new AgentMonitor(qemu.connectAgent())) {
       long start = System.nanoTime();
       Verdict verdict = await(qemu, agent, clones, start);
-      Duration duration = since(start);
-      byte[] screenshot = launch.machine().hasScreen() ? Screenshot.take(qemu, scratch) : null;
+      byte[] screenshot = machine.hasScreen() ? Screenshot.take(qemu, scratch) : null;
+      BootedGuest guest = new BootedGuest(qemu, agent, login);
+      FailedServices failed = null;
+      if (verdict.outcome() == Outcome.PASSED) {
+        failed = guest.failedServices(files.hasGuestAgent(), new Deadline(start, timeout));
+        verdict = command == null ? verdict : guest.test(command, timeout);
+      }
+      String log = qemu.console().log().text();
       return new BootResult(
-          launch.machine().image(),
+          machine.image(),
           verdict.outcome(),
           verdict.reason(),
-          duration,
-          qemu.console().log().text(),
-          screenshot);
+          since(start),
+          log,
+          screenshot,
+          failed == null ? ConsoleFailures.in(log) : failed,
+          guest.testOutput());
     }
   }
 
