@@ -2,7 +2,11 @@ package io.intarsia.command;
 
 import io.intarsia.bytes.text.WrittenText;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ConfigFile {
   private static final Pattern SETTING =
       Pattern.compile(
-          "(store|threads)\\s*=\\s*(?:\"([^\"\\\\]*)\"|'([^']*)'|([^\\s\"'#]+))\\s*(?:#.*)?");
+          "(store|threads|advisory-mirror)\\s*=\\s*(?:\"([^\"\\\\]*)\"|'([^']*)'|([^\\s\"'#]+))\\s*(?:#.*)?");
 
   private static final String EXPECTED =
       "expected a setting, such as store = \"/srv/images\" or threads = 4";
@@ -32,9 +36,40 @@ final class ConfigFile {
     return find(WrittenText.read(file), file, "store", "");
   }
 
-  /** The thread limit, if the text sets one. Other lines are not checked. */
-  static @Nullable Setting threads(String text, Path file) throws IOException {
-    return find(text, file, "threads", "threads");
+  /**
+   * A setting from the environment, the user's file or the host's, in that order. Its prefix ends
+   * with its name. Other lines are not checked.
+   */
+  static @Nullable Setting lookUp(Map<String, String> environment, String variable, String key)
+      throws IOException {
+    String value = environment.getOrDefault(variable, "").strip();
+    if (!value.isEmpty()) {
+      return new Setting(value, "$" + variable);
+    }
+    for (Path file : files(environment)) {
+      Setting setting = find(text(file), file, key, key);
+      if (setting != null) {
+        return new Setting(setting.value(), setting.where() + key);
+      }
+    }
+    return null;
+  }
+
+  private static List<Path> files(Map<String, String> environment) {
+    try {
+      return DefaultStore.files(environment);
+    } catch (InvalidPathException e) {
+      return List.of(); // $HOME is not valid UTF-8, which matters only for finding the store
+    }
+  }
+
+  /** An unreadable file must not stop commands that are given their store. */
+  private static String text(Path file) {
+    try {
+      return Files.isRegularFile(file) ? WrittenText.read(file) : "";
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   private static @Nullable Setting find(String text, Path file, String key, String checkedPrefix)

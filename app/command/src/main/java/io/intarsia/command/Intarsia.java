@@ -11,6 +11,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -173,6 +174,16 @@ public final class Intarsia extends Command {
   /** Short for {@link CommandOutput#hint}. */
   public void hint(String message) {
     output.hint(message);
+  }
+
+  /** The program's part of an XDG base directory. A system service may have no $HOME. */
+  public Path userDirectory(String variable, String otherwise) {
+    Map<String, String> environment = streams().environment();
+    String named = environment.getOrDefault(variable, "");
+    String home = environment.getOrDefault("HOME", "");
+    return named.startsWith("/")
+        ? Path.of(named, "intarsia")
+        : Path.of(home.isEmpty() ? System.getProperty("user.home") : home, otherwise, "intarsia");
   }
 
   /** A file in the directory of the host's {@code config.toml}. */

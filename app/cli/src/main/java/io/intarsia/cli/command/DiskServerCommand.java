@@ -308,7 +308,7 @@ abstract class DiskServerCommand extends LibraryCommand {
   private Path clientDirectory(LibraryServices library) {
     return Files.isWritable(library.directory())
         ? ServedLiveImage.clientDirectory(library)
-        : TrustedSources.directory(program, "XDG_STATE_HOME", ".local/state").resolve("nbd");
+        : program.userDirectory("XDG_STATE_HOME", ".local/state").resolve("nbd");
   }
 
   /** The first of these exports, each with its version number. */

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.cli.scan.Advisories;
 import io.intarsia.cli.scan.AdvisoryJson;
 import io.intarsia.cli.scan.AdvisoryReport;
 import io.intarsia.cli.scan.AdvisoryScan;
@@ -54,8 +55,7 @@ final class ScanCommand extends LibraryCommand {
   private final Argument<Path> advisories =
       directoryOption(
           "--advisories",
-          "Check installed packages against the advisories in DIR. You must first download the advisories from"
-              + " osv.dev or the Debian security tracker.");
+          "Use the advisories in DIR, from osv.dev or the Debian security tracker, and download nothing.");
 
   private final Argument<List<Severity>> severities =
       options(
@@ -119,13 +119,14 @@ final class ScanCommand extends LibraryCommand {
     super(
         program,
         "Scan image versions for vulnerable packages or malware.",
-        "Use --advisories to check the installed packages for known vulnerabilities. Use"
-            + " --with to check the files with an external scanner, such as ClamAV.",
+        "Checks the installed packages for known vulnerabilities. The advisories are downloaded from osv.dev, or"
+            + " from $INTARSIA_ADVISORY_MIRROR, and cached. Use --with to check the files with an external"
+            + " scanner instead, such as ClamAV.",
         "By default, the exit status is 0 if the scan is complete, and 5 if it is incomplete. See also --exit-code.");
     withoutOtherStoreWarning();
     examples(
-        "intarsia scan debian --advisories osv/",
-        "intarsia scan debian --advisories osv/ --ignore-unfixed --exit-code 4",
+        "intarsia scan debian",
+        "intarsia scan debian --ignore-unfixed --exit-code 4",
         "intarsia scan --all --default-only --advisories osv/");
   }
 
@@ -143,15 +144,15 @@ final class ScanCommand extends LibraryCommand {
     refuseIf(images.get().isEmpty() != all.get(), "specify either image names or --all");
     refuseIf(defaultOnly.get() && !all.get(), "--default-only requires --all");
     refuseIf(
-        advisories.isAbsent() == scanner.isAbsent(),
+        !advisories.isAbsent() && !scanner.isAbsent(),
         "specify either --advisories DIR or --with COMMAND");
     refuseIf(scanner.isAbsent() && !rules.get().isEmpty(), "--with-version requires --with");
     boolean isFiltered =
         ignoreUnfixed.get()
             || Stream.of(severities, ignoreFiles, vexFiles).anyMatch(each -> !each.get().isEmpty());
     refuseIf(
-        isFiltered && advisories.isAbsent(),
-        "--severity, --ignore-unfixed, --ignorefile and --vex require --advisories");
+        isFiltered && !scanner.isAbsent(),
+        "--severity, --ignore-unfixed, --ignorefile and --vex cannot be used with --with");
   }
 
   @Override
@@ -207,9 +208,11 @@ final class ScanCommand extends LibraryCommand {
             ignoreUnfixed.get(),
             new IgnoreFile(ignoreFiles.get(), today),
             new VexStatements(vexFiles.get(), today));
-    AdvisoryReport report =
-        new AdvisoryScan(library, program::note)
-            .run(versions, unexamined.all(), advisories.get(), filter);
+    AdvisoryReport report;
+    try (Advisories source =
+        new Advisories(program, advisories.isAbsent() ? List.of() : List.of(advisories.get()))) {
+      report = new AdvisoryScan(library, source).run(versions, unexamined.all(), filter);
+    }
     ScanSummary summary = new ScanSummary(unexamined.all());
     report.addTo(summary);
     summary.report(library, "", program::note);

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,18 +56,8 @@ record TrustedSources(Intarsia program) {
     if (origin.upstream() != null) {
       key += "\0\0" + origin.upstream();
     }
-    return directory(program, "XDG_CONFIG_HOME", ".config")
+    return program.userDirectory("XDG_CONFIG_HOME", ".config")
         .resolve("sources")
         .resolve(Checksum.ofText(key));
-  }
-
-  /** The program's part of an XDG base directory. A system service may have no $HOME. */
-  static Path directory(Intarsia program, String variable, String otherwise) {
-    Map<String, String> environment = program.streams().environment();
-    String named = environment.getOrDefault(variable, "");
-    String home = environment.getOrDefault("HOME", "");
-    return named.startsWith("/")
-        ? Path.of(named, "intarsia")
-        : Path.of(home.isEmpty() ? System.getProperty("user.home") : home, otherwise, "intarsia");
   }
 }

@@ -34,7 +34,7 @@ final class Upstreams {
       all.byName.putAll(
           UpstreamFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8), null));
     }
-    Path userFile = TrustedSources.directory(program, "XDG_CONFIG_HOME", ".config").resolve(FILE);
+    Path userFile = program.userDirectory("XDG_CONFIG_HOME", ".config").resolve(FILE);
     for (Path file : List.of(program.hostConfigFile(FILE), userFile)) {
       all.byName.putAll(UpstreamFile.parse(SettingsText.read(file), file.toString()));
     }

@@ -72,7 +72,7 @@ record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable String up
       library.show(request.derivedFrom()); // fail before the download
     }
     Path downloads =
-        TrustedSources.directory(program, "XDG_CACHE_HOME", ".cache").resolve("download");
+        program.userDirectory("XDG_CACHE_HOME", ".cache").resolve("download");
     WebClient client = new WebClient(program.streams().environment(), program::note);
     try (Scratch scratch = Scratch.of(downloads, source.withoutSecrets().url())) {
       VerifiedDownload download =

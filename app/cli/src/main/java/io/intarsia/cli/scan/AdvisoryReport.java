@@ -127,7 +127,7 @@ public final class AdvisoryReport {
     }
   }
 
-  private ScanOutcome outcome(int image, boolean isComplete) {
+  ScanOutcome outcome(int image, boolean isComplete) {
     List<Finding> own = new ArrayList<>();
     List<Integer> suppressed = new ArrayList<>();
     for (Finding each : all) {

@@ -3,7 +3,6 @@ package io.intarsia.cli.scan;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Unexamined;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
@@ -13,7 +12,6 @@ import io.intarsia.packages.advisory.Findings;
 import io.intarsia.packages.filter.Component;
 import io.intarsia.packages.filter.FindingFilter;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -22,30 +20,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
-/** Compares versions and their bases with advisories, which it reads once. Serves one scan. */
+/** Compares versions and their bases with advisories. Serves one scan. */
 public final class AdvisoryScan {
   private final Library library;
-  private final Findings matcher = new Findings();
+  private final Findings matcher;
+  private final Advisories advisories;
   private final Map<ImageReference, InstalledSoftware> software = new HashMap<>();
   private final Map<InstalledPackage, InstalledPackage> distinctPackages = new HashMap<>();
   private final Map<Ancestors.Base, BaseFindings> baseFindings = new HashMap<>();
   private final Map<String, Gap> gaps = new LinkedHashMap<>();
   private final Map<String, List<ImageReference>> notes = new LinkedHashMap<>();
   private final Map<String, List<ImageReference>> warnings = new LinkedHashMap<>();
-  private final Consumer<String> warn;
 
-  public AdvisoryScan(Library library, Consumer<String> warn) {
+  public AdvisoryScan(Library library, Advisories advisories) {
     this.library = library;
-    this.warn = warn;
+    this.advisories = advisories;
+    this.matcher = advisories.matcher;
   }
 
   public AdvisoryReport run(
-      List<VersionSummary> versions,
-      List<Unexamined> unexamined,
-      Path advisories,
-      FindingFilter filter)
+      List<VersionSummary> versions, List<Unexamined> unexamined, FindingFilter filter)
       throws IOException {
     Ancestors ancestors = new Ancestors(library);
     List<List<Ancestors.Base>> bases = new ArrayList<>();
@@ -53,7 +48,24 @@ public final class AdvisoryScan {
       load(AdvisoryReport.reference(each));
       bases.add(loadBases(each, ancestors));
     }
-    List<AdvisoryFiles.Unread> unread = read(advisories);
+    return report(versions, bases, unexamined, filter);
+  }
+
+  AdvisoryReport runWithoutBases(
+      VersionSummary version, List<Unexamined> unexamined, FindingFilter filter)
+      throws IOException {
+    load(AdvisoryReport.reference(version));
+    return report(List.of(version), List.of(List.of()), unexamined, filter);
+  }
+
+  private AdvisoryReport report(
+      List<VersionSummary> versions,
+      List<List<Ancestors.Base>> bases,
+      List<Unexamined> unexamined,
+      FindingFilter filter)
+      throws IOException {
+    List<AdvisoryFiles.Unread> unread =
+        advisories.read(versions.stream().map(this::softwareOf).toList());
     unexamined.forEach(part -> gap(part.message()).images().add(part.version()));
     FindingTable table = new FindingTable(filter);
     for (int i = 0; i < versions.size(); i++) {
@@ -109,16 +121,8 @@ public final class AdvisoryScan {
     return loaded;
   }
 
-  private List<AdvisoryFiles.Unread> read(Path advisories) throws IOException {
-    AdvisoryFiles.Read read = AdvisoryFiles.read(advisories, matcher);
-    if (read.documents() == 0) {
-      read.unread().forEach(file -> warn.accept(file.name() + ": " + file.reason()));
-      throw new LibraryException(
-          advisories
-              + " contains no advisories; expected files from osv.dev, such as all.zip, or JSON from"
-              + " the Debian security tracker");
-    }
-    return read.unread();
+  private InstalledSoftware softwareOf(VersionSummary version) {
+    return Objects.requireNonNull(software.get(AdvisoryReport.reference(version)));
   }
 
   private void compare(
@@ -128,15 +132,15 @@ public final class AdvisoryScan {
       FindingTable table,
       FindingFilter filter) {
     ImageReference reference = AdvisoryReport.reference(version);
-    InstalledSoftware installed = Objects.requireNonNull(software.get(reference));
+    InstalledSoftware installed = softwareOf(version);
     Findings.Result result = matcher.of(installed, filter.ignored()::hasPath);
     List<BaseFindings> inherited =
         bases.stream().map(base -> baseFindings.computeIfAbsent(base, this::findingsOf)).toList();
     result
         .vulnerable()
-        .forEach((each, advisories) -> {
+        .forEach((each, found) -> {
           Component component = new Component(version.image(), version.version(), installed, each);
-          table.add(index, component, advisories, inherited, installed.isNonDefaultKernel(each));
+          table.add(index, component, found, inherited, installed.isNonDefaultKernel(each));
         });
     result.gaps().forEach(reason -> gap(reason).images().add(reference));
     result.unchecked().forEach(each -> gap(each.reason()).add(each.software()));

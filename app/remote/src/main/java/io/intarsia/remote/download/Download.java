@@ -151,6 +151,13 @@ final class Download {
     }
   }
 
+  /** Downloads the file, unless the server confirms that an earlier run left a current copy. */
+  void update() throws IOException {
+    State saved = State.read(stateFile);
+    boolean isComplete = !saved.validator.isEmpty() && size() > 0 && size() == saved.length;
+    run(null, revision -> isComplete && starts == 0 && revision.equals(saved.revision));
+  }
+
   private void await(Backoff backoff, RetryableException failure) throws IOException {
     try {
       backoff.await(failure);

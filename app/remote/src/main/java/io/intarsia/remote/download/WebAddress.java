@@ -75,6 +75,11 @@ public record WebAddress(URI uri, @Nullable String login) {
     return new WebAddress(URI.create(withoutQuery() + suffix + query), login);
   }
 
+  /** The URL of a file below this directory. */
+  public WebAddress child(String path) {
+    return withSuffix((uri.getRawPath().endsWith("/") ? "" : "/") + encoded(path));
+  }
+
   /** The target of a redirect. The login follows only to the same scheme, host and port. */
   WebAddress redirected(String location, boolean mayDowngrade) throws LibraryException {
     WebAddress target;

@@ -3,6 +3,7 @@ package io.intarsia.packages.advisory;
 import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.packages.files.TextFile;
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -39,7 +41,7 @@ import tools.jackson.core.json.JsonFactory;
  * Reads downloaded advisories: OSV JSON files (plain, gzipped or zipped) and the export of Debian's
  * security tracker. Formats are detected from the first bytes.
  */
-public final class AdvisoryFiles {
+public final class AdvisoryFiles implements Closeable {
   private static final JsonFactory JSON = new JsonFactory();
   private static final int ZIP = 'P' << 8 | 'K';
   private static final int GZIP = 0x1f8b;
@@ -51,27 +53,84 @@ public final class AdvisoryFiles {
       Pattern.compile("(?i)(?:.*/)?(?:\\..+|readme|licen[cs]e|copying|[^/]*\\.(?:md|txt|csv))");
 
   private final Findings findings;
-  private final FeedCensus looseFiles = new FeedCensus(false);
+  private final List<LooseFile> looseFiles = new ArrayList<>();
+  private final List<Archive> archives = new ArrayList<>();
   private long count;
   private final List<Unread> unread = new ArrayList<>();
 
-  private AdvisoryFiles(Findings findings) {
+  private record LooseFile(Path file, String name, NameIndex.Names names) {}
+
+  /** It stays open, because a download may replace it. Has the names in each member. */
+  private record Archive(ZipFile zip, String label, LocalDate day, List<NameIndex.Names> names) {}
+
+  public AdvisoryFiles(Findings findings) {
     this.findings = findings;
   }
 
   /** The number of advisories read, and the unreadable files that may hold more. */
   public record Read(long documents, List<Unread> unread) {}
 
+  /** The ecosystems that an archive covers, and its unreadable members. */
+  public record ArchiveContent(Set<String> feeds, List<Unread> unread) {}
+
   /** A fully or partly unreadable file, named {@code ARCHIVE:NAME} inside an archive. */
   public record Unread(String name, String reason) {}
 
   public static Read read(Path from, Findings findings) throws IOException {
-    AdvisoryFiles files = new AdvisoryFiles(findings);
-    for (Path file : files.list(from)) {
-      files.read(file, from.relativize(file).toString());
+    try (AdvisoryFiles files = new AdvisoryFiles(findings)) {
+      return files.add(from);
     }
-    findings.cover(files.looseFiles);
-    return new Read(files.count, List.copyOf(files.unread));
+  }
+
+  /** Compares the registered packages with a file, or with all files below a directory. */
+  public Read add(Path from) throws IOException {
+    count = 0;
+    unread.clear();
+    FeedCensus loose = new FeedCensus(false);
+    for (Path file : list(from)) {
+      String name = from.relativize(file).toString();
+      readFile(file, name, loose);
+      looseFiles.add(new LooseFile(file, name, findings.index.endDocument()));
+    }
+    findings.cover(loose);
+    return new Read(count, List.copyOf(unread));
+  }
+
+  /** The same for a file that must be a ZIP archive; {@code label} is for messages. */
+  public ArchiveContent addArchive(Path file, String label) throws IOException {
+    unread.clear();
+    FeedCensus census = readArchive(file, label, LocalDate.now(ZoneOffset.UTC));
+    return new ArchiveContent(census.feeds().keySet(), List.copyOf(unread));
+  }
+
+  /** Rereads only the documents that name a package that was registered since the last call. */
+  public List<Unread> catchUp() {
+    unread.clear();
+    NameIndex index = findings.index;
+    FeedCensus counted = new FeedCensus(false);
+    for (LooseFile each : looseFiles) {
+      if (index.isAnyPending(each.names)) {
+        readFile(each.file, each.name, counted);
+      }
+    }
+    for (Archive archive : archives) {
+      Iterator<? extends ZipEntry> entries = archive.zip.entries().asIterator();
+      for (NameIndex.Names names : archive.names) {
+        ZipEntry entry = entries.next();
+        if (index.isAnyPending(names)) {
+          readMember(archive, entry, counted);
+        }
+      }
+    }
+    index.reset();
+    return List.copyOf(unread);
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Archive each : archives) {
+      each.zip.close();
+    }
   }
 
   private List<Path> list(Path from) throws IOException {
@@ -143,7 +202,7 @@ public final class AdvisoryFiles {
         : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";
   }
 
-  private void read(Path file, String name) {
+  private void readFile(Path file, String name, FeedCensus loose) {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       in.mark(2);
       int magic = in.read() << 8 | in.read();
@@ -151,13 +210,13 @@ public final class AdvisoryFiles {
       LocalDate day =
           LocalDate.ofInstant(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
       if (magic == ZIP) {
-        readArchive(file, day);
+        readArchive(file, file.toString(), day);
       } else {
         document(
             magic == GZIP ? new GZIPInputStream(in, BUFFER_BYTES) : in,
             file.toString(),
             name,
-            looseFiles,
+            loose,
             day);
       }
     } catch (IOException e) {
@@ -165,25 +224,33 @@ public final class AdvisoryFiles {
     }
   }
 
-  private void readArchive(Path file, LocalDate day) throws IOException {
+  private FeedCensus readArchive(Path file, String label, LocalDate day) throws IOException {
     FeedCensus census = new FeedCensus(true);
-    try (ZipFile archive = new ZipFile(file.toFile())) {
-      for (Iterator<? extends ZipEntry> all = archive.entries().asIterator(); all.hasNext(); ) {
-        ZipEntry entry = all.next();
-        if (!entry.isDirectory()) {
-          // ZipFile does not verify checksums, and damaged data can still be valid JSON.
-          try (CheckedInputStream in =
-              new CheckedInputStream(archive.getInputStream(entry), new CRC32())) {
-            String path = file + ":" + entry.getName();
-            if (document(in, path, entry.getName(), census, day)
-                && in.getChecksum().getValue() != entry.getCrc()) {
-              unread.add(new Unread(path, "wrong checksum; download the archive again"));
-            }
-          }
-        }
+    Archive archive = new Archive(new ZipFile(file.toFile()), label, day, new ArrayList<>());
+    archives.add(archive);
+    for (Iterator<? extends ZipEntry> all = archive.zip.entries().asIterator(); all.hasNext(); ) {
+      ZipEntry entry = all.next();
+      if (!entry.isDirectory()) {
+        readMember(archive, entry, census);
       }
+      archive.names.add(findings.index.endDocument());
     }
     findings.cover(census);
+    return census;
+  }
+
+  private void readMember(Archive archive, ZipEntry entry, FeedCensus census) {
+    String path = archive.label + ":" + entry.getName();
+    // ZipFile does not verify checksums, and damaged data can still be valid JSON.
+    try (CheckedInputStream in =
+        new CheckedInputStream(archive.zip.getInputStream(entry), new CRC32())) {
+      if (document(in, path, entry.getName(), census, archive.day)
+          && in.getChecksum().getValue() != entry.getCrc()) {
+        unread.add(new Unread(path, "wrong checksum; download the archive again"));
+      }
+    } catch (IOException e) {
+      unread(path, e);
+    }
   }
 
   /**

@@ -89,6 +89,11 @@ record Ecosystem(
     return FAMILIES.contains(family(name));
   }
 
+  /** OSV's schema defines Photon OS, but osv.dev does not collect its advisories. */
+  boolean isExportedByOsv() {
+    return !systemId.equals("photon");
+  }
+
   boolean isRedHat() {
     return family.equals(RED_HAT);
   }

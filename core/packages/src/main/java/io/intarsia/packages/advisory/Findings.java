@@ -11,11 +11,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Matches advisories against packages. All packages are registered first, so that the advisories
- * are read once and only the matches are kept in memory.
+ * Matches advisories against packages. Packages are registered first, so that only the matches are
+ * kept in memory. Those that are registered later need {@link AdvisoryFiles#catchUp}.
  */
 public final class Findings {
   private static final Ecosystem GO = Ecosystem.registry("Go");
@@ -28,19 +29,71 @@ public final class Findings {
   /** The Go modules without a version that no advisory has named so far. */
   private final Set<String> unaffectedModules = new HashSet<>();
 
-  /** Registers a version's packages, before the advisories are read. */
+  /** The registered packages whose result depends on more than their {@link Subject}. */
+  private final Set<InstalledPackage> libraries = new HashSet<>();
+
+  final NameIndex index = new NameIndex();
+
+  /** Registers a version's packages. */
   public void ask(InstalledSoftware software) {
+    matching.forgetAnswers();
     for (InstalledPackage each : software.packages()) {
-      Subject.of(software.systemOf(each), each).forEach(this::register);
-      maven.ask(each);
-      if (each.manager().equals("go") && Subject.lacksVersion(each)) {
+      for (Subject subject : Subject.of(software.systemOf(each), each)) {
+        if (register(subject)) {
+          index.addPending(subject.ecosystem().family(), subject.name());
+        }
+      }
+      if (each.manager().equals("java") && libraries.add(each)) {
+        maven.ask(each);
+        index.addPending("Maven", each.name());
+      } else if (each.manager().equals("go") && Subject.lacksVersion(each) && libraries.add(each)) {
         unaffectedModules.add(each.name());
+        index.addPending(GO.family(), each.name());
       }
     }
   }
 
-  private void register(Subject subject) {
-    subjects
+  /** OSV's names for the feeds of a version's distributions. */
+  public Set<String> distributionFeeds(InstalledSoftware software) {
+    return feedsOf(software, DistributionPackages::isSystemPackage);
+  }
+
+  /**
+   * OSV's names for the feeds of the libraries that no distribution patches. The {@link
+   * #distributionFeeds} must have been read.
+   */
+  public Set<String> languageFeeds(InstalledSoftware software) {
+    DistributionPackages distributed = distributed(software);
+    return feedsOf(
+        software,
+        each ->
+            !DistributionPackages.isSystemPackage(each)
+                && !distributed.isPatchedByDistribution(each));
+  }
+
+  private static Set<String> feedsOf(
+      InstalledSoftware software, Predicate<InstalledPackage> isSelected) {
+    Set<String> feeds = new TreeSet<>();
+    for (InstalledPackage each : software.packages().stream().filter(isSelected).toList()) {
+      Subject.of(software.systemOf(each), each).stream()
+          .map(Subject::ecosystem)
+          .filter(Ecosystem::isExportedByOsv)
+          .forEach(ecosystem -> feeds.add(ecosystem.family()));
+      if (each.manager().equals("go")) {
+        feeds.add(GO.family()); // even without a version
+      }
+    }
+    return feeds;
+  }
+
+  private DistributionPackages distributed(InstalledSoftware software) {
+    return new DistributionPackages(
+        software, name -> isCovered(name.ecosystem()), matching::isTracked);
+  }
+
+  /** Returns whether it is new. */
+  private boolean register(Subject subject) {
+    return subjects
         .computeIfAbsent(
             key(subject.ecosystem().family(), subject.name()), _ -> new LinkedHashSet<>())
         .add(subject);
@@ -53,12 +106,13 @@ public final class Findings {
         : Subject.of(software.systemOf(each), each);
   }
 
-  private static String key(String family, String name) {
+  static String key(String family, String name) {
     return family + " " + (family.equals("PyPI") ? Subject.pythonName(name) : name);
   }
 
   /** The packages of a name, in all versions that were asked about. */
   List<Subject> subjects(String family, String name) {
+    index.mention(family, name);
     if (name.equals(Affected.ANY)) {
       return subjects.values().stream()
           .flatMap(Set::stream)
@@ -135,9 +189,7 @@ public final class Findings {
    * @param isAccepted the paths of libraries that may lack a name or version in a complete scan
    */
   public Result of(InstalledSoftware software, Predicate<String> isAccepted) {
-    DistributionPackages distributed =
-        new DistributionPackages(
-            software, name -> isCovered(name.ecosystem()), matching::isTracked);
+    DistributionPackages distributed = distributed(software);
     Gaps gaps = new Gaps(software, isAccepted);
     Map<Ecosystem, Channel> channels = matching.channels(software);
     Map<InstalledPackage, List<Advisory>> vulnerable = new LinkedHashMap<>();

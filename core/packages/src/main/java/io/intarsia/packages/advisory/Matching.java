@@ -135,6 +135,11 @@ final class Matching {
     return answers.computeIfAbsent(new Question(names, used), this::answer);
   }
 
+  /** Prepares for more advisories. */
+  void forgetAnswers() {
+    answers.clear();
+  }
+
   private List<Advisory> answer(Question question) {
     Subject first = question.names.getFirst();
     Matches matches = new Matches(first);

@@ -2,6 +2,9 @@ package io.intarsia.packages.filter;
 
 import io.intarsia.packages.advisory.Advisory;
 import io.intarsia.packages.advisory.Severity;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -14,6 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record FindingFilter(
     Set<Severity> severities, boolean ignoresUnfixed, IgnoreFile ignored, VexStatements vex) {
+
+  /** Reports all findings. */
+  public static FindingFilter none() throws IOException {
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    return new FindingFilter(
+        Set.of(), false, new IgnoreFile(List.of(), today), new VexStatements(List.of(), today));
+  }
 
   /** Why a finding is suppressed, or null if it is reported. */
   public @Nullable Suppression suppression(Component component, Advisory advisory) {

@@ -1,0 +1,94 @@
+package io.intarsia.cli.scan;
+
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.UnexaminedParts;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.coverage.Unexamined;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.packages.advisory.Severity;
+import io.intarsia.packages.filter.FindingFilter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Scans one version at a time, all with the same advisories. Records nothing. Not thread-safe. */
+public final class VersionScanner implements Closeable {
+  private final Intarsia program;
+  private final Advisories advisories;
+  private final FindingFilter filter;
+
+  /**
+   * One advisory for one installed package.
+   *
+   * @param isSystemPackage whether the package manager of the system that boots has installed it
+   * @param isNonDefaultKernel whether it belongs to a kernel that does not boot by default
+   * @param description one line for people
+   */
+  public record Vulnerability(
+      String advisory,
+      String packageName,
+      Severity severity,
+      boolean isFixable,
+      boolean isSystemPackage,
+      boolean isNonDefaultKernel,
+      String description) {}
+
+  /**
+   * What a scan has found.
+   *
+   * @param findings those that passed the filter, the most urgent first
+   * @param gaps why the scan is incomplete
+   * @param warnings for the user, such as about a stale feed
+   * @param outcome the summary that the store records
+   */
+  public record Result(
+      List<Vulnerability> findings, List<String> gaps, List<String> warnings, ScanOutcome outcome) {
+    public boolean isComplete() {
+      return gaps.isEmpty();
+    }
+  }
+
+  /**
+   * @param advisories files or directories; empty to download the feeds that the versions need
+   */
+  public VersionScanner(Intarsia program, List<Path> advisories, FindingFilter filter) {
+    this.program = program;
+    this.advisories = new Advisories(program, advisories);
+    this.filter = filter;
+  }
+
+  /** Fails if a feed that this version needs is unavailable. Other versions can still be scanned. */
+  public Result scan(LibraryServices library, ImageReference version) throws IOException {
+    VersionSummary summary = library.show(version).summary();
+    List<Unexamined> unexamined =
+        new UnexaminedParts(program, library).of(AdvisoryReport.reference(summary)).all();
+    AdvisoryReport report =
+        new AdvisoryScan(library, advisories).runWithoutBases(summary, unexamined, filter);
+    return new Result(
+        report.reported.stream().map(VersionScanner::vulnerability).toList(),
+        report.gaps.stream()
+            .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
+            .toList(),
+        report.warnings(),
+        report.outcome(0, report.isComplete()));
+  }
+
+  private static Vulnerability vulnerability(Finding finding) {
+    return new Vulnerability(
+        finding.advisory.id(),
+        finding.installed.name(),
+        finding.advisory.severity(),
+        finding.isFixable(),
+        Finding.isSystemPackage(finding.installed) && finding.installed.otherSystem() == null,
+        !finding.nonDefaultKernel.isEmpty(),
+        finding.example());
+  }
+
+  @Override
+  public void close() throws IOException {
+    advisories.close();
+  }
+}
