@@ -15,6 +15,11 @@ record CachedFacts(DerivedFacts facts, String kind) implements Facts {
   }
 
   @Override
+  public Facts ofFormat(String name) {
+    return new CachedFacts(facts, kind + "-" + name);
+  }
+
+  @Override
   public Facts digests(String algorithm) {
     return new CachedFacts(facts, "digest-" + algorithm.toLowerCase(Locale.ROOT));
   }

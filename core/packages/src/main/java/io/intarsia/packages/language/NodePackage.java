@@ -6,6 +6,7 @@ import io.intarsia.packages.PackageSink;
 import io.intarsia.packages.files.InvalidFileException;
 import io.intarsia.packages.files.TextFile;
 import java.io.IOException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -17,10 +18,40 @@ import tools.jackson.core.json.JsonFactory;
 public final class NodePackage {
   private static final JsonFactory JSON = new JsonFactory();
 
+  /** Below these, a package.json outside the usual places is a stub or test data. */
+  private static final Pattern NOT_AN_APPLICATION =
+      Pattern.compile("/(?:node_modules|_*fixtures_*|testdata)/");
+
   private NodePackage() {}
 
+  public static boolean mayHoldApplication(String directory) {
+    return !NOT_AN_APPLICATION.matcher(directory + "/").find();
+  }
+
+  /** Reads a package in {@code node_modules}. */
   public static void read(ByteSource source, PackageSink packages) throws IOException {
-    String text = TextFile.read(source);
+    try {
+      parse(TextFile.read(source), packages, packages);
+    } catch (JacksonException e) {
+      throw new InvalidFileException("invalid JSON: " + e.getOriginalMessage());
+    }
+  }
+
+  /** Reads an unpacked application, unless npm's package of that name must be another one. */
+  public static void readApplication(ByteSource source, PackageSink packages) throws IOException {
+    try {
+      parse(TextFile.read(source), packages, _ -> {});
+    } catch (JacksonException _) {
+      // A template or another program's file; Node would not load it.
+    }
+  }
+
+  /**
+   * @param unpublished receives private packages and VS Code's extensions, which npm does not have
+   */
+  private static void parse(String text, PackageSink published, PackageSink unpublished)
+      throws IOException {
+    boolean isUnpublished = false;
     String name = null;
     String version = null;
     String licence = null;
@@ -37,15 +68,33 @@ public final class NodePackage {
           case "name" -> name = text(json);
           case "version" -> version = text(json);
           case "license", "licenses" -> licence = licence(json);
+          case "private" -> {
+            isUnpublished |= json.currentToken() == JsonToken.VALUE_TRUE;
+            json.skipChildren();
+          }
+          case "engines" -> isUnpublished |= hasKey(json, "vscode");
           default -> json.skipChildren();
         }
       }
-    } catch (JacksonException e) {
-      throw new InvalidFileException("invalid JSON: " + e.getOriginalMessage());
     }
     if (name != null && version != null) {
-      packages.add(new InstalledPackage("node", name, version).withLicence(licence));
+      (isUnpublished ? unpublished : published)
+          .add(new InstalledPackage("node", name, version).withLicence(licence));
     }
+  }
+
+  private static boolean hasKey(JsonParser json, String key) {
+    if (json.currentToken() != JsonToken.START_OBJECT) {
+      json.skipChildren();
+      return false;
+    }
+    boolean isFound = false;
+    while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+      isFound |= key.equals(json.currentName());
+      json.nextToken();
+      json.skipChildren();
+    }
+    return isFound;
   }
 
   private static @Nullable String text(JsonParser json) {

@@ -11,6 +11,9 @@ public interface Facts {
 
   void keep(String id, byte[] fact) throws IOException;
 
+  /** A separate cache, for a format whose files may also be read as another one. */
+  Facts ofFormat(String name);
+
   /** A separate cache, for the digests that an algorithm yields. */
   Facts digests(String algorithm);
 }

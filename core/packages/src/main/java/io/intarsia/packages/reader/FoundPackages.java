@@ -57,10 +57,10 @@ final class FoundPackages {
   /** Adds a file's packages, cached under {@code id} unless that is null. */
   void read(SystemFile file, @Nullable String id, String path, PackageFormat format)
       throws IOException {
-    InstalledSoftware content = content(file, id, path, format);
+    InstalledSoftware content = content(facts, file, id, path, format);
     if (content.packages().isEmpty() && content.notes().isEmpty() && JavaArchive.isNamed(path)) {
       // An executable archive was cached under a name that made it look like a program.
-      content = content(file, null, path, format);
+      content = content(facts, file, null, path, format);
     }
     if (content.packages().isEmpty() && JavaArchive.isOtherFormat(path, content.notes())) {
       return;
@@ -69,19 +69,31 @@ final class FoundPackages {
         isWhole && content.packages().isEmpty() && content.notes().isEmpty()
             ? ImpliedPackage.at(path)
             : JarIdentity.name(content.packages(), file.name());
+    add(path, named, content.notes());
+  }
+
+  /** Adds the packages of a file that has other readers too, with a cache for this format. */
+  void readAs(String formatName, SystemFile file, String path, PackageFormat format)
+      throws IOException {
+    InstalledSoftware content = content(facts.ofFormat(formatName), file, file.id(), path, format);
+    add(path, content.packages(), content.notes());
+  }
+
+  private void add(String path, List<InstalledPackage> named, List<String> problems) {
     for (InstalledPackage each : named) {
       if (packages.size() < MAX_PACKAGES) {
         packages.add(each.withPath(TextFile.printable(path)));
       }
     }
-    for (String problem : content.notes()) {
+    for (String problem : problems) {
       note(path, problem);
     }
   }
 
   private InstalledSoftware content(
-      SystemFile file, @Nullable String id, String path, PackageFormat format) throws IOException {
-    byte[] known = id == null ? null : facts.find(id);
+      Facts cache, SystemFile file, @Nullable String id, String path, PackageFormat format)
+      throws IOException {
+    byte[] known = id == null ? null : cache.find(id);
     if (known != null) {
       return SoftwareCodec.decode(known);
     }
@@ -107,7 +119,7 @@ final class FoundPackages {
     InstalledSoftware software =
         new InstalledSoftware(null, found, problem == null ? List.of() : List.of(problem));
     if (id != null) {
-      facts.keep(id, SoftwareCodec.encode(software));
+      cache.keep(id, SoftwareCodec.encode(software));
     }
     return software;
   }
@@ -156,7 +168,7 @@ final class FoundPackages {
       SystemFile file = each.manager().equals("dpkg") ? tree.file(path) : null;
       if (file != null) {
         for (InstalledPackage copyright :
-            content(file, file.id(), path, DebianCopyright::read).packages()) {
+            content(facts, file, file.id(), path, DebianCopyright::read).packages()) {
           packages.set(i, each.withLicence(copyright.licence()));
         }
       }
@@ -175,7 +187,7 @@ final class FoundPackages {
       if (file != null && file.kind() == SystemFile.Kind.FILE) {
         PackageFormat format = (source, sink) -> OpkgDatabase.readControl(each, source, sink);
         List<InstalledPackage> detailed =
-            content(file, null, directory + file.name(), format).packages();
+            content(facts, file, null, directory + file.name(), format).packages();
         packages.set(i, detailed.isEmpty() ? each : detailed.getFirst());
       }
     }

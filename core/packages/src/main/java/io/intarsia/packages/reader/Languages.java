@@ -8,6 +8,7 @@ import io.intarsia.packages.language.JavaArchive;
 import io.intarsia.packages.language.NodePackage;
 import io.intarsia.packages.language.PythonMetadata;
 import io.intarsia.packages.language.RubyGem;
+import io.intarsia.packages.language.YarnArchive;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -66,6 +67,7 @@ record Languages(SystemTree system, FoundPackages found, Containers containers) 
         if (format != null) {
           found.read(each, location.path + "/" + each.name(), format);
         }
+        readNode(location, each);
         hasCandidates |= format != null || dependsOnLocation(each.name());
       }
     }
@@ -74,7 +76,17 @@ record Languages(SystemTree system, FoundPackages found, Containers containers) 
     }
   }
 
-  /** Whether {@link #format} accepts a name in some directories only. */
+  /** Node packages outside {@code node_modules}. Like any ZIP file, Yarn's may also hold JARs. */
+  private void readNode(Location location, SystemFile file) throws IOException {
+    String name = file.name();
+    if (YarnArchive.isNamed(name)) {
+      found.readAs("yarn", file, location.path + "/" + name, YarnArchive::read);
+    } else if (name.equals("package.json") && NodePackage.mayHoldApplication(location.path)) {
+      found.readAs("app", file, location.path + "/" + name, NodePackage::readApplication);
+    }
+  }
+
+  /** Whether a name is read in some directories only. */
   private static boolean dependsOnLocation(String name) {
     return name.equals("METADATA")
         || name.equals("PKG-INFO")

@@ -251,6 +251,11 @@ class JavaLibrariesTest {
               public Facts digests(String algorithm) {
                 return new NoFacts();
               }
+
+              @Override
+              public Facts ofFormat(String name) {
+                return new NoFacts();
+              }
             });
     byte[] jar = new Archive().classes("okio", 1).finish();
     HostFile copy = new HostFile(Files.write(root.resolve("copy.jar"), jar));

@@ -16,4 +16,9 @@ final class NoFacts implements Facts {
   public Facts digests(String algorithm) {
     return this;
   }
+
+  @Override
+  public Facts ofFormat(String name) {
+    return this;
+  }
 }

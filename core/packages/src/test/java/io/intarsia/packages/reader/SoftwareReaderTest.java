@@ -297,6 +297,43 @@ class SoftwareReaderTest {
   }
 
   @Test
+  void readsNodeApplicationsThatNpmMayHave() throws IOException {
+    write("var/www/package.json", node("ghost", "'engines':{'node':'18'},'private':false,"));
+    write("srv/own/package.json", node("own", "'private':true,"));
+    write("opt/code/extensions/npm/package.json", node("npm", "'engines':{'vscode':'1'},"));
+    write("var/www/test/fixtures/a/package.json", node("fixture", ""));
+    write("var/www/node_modules/a/esm/package.json", node("stub", ""));
+    write("var/www/template/package.json", "{<%= name %>}");
+    write("var/www/esm/package.json", "{}");
+    assertThat(packages()).containsExactly("node ghost 1");
+    assertThat(read().notes()).isEmpty();
+  }
+
+  @Test
+  void readsYarnsArchives() throws IOException {
+    yarn("@s-a-npm-1.0.0-rc.1-ced0e1f617-86706ce5b3.zip", "@s/a", node("@s/a", ""));
+    yarn("b-patch-ced0e1f617-10c0.zip", "b", node("b", ""));
+    yarn("c-npm-1-ced0e1f617-8.zip", "c/node_modules/bundled", node("bundled", ""));
+    yarn("d-npm-1-ced0e1f617-8.zip", "d", "{}");
+    yarn("e-npm-1-ced0e1f617-8.zip", "e/test", node("stub", ""));
+    Files.copy(root.resolve("b-patch-ced0e1f617-10c0.zip"), root.resolve("a-backup.zip"));
+    assertThat(packages()).containsExactly("node @s/a 1", "node b 1", "node bundled 1", "node d ");
+    write("cut-npm-1-ced0e1f617-8.zip", "PK");
+    assertThat(read().notes()).containsExactly("/cut-npm-1-ced0e1f617-8.zip: not a ZIP archive");
+  }
+
+  private static String node(String name, String fields) {
+    return "{%s'name':'%s','version':'1'}".formatted(fields, name).replace('\'', '"');
+  }
+
+  private void yarn(String file, String directory, String json) throws IOException {
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(root.resolve(file)))) {
+      zip.putNextEntry(new ZipEntry("node_modules/" + directory + "/package.json"));
+      zip.write(json.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  @Test
   void readsEggs() throws IOException {
     write("a-1.egg/EGG-INFO/PKG-INFO", "Name: a\nVersion: 1\n");
     write("b.egg-info/METADATA", "Name: b\nVersion: 2\n");
