@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.AdvisoryMirror;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class AdvisoryScanTest {
       advisory DSA-5724-1 Debian:12 openssh 1:9.2p1-2+deb12u3 HIGH CVE-2024-6387
       advisory DEBIAN-CVE-2023-45853 Debian:12 zlib
       advisory GHSA-xvch-5gv4-984h npm minimist 1.2.6 CRITICAL CVE-2021-44906
+      python3 -m zipfile -c Debian.zip osv/D*; python3 -m zipfile -c npm.zip osv/GHSA*
       """;
 
   @TempDir static Path files = Path.of("");
@@ -71,14 +74,22 @@ class AdvisoryScanTest {
     checkIn("old debian", "web web debian@1", "new debian");
     String guide = Files.readString(Path.of("../../docs/guides/scan.md"));
     String vex = guide.split("```json", 2)[1].split("```", 2)[0];
-    new Transcript("docs/guides/scan.md", home)
-        .path("osv", files.resolve("osv"))
-        .path(".trivyignore", home.resolve("ignore"))
-        .path("web.vex.json", Files.writeString(home.resolve("vex"), vex))
-        .path("clamscan", files.resolve("clam"))
-        .path("debian.cdx.json", home.resolve("sbom"))
-        .mask("newest \\S+", "newest DATE")
-        .checkRest();
+    try (Mirror mirror = new Mirror()) {
+      for (String feed : List.of("Debian", "npm")) {
+        mirror.put("/" + feed + "/all.zip", Files.readAllBytes(files.resolve(feed + ".zip")));
+      }
+      Path config =
+          Files.createDirectories(home.resolve(".config/intarsia")).resolve("config.toml");
+      Files.writeString(config, "advisory-mirror = '" + mirror.url("/") + "'");
+      assertThat(AdvisoryMirror.of(Map.of("HOME", home.toString()))).hasToString(mirror.url("/"));
+      new Transcript("docs/guides/scan.md", home)
+          .path(".trivyignore", home.resolve("ignore"))
+          .path("web.vex.json", Files.writeString(home.resolve("vex"), vex))
+          .path("clamscan", files.resolve("clam"))
+          .path("debian.cdx.json", home.resolve("sbom"))
+          .mask("newest \\S+", "newest DATE")
+          .checkRest();
+    }
 
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       ScanFindings web =

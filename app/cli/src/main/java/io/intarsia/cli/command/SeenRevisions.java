@@ -35,7 +35,8 @@ record SeenRevisions(Intarsia program) {
   private Path file(Origin origin) {
     String key =
         String.join("\0", origin.source().url(), origin.sourceId(), origin.checksum().hex());
-    return program.userDirectory("XDG_CACHE_HOME", ".cache")
+    return program
+        .userDirectory("XDG_CACHE_HOME", ".cache")
         .resolve("revisions")
         .resolve(Checksum.ofText(key));
   }

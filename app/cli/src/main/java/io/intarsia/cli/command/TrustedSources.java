@@ -56,7 +56,8 @@ record TrustedSources(Intarsia program) {
     if (origin.upstream() != null) {
       key += "\0\0" + origin.upstream();
     }
-    return program.userDirectory("XDG_CONFIG_HOME", ".config")
+    return program
+        .userDirectory("XDG_CONFIG_HOME", ".config")
         .resolve("sources")
         .resolve(Checksum.ofText(key));
   }

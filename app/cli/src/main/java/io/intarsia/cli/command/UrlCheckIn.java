@@ -71,8 +71,7 @@ record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable String up
     if (request.derivedFrom() != null) {
       library.show(request.derivedFrom()); // fail before the download
     }
-    Path downloads =
-        program.userDirectory("XDG_CACHE_HOME", ".cache").resolve("download");
+    Path downloads = program.userDirectory("XDG_CACHE_HOME", ".cache").resolve("download");
     WebClient client = new WebClient(program.streams().environment(), program::note);
     try (Scratch scratch = Scratch.of(downloads, source.withoutSecrets().url())) {
       VerifiedDownload download =

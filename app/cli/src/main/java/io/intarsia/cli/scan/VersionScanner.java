@@ -60,7 +60,9 @@ public final class VersionScanner implements Closeable {
     this.filter = filter;
   }
 
-  /** Fails if a feed that this version needs is unavailable. Other versions can still be scanned. */
+  /**
+   * Fails if a feed that this version needs is unavailable. Other versions can still be scanned.
+   */
   public Result scan(LibraryServices library, ImageReference version) throws IOException {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =

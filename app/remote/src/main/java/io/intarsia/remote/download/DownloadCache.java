@@ -42,7 +42,12 @@ public record DownloadCache(WebClient client, Path directory, Path temporary, Pr
         return;
       }
     }
-    client.warn("cannot cache " + address + " in " + directory + "; set XDG_CACHE_HOME to a writable directory");
+    client.warn(
+        "cannot cache "
+            + address
+            + " in "
+            + directory
+            + "; set XDG_CACHE_HOME to a writable directory");
     Path scratch = Files.createTempDirectory(temporary, "intarsia-download-");
     try {
       readIn(scratch, address, reader);
@@ -71,7 +76,8 @@ public record DownloadCache(WebClient client, Path directory, Path temporary, Pr
     }
     try {
       Files.createDirectories(
-          entry, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+          entry,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       CacheTag.add(directory);
       return FileChannel.open(
           entry.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -90,7 +96,8 @@ public record DownloadCache(WebClient client, Path directory, Path temporary, Pr
     try {
       while (!tryLock(lock)) {
         if (System.nanoTime() - startNanos > MAX_WAIT.toNanos()) {
-          throw new LibraryException("another command is still downloading " + address + "; try again later");
+          throw new LibraryException(
+              "another command is still downloading " + address + "; try again later");
         }
         Waits.await("another download", () -> Thread.sleep(POLL_INTERVAL));
       }

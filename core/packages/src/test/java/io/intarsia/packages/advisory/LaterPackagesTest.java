@@ -48,7 +48,8 @@ class LaterPackagesTest {
               new InstalledPackage("python", "py.yaml", "5"),
               new InstalledPackage("node", "ms", "1.0.0"),
               new InstalledPackage("java", "shop-core", "1")
-                  .withArchive(new ArchiveDetails("", List.of("shop-core"), List.of("org.shop"), true)),
+                  .withArchive(
+                      new ArchiveDetails("", List.of("shop-core"), List.of("org.shop"), true)),
               new InstalledPackage("go", "example.org/tool", ""),
               new InstalledPackage("go", "example.org/tool", ""))) {
         InstalledSoftware later = debian(each);
