@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * Finds the SSH host keys and machine IDs that an edit has created, which all clones would share.
  * It compares the stored versions, so it also covers edits without a mount.
  */
-record NewIdentity(Library library) {
+public record NewIdentity(Library library) {
   private static final int ID_DIGITS = 32;
 
   /** Never fails, because the version has already been stored. */
-  List<String> warnings(CheckInResult result) {
+  public List<String> warnings(CheckInResult result) {
     ImageReference version = new ImageReference(result.image(), result.version());
     return Stream.concat(
             warning(

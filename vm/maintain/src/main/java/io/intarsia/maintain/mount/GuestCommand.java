@@ -1,12 +1,14 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.fuse.kernel.ForeignProgram;
+import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,14 +65,14 @@ final class GuestCommand {
    *
    * @param devices its block devices, from {@link LoopDevices#describe}
    * @param options the kernel command line to show in {@code /proc/cmdline}
-   * @param packages a host directory to show at {@code /run/packages}, or null
+   * @param scripts the path of a {@link ScriptDirectory}, or null
    */
   static GuestCommand inside(
-      Path root, String devices, String options, @Nullable Path packages, List<String> command)
+      Path root, String devices, String options, @Nullable Path scripts, List<String> command)
       throws IOException {
     GuestCommand guest = new GuestCommand(root, true, script("inside.sh"));
     guest.arguments.addAll(
-        List.of(devices, options, hostName(root), packages == null ? "" : packages.toString()));
+        List.of(devices, options, hostName(root), scripts == null ? "" : scripts.toString()));
     guest.arguments.addAll(command);
     return guest;
   }
@@ -100,9 +102,26 @@ final class GuestCommand {
     return run(new ProcessBuilder(arguments).inheritIO());
   }
 
-  /** Writes the output to a host file, and returns the exit status. */
-  int run(Path output) throws IOException {
-    return run(new ProcessBuilder(arguments).inheritIO().redirectOutput(output.toFile()));
+  /**
+   * Runs a script without the user's environment, except for proxies, and returns the exit status.
+   *
+   * @throws LibraryException if it was killed after the timeout
+   */
+  int run(Path output, ProcessBuilder.Redirect errors, Duration timeout) throws IOException {
+    String seconds = Long.toString(timeout.toSeconds());
+    arguments.addAll(
+        0, List.of("setpriv", "--pdeathsig", "KILL", "timeout", "--foreground", "-sKILL", seconds));
+    ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
+    builder.environment().keySet().removeIf(name -> !name.matches("PATH|(?i)[a-z]+_proxy"));
+    long startNanos = System.nanoTime();
+    int status = run(builder.redirectOutput(output.toFile()).redirectError(errors));
+    if (status != 0 && System.nanoTime() - startNanos >= timeout.toNanos()) {
+      throw new LibraryException(
+          "a program in the image did not finish within "
+              + seconds
+              + " seconds; the image was not changed");
+    }
+    return status;
   }
 
   /** Runs the command, discarding its output. */

@@ -209,17 +209,17 @@ public final class MountedImage implements AutoCloseable {
     }
   }
 
-  /** Runs in a chroot with {@code packages} at {@code /run/packages}, writing to a host file. */
-  public int runInside(List<String> command, Path packages, Path output) throws IOException {
-    return runInside(command, packages, guest -> guest.run(output));
+  /** Creates a private host directory, which is deleted later even if this process is killed. */
+  Path createScratch(Path parent) throws IOException {
+    return work.createScratch(parent);
   }
 
   @FunctionalInterface
-  private interface Runner {
+  interface Runner {
     int run(GuestCommand command) throws IOException;
   }
 
-  private int runInside(List<String> command, @Nullable Path packages, Runner runner)
+  int runInside(List<String> command, @Nullable Path scripts, Runner runner)
       throws IOException {
     requireCanRunInside();
     if (temporary.isEmpty()) {
@@ -230,7 +230,7 @@ public final class MountedImage implements AutoCloseable {
     }
     MachineId machine = new MachineId(root());
     FileTime kernels = BootCheck.kernelsModified(root());
-    int status = runner.run(inside(command, packages));
+    int status = runner.run(inside(command, scripts));
     if (status == 0 && BootCheck.isOutdated(root(), kernels)) {
       inside(List.of("/usr/sbin/update-grub"), null).succeeds();
     }
@@ -241,8 +241,8 @@ public final class MountedImage implements AutoCloseable {
     return status;
   }
 
-  private GuestCommand inside(List<String> command, @Nullable Path packages) throws IOException {
-    return GuestCommand.inside(root(), system.devices(), menu.entry().options(), packages, command);
+  private GuestCommand inside(List<String> command, @Nullable Path scripts) throws IOException {
+    return GuestCommand.inside(root(), system.devices(), menu.entry().options(), scripts, command);
   }
 
   /** Rejects a system built for a different CPU architecture. */

@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.fuse.kernel.MountDeniedException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostProgram;
@@ -28,6 +29,7 @@ import java.util.Set;
  * <pre>
  * /run/intarsia-mounts/  only for root; other users have it elsewhere
  *   lock                 held while a directory is created or cleaned
+ *   123456.scratch       the path of a directory for large files, if there is one
  *   123456/
  *     lock               held while the image is in use
  *     parts/             the partitions as files
@@ -36,6 +38,7 @@ import java.util.Set;
  */
 final class WorkDirectory implements AutoCloseable {
   static final String LOCK = "lock";
+  private static final String SCRATCH_PREFIX = "intarsia-packages";
 
   /** This process's directories. Reopening and closing a lock file would release the lock. */
   private static final Set<Path> OURS = new HashSet<>();
@@ -90,8 +93,7 @@ final class WorkDirectory implements AutoCloseable {
       throw new MountDeniedException(
           HostUser.isRoot(), new IOException("cannot create " + directory, e));
     } catch (FileAlreadyExistsException e) {
-      if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
-          .equals(Files.getOwner(Path.of("/proc/self")))) {
+      if (!isOwn(directory)) {
         throw new LibraryException("cannot use " + directory + ": it is owned by another user", e);
       }
     }
@@ -109,6 +111,36 @@ final class WorkDirectory implements AutoCloseable {
   /** The default mount point of the system. */
   Path root() {
     return path.resolve("root");
+  }
+
+  /** Creates a directory for large files. The caller deletes it before it creates another. */
+  Path createScratch(Path parent) throws IOException {
+    Path scratch = Files.createTempDirectory(parent, SCRATCH_PREFIX).toAbsolutePath();
+    Files.writeString(scratchRecord(path), scratch.toString());
+    return scratch;
+  }
+
+  private static Path scratchRecord(Path directory) {
+    return Path.of(directory + ".scratch");
+  }
+
+  private static void deleteScratch(Path directory) throws IOException {
+    Path record = scratchRecord(directory);
+    if (Files.exists(record)) {
+      String scratch = Files.readString(record);
+      Files.delete(record);
+      // Another user may have taken the name of a directory that was already deleted.
+      if (scratch.matches(".*/" + SCRATCH_PREFIX + "\\d+")
+          && Files.isDirectory(Path.of(scratch), LinkOption.NOFOLLOW_LINKS)
+          && isOwn(Path.of(scratch))) {
+        FileTrees.delete(Path.of(scratch));
+      }
+    }
+  }
+
+  private static boolean isOwn(Path file) throws IOException {
+    return Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
+        .equals(Files.getOwner(Path.of("/proc/self")));
   }
 
   /** Cleans up after dead processes. */
@@ -151,6 +183,7 @@ final class WorkDirectory implements AutoCloseable {
 
   /** Deletes the unmounted directory, leaving anything that is not empty. */
   private static void delete(Path directory) throws IOException {
+    deleteScratch(directory);
     for (String name : List.of("parts", "root", LOCK, "")) {
       try {
         Files.deleteIfExists(directory.resolve(name));

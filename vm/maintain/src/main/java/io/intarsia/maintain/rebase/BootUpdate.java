@@ -67,9 +67,9 @@ final class BootUpdate {
     if (tasks.isEmpty()) {
       return;
     }
-    try (PackageDirectory directory = new PackageDirectory(request)) {
+    try (PackageDirectory directory = new PackageDirectory(mounted, request)) {
       progress.begin("generating boot files and caches", -1);
-      int status = directory.run(mounted, "generate.sh", tasks);
+      int status = directory.run("generate.sh", tasks);
       progress.end();
       if (status != 0) {
         throw new LibraryException(

@@ -76,11 +76,11 @@ final class DpkgUpgrade implements PackageUpgrade {
     if (choice.isEmpty()) {
       return List.of();
     }
-    try (PackageDirectory directory = new PackageDirectory(request)) {
+    try (PackageDirectory directory = new PackageDirectory(mounted, request)) {
       progress.begin("repacking the base image's packages", -1);
       prepare(directory, request);
       progress.end();
-      return upgrade(directory, mounted, progress);
+      return upgrade(directory, progress);
     }
   }
 
@@ -90,6 +90,7 @@ final class DpkgUpgrade implements PackageUpgrade {
     for (DpkgPackage each : choice.offered()) {
       archive.add(each, reinstalled.contains(choice.theirs().key(each)));
     }
+    directory.add("apt-unattended.sh");
     directory.write("Packages", archive.index());
     directory.write("apt.conf", aptConfiguration(request));
     directory.write("versions", versions(choice.all()));
@@ -104,8 +105,8 @@ final class DpkgUpgrade implements PackageUpgrade {
   }
 
   private List<PackageChange> upgrade(
-      PackageDirectory directory, MountedImage mounted, Progress progress) throws IOException {
-    int status = directory.run(mounted, "apt.sh", choice.added(), progress);
+      PackageDirectory directory, Progress progress) throws IOException {
+    int status = directory.run("apt.sh", choice.added(), progress);
     List<PackageChange> plan = plan(directory.output());
     if (status == STATUS_UNWANTED_REMOVALS) {
       throw unwantedRemovals(plan);
@@ -142,16 +143,9 @@ final class DpkgUpgrade implements PackageUpgrade {
     return """
     Dir::Etc::sourceparts "/run/sourceparts";
     Dir::Etc::preferencesparts "/run/preferencesparts";
-    Dir::State::lists "/run/lists";
-    Dir::Cache::pkgcache "";
-    Dir::Cache::srcpkgcache "";
-    Acquire::Languages "none";
     APT::Sandbox::User "root";
-    APT::Keep-Downloaded-Packages "false";
     APT::Get::AutomaticRemove "true";
     APT::Get::allow-downgrades "true";
-    APT::Get::Download-Only "false";
-    APT::Get::Simulate "false";
     APT::Protect-Kernels "false";
     #clear APT::NeverAutoRemove;
     APT::NeverAutoRemove { "^(%s)$"; };

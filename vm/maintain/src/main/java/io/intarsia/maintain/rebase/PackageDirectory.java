@@ -1,9 +1,9 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.mount.ScriptDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,28 +15,25 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A private host directory with the base's packages. The image sees it at /run/packages. */
 final class PackageDirectory implements AutoCloseable {
-  private static final String OUTPUT = "output";
-
   private final RebaseRequest request;
-  private final Path path;
+  private final ScriptDirectory scripts;
 
-  PackageDirectory(RebaseRequest request) throws IOException {
+  PackageDirectory(MountedImage mounted, RebaseRequest request) throws IOException {
     this.request = request;
-    this.path = Files.createTempDirectory(request.temporary(), "intarsia-packages");
+    this.scripts = new ScriptDirectory(mounted, request.temporary(), ScriptDirectory.TIMEOUT);
   }
 
   Path path() {
-    return path;
+    return scripts.files();
   }
 
   /** Writes text that has one character per byte. */
   void write(String name, String text) throws IOException {
-    Files.write(path.resolve(name), SystemFiles.bytes(text));
+    Files.write(path().resolve(name), SystemFiles.bytes(text));
   }
 
   void writeLines(String name, Collection<String> lines) throws IOException {
@@ -45,48 +42,34 @@ final class PackageDirectory implements AutoCloseable {
 
   /** Adds a script from the resources. */
   void add(String script) throws IOException {
-    try (InputStream in = PackageDirectory.class.getResourceAsStream(script)) {
-      Files.copy(Objects.requireNonNull(in), path.resolve(script));
-    }
+    scripts.add(PackageDirectory.class, script);
   }
 
   /**
    * Runs a script from the resources inside the image, and returns its exit status. Its arguments
    * are {@code plan} or {@code upgrade}, {@code online} or {@code offline}, and the given ones.
    */
-  int run(MountedImage mounted, String script, List<String> arguments, Progress progress)
+  int run(String script, List<String> arguments, Progress progress)
       throws IOException {
     List<String> all = new ArrayList<>();
     all.add(request.dryRun() ? "plan" : "upgrade");
     all.add(request.online() ? "online" : "offline");
     all.addAll(arguments);
     progress.begin(request.dryRun() ? "planning the upgrade" : "upgrading packages", -1);
-    int status = run(mounted, script, all);
+    int status = run(script, all);
     progress.end();
     return status;
   }
 
   /** Runs a script with only the given arguments. */
-  int run(MountedImage mounted, String script, List<String> arguments) throws IOException {
+  int run(String script, List<String> arguments) throws IOException {
     add(script);
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "/usr/bin/env",
-                "-i",
-                "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
-                "HOME=/root",
-                "LC_ALL=C.UTF-8",
-                "SYSTEMD_RELAX_ESP_CHECKS=1",
-                "/bin/sh",
-                "/run/packages/" + script));
-    command.addAll(arguments);
-    return mounted.runInside(command, path, path.resolve(OUTPUT));
+    return scripts.run(script, arguments);
   }
 
   /** The standard output of the script. */
   String output() throws IOException {
-    return Files.readString(path.resolve(OUTPUT));
+    return scripts.output();
   }
 
   static String sha256(Path file) throws IOException {
@@ -99,6 +82,6 @@ final class PackageDirectory implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    FileTrees.delete(path);
+    scripts.close();
   }
 }

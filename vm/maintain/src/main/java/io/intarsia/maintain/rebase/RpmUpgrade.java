@@ -62,14 +62,14 @@ final class RpmUpgrade implements PackageUpgrade {
     if (choice.isEmpty()) {
       return List.of();
     }
-    try (PackageDirectory directory = new PackageDirectory(request)) {
+    try (PackageDirectory directory = new PackageDirectory(mounted, request)) {
       progress.begin("repacking the base image's packages", -1);
       List<RpmArchive> archives = prepare(directory);
       progress.end();
       requireBootLoader(archives, mounted);
       String program = frontEnd.name().toLowerCase(Locale.ROOT);
       List<String> arguments = List.of(program, excludesDocumentation() ? "nodocs" : "docs");
-      if (directory.run(mounted, "rpm.sh", arguments, progress) != 0) {
+      if (directory.run("rpm.sh", arguments, progress) != 0) {
         throw new LibraryException(
             program
                 + " could not install the base image's packages (see its output above); the image was not changed");

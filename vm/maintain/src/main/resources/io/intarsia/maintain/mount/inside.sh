@@ -5,7 +5,7 @@
 # $1         its devices, one per line: MAJOR MINOR NAME ALIAS...
 # $2         its kernel command line
 # $3         its host name
-# $4         a host directory to mount read-only at /run/packages, or empty
+# $4         the host directory of ScriptDirectory.java, or empty
 # $5 ...     the command
 set -e
 umask 022
@@ -13,7 +13,7 @@ cd "$0"
 devices=$1
 options=$2
 name=$3
-packages=$4
+scripts=$4
 shift 4
 
 for each in proc sys dev run; do
@@ -39,10 +39,12 @@ fi
 
 mount -t tmpfs -o nosuid,nodev,mode=755 tmpfs run
 mkdir -m 1777 run/lock
-if test -n "$packages"; then
-  mkdir run/packages
-  mount --bind "$packages" run/packages
+if test -n "$scripts"; then
+  mkdir run/packages run/cache
+  mount --bind "$scripts/packages" run/packages
   mount -o remount,bind,ro,nosuid,nodev run/packages
+  mount --bind "$scripts/cache" run/cache
+  mount -o remount,bind,nosuid,nodev,exec run/cache
 fi
 
 # Kernel packages copy this command line into the boot loader entries that they create.

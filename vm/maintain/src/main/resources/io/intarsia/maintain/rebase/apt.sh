@@ -20,11 +20,7 @@ network=$2
 shift 2
 from=/run/packages
 log=/run/packages.log
-export DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1
-
-apt() {
-  apt-get -q -y -c /run/apt.conf "$@"
-}
+. $from/apt-unattended.sh
 
 # Copies the system's directory Dir::Etc::$1 to /run/$1, where files can be added to it.
 copy_parts() {
@@ -44,6 +40,7 @@ pin() {
 }
 
 configure() {
+  unattended_settings
   cat $from/apt.conf
   # Kernels follow the base, although apt protects them by default.
   apt-config dump APT::NeverAutoRemove | grep '::NeverAutoRemove:: ' |
@@ -129,7 +126,7 @@ prepare() {
   test "$network" = offline || copy_parts sourceparts sources.list.d
   echo "deb [trusted=yes] file:$from ./" >/run/sourceparts/00-intarsia-base.list
   dpkg --set-selections <$from/released &&
-    apt update &&
+    refresh &&
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
@@ -144,12 +141,7 @@ purge_kernels() {
 }
 
 upgrade() {
-  # Image builders run grub-install themselves, and grub-pc fails if it then knows no disk.
-  # generate.sh installs the boot loader in that case.
-  printf 'Name: %s\nTemplate: %s\nValue: true\nOwners: grub-pc\nFlags: seen\n' \
-    grub-pc/install_devices_empty grub-pc/install_devices_empty >/run/answers
-  export DEBCONF_DB_OVERRIDE='File{/run/answers}'
-  apt dist-upgrade $added &&
+  without_new_host_keys apt dist-upgrade $added &&
     purge_kernels &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
@@ -168,7 +160,7 @@ command -v apt-get >/dev/null || {
   echo "the image has dpkg packages, but apt-get is not installed in it" >&2
   exit 1
 }
-mkdir -p /run/lists/partial /run/sourceparts /run/preferencesparts
+mkdir -p /run/sourceparts /run/preferencesparts
 try prepare "$@"
 grep -E '^(Inst|Remv|Purg) ' /run/plan
 if planned 'Remv|Purg' /run/plan | grep -qxFf $from/kept; then

@@ -50,7 +50,7 @@ loader() { # MODULE_DIRECTORY [ESP]
   case $grub:${1##*/}:$device:$2 in
     *:i386-pc:/dev/loop*p*:*) "$grub-install" --target=i386-pc --force "${device%p*}" ;;
     grub:*-efi:/dev/loop*p*:/*) efi_loader "${1##*/}" "$2" ;;
-    *) echo "the base image has a newer GRUB than $1; to install it, run $grub-install in the guest" >&3 ;;
+    *) echo "the image now has a newer GRUB than $1; to install it, run $grub-install in the guest" >&3 ;;
   esac
 }
 

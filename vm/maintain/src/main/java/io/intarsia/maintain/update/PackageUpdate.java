@@ -1,0 +1,118 @@
+package io.intarsia.maintain.update;
+
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.guest.GuestFileSystems.Root;
+import io.intarsia.library.guest.SystemChoice;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.tree.VersionSystems;
+import io.intarsia.live.LiveImages;
+import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.edit.BootGuard;
+import io.intarsia.maintain.edit.NewIdentity;
+import io.intarsia.maintain.edit.NextVersion;
+import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.mount.ScriptDirectory;
+import io.intarsia.maintain.rebase.PackageManagers;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Installs all updates from an image's own repositories, and removes superseded kernels. */
+public record PackageUpdate(LibraryServices library, LiveImages images) {
+  private static final class UnsupportedException extends LibraryException {
+    private static final long serialVersionUID = 1L;
+
+    UnsupportedException(String reason) {
+      super(reason);
+    }
+  }
+
+  /** Why a version cannot be updated. It is not mounted. */
+  public Optional<String> unsupported(ImageReference version) throws IOException {
+    try {
+      functions(version);
+      return Optional.empty();
+    } catch (UnsupportedException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
+  }
+
+  /** The name of the script for a version's package manager. */
+  private String functions(ImageReference version) throws IOException {
+    try (OpenTrees trees = library.openTrees()) {
+      SystemChoice choice = VersionSystems.of(trees.version(version));
+      String doubt = choice.whyUncertain();
+      Root root = choice.root();
+      if (doubt != null || root == null) {
+        throw new UnsupportedException(doubt == null ? "no operating system was found" : doubt);
+      }
+      if (root.directory() != null && !root.named().fileSystem().type().equals("btrfs")) {
+        throw new UnsupportedException("the system is in a subdirectory, as with OSTree");
+      }
+      return switch (PackageManagers.of(library, trees, version)) {
+        case "apt" -> "apt.sh";
+        case "dnf", "dnf5" -> "dnf.sh";
+        case null, default -> throw new UnsupportedException("the system has neither apt nor dnf");
+      };
+    }
+  }
+
+  /**
+   * Adds the updated system as the next version of its image.
+   *
+   * @throws LibraryException if a repository or the package manager fails. The first line of the
+   *     message is the reason, and any others are the end of the package manager's output
+   */
+  public UpdateResult run(ImageReference version, UpdateRequest request, Progress progress)
+      throws IOException {
+    MountedImage.requireCanRunInside();
+    NextVersion next = NextVersion.begin(library, images, library.show(version).summary().image());
+    String functions = functions(version);
+    Consumer<String> warn = note -> progress.note(version + ": " + note);
+    try (TemporaryImage live = images.createTemporary("update-" + next.image(), version, null)) {
+      BootGuard guard = BootGuard.of(images, live);
+      MountedImage mounted = MountedImage.open(library, images, live.name());
+      UpdateScript script;
+      try (mounted;
+          ScriptDirectory directory =
+              new ScriptDirectory(mounted, request.temporary(), request.timeout())) {
+        mounted.notes().forEach(warn);
+        script = new UpdateScript(directory, functions, warn);
+        if (!install(version, script, request, progress)) {
+          return new UpdateResult(script.pending(), script.keptBack(), null);
+        }
+        mounted.requireBootable();
+        mounted.relabel(warn);
+      } finally {
+        mounted.requireNoLostWrites();
+      }
+      guard.requireStillBootable();
+      CheckInResult result = next.commit(live, request.commit().apply(script.pending()), progress);
+      if (result != null) {
+        result.notes().forEach(warn);
+        new NewIdentity(library).warnings(result).forEach(progress::note);
+      }
+      return new UpdateResult(script.pending(), script.keptBack(), result);
+    }
+  }
+
+  /** Returns whether any package was changed. */
+  private static boolean install(
+      ImageReference version, UpdateScript script, UpdateRequest request, Progress progress)
+      throws IOException {
+    progress.begin("checking " + version + " for updates", -1);
+    script.plan();
+    progress.end();
+    if (script.pending().isEmpty() || !request.proceeds().test(script.pending())) {
+      return false;
+    }
+    progress.begin("installing updates in " + version, -1);
+    script.upgrade();
+    progress.end();
+    return !script.pending().isEmpty();
+  }
+}

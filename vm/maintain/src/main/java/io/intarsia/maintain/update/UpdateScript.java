@@ -1,0 +1,67 @@
+package io.intarsia.maintain.update;
+
+import io.intarsia.maintain.mount.ScriptDirectory;
+import io.intarsia.maintain.rebase.Rebase;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Runs {@code update.sh} in an image, and collects what it reports. */
+final class UpdateScript {
+  private static final String SCRIPT = "update.sh";
+
+  private final ScriptDirectory directory;
+  private final String functions;
+  private final Consumer<String> warnings;
+  private final Set<String> pending = new TreeSet<>();
+  private final Set<String> keptBack = new TreeSet<>();
+
+  /** The script {@code functions} is the one for the image's package manager. */
+  UpdateScript(ScriptDirectory directory, String functions, Consumer<String> warnings)
+      throws IOException {
+    this.directory = directory;
+    this.functions = functions;
+    this.warnings = warnings;
+    directory.add(UpdateScript.class, SCRIPT);
+    directory.add(UpdateScript.class, functions);
+    for (String shared : List.of("apt-unattended.sh", "generate.sh", "rpm-boot.sh")) {
+      directory.add(Rebase.class, shared);
+    }
+  }
+
+  void plan() throws IOException {
+    run("plan", "the image's package manager could not check for updates");
+  }
+
+  void upgrade() throws IOException {
+    run("upgrade", "the image's package manager could not install the updates");
+  }
+
+  List<String> pending() {
+    return List.copyOf(pending);
+  }
+
+  List<String> keptBack() {
+    return List.copyOf(keptBack);
+  }
+
+  private void run(String task, String failure) throws IOException {
+    directory.require(SCRIPT, List.of(functions, task), failure);
+    directory.output().lines().forEach(this::read);
+  }
+
+  private void read(String line) {
+    String[] fields = line.replaceAll("\\p{Cc}", " ").split(" ", 2);
+    String value = fields[fields.length - 1];
+    switch (fields[0]) {
+      case "install" -> pending.add(value);
+      case "remove" -> pending.add(value + " removed");
+      case "keep" -> keptBack.add(value);
+      case "warn" -> warnings.accept(value);
+      case "unchanged" -> pending.clear();
+      default -> {}
+    }
+  }
+}

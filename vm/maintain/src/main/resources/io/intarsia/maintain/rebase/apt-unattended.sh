@@ -1,0 +1,55 @@
+# Sourced to run apt without questions, and with its lists, downloads and temporary files on the
+# host. The caller writes /run/apt.conf, which apt reads after the system's configuration.
+# shellcheck shell=sh
+export DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 NEEDRESTART_SUSPEND=1
+export APT_LISTCHANGES_FRONTEND=none APT_LISTBUGS_FRONTEND=none TMPDIR=/run/cache/tmp
+mkdir -p /run/cache/lists/partial /run/cache/archives/partial
+test -d $TMPDIR || mkdir -m 1777 $TMPDIR
+
+# Image builders run grub-install themselves, and grub-pc fails if it then knows no disk.
+# generate.sh installs the boot loader in that case.
+printf 'Name: %s\nTemplate: %s\nValue: true\nOwners: grub-pc\nFlags: seen\n' \
+  grub-pc/install_devices_empty grub-pc/install_devices_empty >/run/answers
+export DEBCONF_DB_OVERRIDE='File{/run/answers}'
+
+# The hooks of 'update' would build search indexes in the image.
+unattended_settings() {
+  cat <<'END'
+Dir::State::lists "/run/cache/lists";
+Dir::Cache::archives "/run/cache/archives";
+Dir::Cache::pkgcache "/run/cache/pkgcache.bin";
+Dir::Cache::srcpkgcache "/run/cache/srcpkgcache.bin";
+Acquire::Languages "none";
+Acquire::IndexTargets::deb-src::Sources::DefaultEnabled "false";
+APT::Update::Error-Mode "any";
+APT::Get::Download-Only "false";
+APT::Get::Simulate "false";
+#clear APT::Update::Post-Invoke;
+#clear APT::Update::Post-Invoke-Success;
+END
+}
+
+apt() {
+  apt-get -q -y -c /run/apt.conf "$@"
+}
+
+# Fails unless all lists were fetched. An apt that predates Error-Mode only prints a warning.
+refresh() {
+  apt update >/run/refresh.log 2>&1
+  refreshed=$?
+  cat /run/refresh.log
+  test $refreshed = 0 && ! grep -q '^W: Failed to fetch' /run/refresh.log
+}
+
+# Runs a command. An upgrade of sshd generates missing host keys, which all clones would share.
+without_new_host_keys() {
+  test -e /usr/sbin/sshd || { "$@"; return; }
+  keys=$(echo /etc/ssh/ssh_host_*)
+  "$@" || return
+  for key in /etc/ssh/ssh_host_*; do
+    case " $keys " in
+      *" $key "*) ;;
+      *) rm -f "$key" ;;
+    esac
+  done
+}

@@ -1,0 +1,111 @@
+# The functions of update.sh for apt.
+# shellcheck shell=sh disable=SC2046,SC2086
+# shellcheck source=../rebase/apt-unattended.sh
+. /run/packages/apt-unattended.sh
+{
+  unattended_settings
+  echo 'APT::Install-Recommends "false"; APT::Get::AutomaticRemove "false";'
+  echo 'Dpkg::Use-Pty "false";'
+  echo 'Dpkg::Options { "--force-confdef"; "--force-confold"; "--force-unsafe-io"; };'
+} >/run/apt.conf
+
+installed() {
+  dpkg-query -Wf '${db:Status-Status} ${Package} ${Version}\n' | sed -n 's/^installed //p'
+}
+
+# simulate FILE ARGUMENT...: writes apt's plan in the form of update.sh.
+simulate() {
+  file=$1
+  shift
+  apt --simulate "$@" >simulation || { cat simulation && return 1; }
+  sed -En 's/^Inst ([^ ]+) (\[[^]]*\] )?\(([^ ]+).*/install \1 \3/p
+    s/^(Remv|Purg) ([^ ]+).*/remove \2/p' simulation >"$file"
+}
+
+removals() { # PLAN
+  sed -n 's/^remove //p' "$1"
+}
+
+# Prints the releases, such as 6.1.0-9-amd64, for which there will be a newer kernel of the same
+# flavor.
+superseded_releases() {
+  { installed && sed -n 's/^install //p' plan; } |
+    sed -En 's/-unsigned//; /-dbg(sym)? /d
+      s/^linux-image-(([0-9]+\.[^- ]+(-[0-9][^- ]*)?)(-[^ ]+)?) .*/\1 \2 \4/p' >releases
+  cp releases others
+  while read -r release number flavor; do
+    while read -r _ other other_flavor; do
+      if test "$flavor" = "$other_flavor" && dpkg --compare-versions "$number" lt "$other"; then
+        echo "$release $number"
+        break
+      fi
+    done <others
+  done <releases
+}
+
+# Plans to remove the installed packages that match, unless one is held or another needs them.
+plan_removal() { # PATTERN
+  installed | sed 's/ .*//' | grep -Ex "$1" >attempt || return 1
+  ! grep -xFf held attempt || return 1
+  cat kernels >>attempt
+  simulate with-removal $method $(sed 's/$/-/' attempt) || return 1
+  sed 's/^/remove /' attempt | cat - plan >expected
+  ! grep -vxFf expected with-removal || return 1
+  ! sed 's/.*/install & /' attempt | grep -vFf - plan | grep -vxFf with-removal || return 1
+  cp attempt kernels
+}
+
+plan_kernels() {
+  : >kernels
+  superseded_releases | sed 's/[.+]/[&]/g' | while read -r release number; do
+    # The user has chosen to boot this one.
+    ! grep -qsE "^(GRUB_DEFAULT|GRUB_TOP_LEVEL|saved_entry)=.*$release" \
+      /etc/default/grub /etc/default/grub.d/*.cfg /boot/grub/grubenv || continue
+    plan_removal "linux-.*-$release(-unsigned|-dbg|-dbgsym)?" &&
+      plan_removal "linux-.*-$number(-common(-rt)?)?"
+  done
+  sed 's/^/remove /' kernels >&3
+}
+
+# Prints the packages that have a newer candidate, which the plan does not install.
+kept_back() {
+  apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >policy || return
+  sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' policy | while read -r name old new; do
+    test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan || echo "keep $name"
+  done
+}
+
+plan() {
+  refresh || return
+  set -- /run/cache/lists/*Packages*
+  test -e "$1" || { echo 'the image has no package sources' && return 1; }
+  apt-mark -c /run/apt.conf showhold >held && apt-mark -c /run/apt.conf showauto >automatic || return
+  # An update that would remove a package that the user asked for is kept back.
+  method=dist-upgrade
+  if ! simulate plan $method || removals plan | grep -vxFf automatic; then
+    method='upgrade --with-new-pkgs'
+    simulate plan $method || return
+  fi
+  echo "$method" >method
+  cat plan >&3 && plan_kernels && kept_back >&3
+}
+
+# Installs GRUB where its packages have not: on an unknown disk, and in EFI/BOOT.
+install_loaders() {
+  test -d /efi/EFI && esp=/efi || esp=/boot/efi
+  for directory in /boot/grub/*-pc /boot/grub/*-efi; do
+    case $directory in
+      *-pc) test -e $directory/core.img && grep '^install grub-pc-bin ' plan ;;
+      *) test -e $directory/core.efi && grep '^install grub-efi-.*-bin ' plan ;;
+    esac || continue
+    sh /run/packages/generate.sh "loader $directory $esp" >warnings || return
+    sed 's/^/warn /' warnings >&3
+  done
+}
+
+upgrade() {
+  without_new_host_keys apt $(cat method) 3>&- &&
+    { test ! -s kernels || dpkg --purge $(cat kernels) 3>&-; } &&
+    install_loaders &&
+    ! dpkg --audit | grep .
+}

@@ -1,0 +1,58 @@
+# The functions of update.sh for dnf 4 and 5.
+# shellcheck shell=sh disable=SC2046
+# shellcheck source=../rebase/rpm-boot.sh
+. /run/packages/rpm-boot.sh
+program=$(command -v dnf || command -v dnf5)
+
+# rpm must not set the attributes of these mount points, which are read-only.
+mkdir /run/home
+test ! -f /root/.rpmmacros || cp /root/.rpmmacros /run/home
+rpm --eval '
+%%_netsharedpath %{?_netsharedpath:%{_netsharedpath}:}/dev:/proc:/sys' >>/run/home/.rpmmacros
+
+# The running kernel is the host's.
+run() {
+  HOME=/run/home "$program" --assumeyes --setopt=cachedir=/run/cache/dnf \
+    --setopt=system_cachedir=/run/cache/dnf --setopt=logdir=/run/cache/log \
+    --setopt='*.skip_if_unavailable=0' --setopt='*.metadata_expire=-1' --setopt=best=0 \
+    --setopt=install_weak_deps=0 --setopt=clean_requirements_on_remove=0 \
+    --setopt=protect_running_kernel=0 --setopt=installonly_limit=0 "$@"
+}
+
+installed() {
+  rpm -qa | grep -v ^gpg-pubkey- | sort
+}
+
+# Prints NAME VERSION for each update. Plugins may print too.
+updates() {
+  run --quiet repoquery --upgrades --latest-limit=1 --queryformat '= %{name} %{evr}\n' "$@" >answer &&
+    sed -n 's/^= //p' answer
+}
+
+# Prints the packages of older kernels, unless they are locked, excluded or needed.
+superseded() {
+  run --quiet repoquery --installonly --latest-limit=-1 \
+    --queryformat '= %{version}-%{release} %{name}-%{version}-%{release}.%{arch}\n' >answer || return
+  sed -n 's/^= \([^ ]*\) kernel.*/\1/p' answer | sort -u | while read -r version; do
+    ! grep -qsF "$version" /etc/dnf/plugins/versionlock.list /etc/dnf/versionlock.toml || continue
+    grep -F "= $version kernel" answer | sed 's/.* //' >attempt
+    ! run --setopt=tsflags=test remove $(cat attempt) >&2 || ! rpm -e --test $(cat attempt) || cat attempt
+  done
+}
+
+plan() {
+  run makecache || return
+  set -- /run/cache/dnf/*/repodata
+  test -e "$1" || { echo 'the image has no package sources' && return 1; }
+  updates >allowed && updates --setopt=disable_excludes=all >available && superseded >kernels || return
+  sed 's/^/install /' allowed >&3
+  sed 's/^/remove /' kernels >&3
+  grep -vxFf allowed available | sed 's/\([^ ]*\).*/keep \1/' >&3
+}
+
+upgrade() {
+  before_scriptlets && run upgrade && superseded >kernels &&
+    { test ! -s kernels || run remove $(cat kernels); } &&
+    after_scriptlets && updates >skipped || return
+  sed 's/\([^ ]*\).*/keep \1/' skipped >&3
+}
