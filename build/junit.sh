@@ -4,6 +4,15 @@
 #
 # The results, for test-report.sh, go into the directory WORK. So does the tests' own output, unless there is only one process.
 set -eu
+# A new mount namespace, such as an edit's, keeps its copies of other tests' mounts, and so their disks busy, unless unmounts
+# propagate to it. systemd arranges that, but containers do not. Intarsia's own directory stays private, because Intarsia must cope.
+if [ -z "${SHARED_MOUNTS-}" ] && unshare --mount true 2>/dev/null; then
+  # shellcheck disable=SC2016
+  SHARED_MOUNTS=1 exec unshare --mount --propagation slave sh -ec '
+    mount --make-rshared /
+    mount -t tmpfs -o mode=700,X-mount.mkdir=0700 --make-private tmpfs /run/intarsia-mounts
+    exec "$0" "$@"' "$0" "$@"
+fi
 target=$1 jvms=$3
 rm -rf "$2"
 mkdir -p "$2" interop/target

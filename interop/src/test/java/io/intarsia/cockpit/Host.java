@@ -25,6 +25,7 @@ final class Host implements AutoCloseable {
         new ProcessBuilder(
                 "unshare",
                 "--mount",
+                "--propagation=slave",
                 "../interop/cockpit/boot.sh",
                 system.toString(),
                 directory.toString())

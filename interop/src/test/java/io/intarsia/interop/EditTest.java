@@ -506,6 +506,38 @@ class EditTest {
     assertThat(cli.good("cat", "flushed@3:/etc/first")).isEqualTo("1".getBytes(UTF_8));
   }
 
+  /** The process that keeps the loop device open stands in for udev. */
+  @Test
+  void unmountsDespiteAnotherEditAndABrieflyOpenLoopDevice() throws Exception {
+    Path work = Files.createDirectory(directory.resolve("busy"));
+    assumeFalse(
+        Tool.run("findmnt", "-no", "PROPAGATION", "-T", work).text().strip().endsWith("private"),
+        "needs shared mounts, which ./check provides");
+    checkInShellImage("busy");
+    cli.good("clone", "busy", "held");
+    Tool.script(work, "mkdir library loop; mkfifo started done");
+    Cli.Running running = mounted(work.resolve("library"));
+    Tool.script(work, "mount -o loop library/live/held.raw loop");
+    Cli.Running edit =
+        cli.start("edit", "busy", "--", "sh", "-c", ": >$0/started; cat $0/done", work);
+    try {
+      Tool.script(
+          work,
+          """
+          timeout 300 cat started
+          exec 3<"$(findmnt -no SOURCE loop)"
+          umount loop
+          sleep 1 >/dev/null 2>&1 &
+          """);
+      cli.good("umount", work.resolve("library"));
+    } finally {
+      Tool.script(work, "timeout 300 sh -c ': >done'");
+      Cli.end(edit);
+    }
+    Cli.end(running);
+    cli.good("discard", "held");
+  }
+
   @Test
   void refusesToGuessBetweenTwoSystems() {
     Tool.script(

@@ -129,6 +129,6 @@ class OtherHostsTest {
         test -z "$(find disk/store/packs -size +1000k)"
         """);
 
-    Tool.script(work, "unshare --mount sh -e script");
+    Tool.script(work, "unshare --mount --propagation slave sh -e script");
   }
 }

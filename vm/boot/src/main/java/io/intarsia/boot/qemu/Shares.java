@@ -36,6 +36,7 @@ public final class Shares implements AutoCloseable {
       set -e
       if [ "$2" != rw ]; then
         mount --bind "$1" "$1"
+        mount --make-private "$1" # later mounts below it would be writable
         mount -o remount,bind,ro "$1"
       fi
       shift 2
@@ -184,6 +185,7 @@ public final class Shares implements AutoCloseable {
     Share share = shares.get(index);
     String source = share.host().toString();
     List<String> command = new ArrayList<>(List.of("setsid", "unshare", "--mount"));
+    command.add("--propagation=slave"); // do not keep mounts alive that the host unmounts
     if (!isRoot()) {
       command.add("--map-root-user");
     }

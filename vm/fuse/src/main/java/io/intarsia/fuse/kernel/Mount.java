@@ -1,6 +1,8 @@
 package io.intarsia.fuse.kernel;
 
 import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.work.RetryPolicy;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.fuse.node.Node;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
@@ -19,6 +21,11 @@ public final class Mount implements AutoCloseable {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
   private static final Duration GRACE = Duration.ofSeconds(3);
   private static final long MNT_DETACH = 2;
+
+  /** An unmounted loop device releases its file only when udev and others have closed it too. */
+  private static final RetryPolicy WHILE_BUSY =
+      RetryPolicy.upTo(30, _ -> true)
+          .then((_, _) -> Waits.await("the mount", () -> Thread.sleep(Duration.ofMillis(100))));
 
   private final Path directory;
   private final Connection connection;
@@ -138,12 +145,15 @@ public final class Mount implements AutoCloseable {
     }
   }
 
-  /** Unmounts an absolute, link-free path; fails if it is busy. */
+  /** Unmounts an absolute, link-free path; fails if it stays busy for three seconds. */
   public static void unmount(Path directory) throws IOException {
     if (!MountTable.has(directory)) {
       throw new LibraryException(directory + " is not an Intarsia mount point");
     }
-    unmount(directory, false);
+    WHILE_BUSY.run(_ -> {
+      unmount(directory, false);
+      return directory;
+    });
   }
 
   /** Unmounts the stale mount of a killed process from an absolute, link-free path. */
