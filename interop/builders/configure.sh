@@ -11,7 +11,7 @@ datasource_list: [NoCloud, None]
 network: {config: disabled}
 ssh_genkeytypes: [ed25519]
 apt: {preserve_sources_list: true}
-locale: false
+locale: "false"
 END
 # This service would wait for answers on the console.
 systemctl --quiet mask systemd-firstboot.service
