@@ -45,7 +45,22 @@ public record RunRequest(
 
   /** For a throwaway clone without network access. */
   static RunRequest isolated(ImageReference image, VmOptions options) {
-    return new RunRequest(image, null, options, null, false, false, List.of(), List.of(), null, null, null, List.of(), false, DEFAULT_TIMEOUT, false);
+    return new RunRequest(
+        image,
+        null,
+        options,
+        null,
+        false,
+        false,
+        List.of(),
+        List.of(),
+        null,
+        null,
+        null,
+        List.of(),
+        false,
+        DEFAULT_TIMEOUT,
+        false);
   }
 
   /** The same request with another timeout and disk size. */

@@ -83,7 +83,8 @@ public record BootTest(
   }
 
   private static BootResult notStarted(ImageReference image, Outcome outcome, String reason) {
-    return new BootResult(image, outcome, reason, Duration.ZERO, "", null, FailedServices.UNKNOWN, "");
+    return new BootResult(
+        image, outcome, reason, Duration.ZERO, "", null, FailedServices.UNKNOWN, "");
   }
 
   private BootResult boot(
