@@ -220,6 +220,43 @@ class RebaseTest {
   }
 
   @Test
+  void mergesAnEditedConffileWithItsNewDefault() {
+    Tool.script(
+        directory,
+        PACKAGES
+            + """
+            pack ssh 1.0 "$(printf 'port 22\\n\\npasswords yes')"
+            pack ssh 2.0 "$(printf 'port 22\\n\\npasswords no')"
+            cp -a system ssh1
+            with ssh1 ssh-1.0.deb
+            cp -a ssh1 ssh2
+            with ssh2 ssh-2.0.deb
+            cp -a ssh1 port
+            sed -i s/22/2222/ port/etc/ssh.conf
+            chown 7:8 port/etc/ssh.conf
+            setfacl -m u:9:r,o::- port/etc/ssh.conf
+            mkdir -p port/etc/dpkg
+            echo force-confnew >port/etc/dpkg/dpkg.cfg
+            """);
+    checkIn("ssh1", "ssh");
+    checkIn("port", "port", "--derived-from", "ssh");
+    checkIn("ssh2", "ssh");
+
+    JsonNode result = rebase(0, "port", "--onto", "ssh");
+
+    assertThat(result.get("conflicts")).isEmpty();
+    assertThat(result.get("merged").findValuesAsString("path")).containsExactly("/etc/ssh.conf");
+    assertThat(text("port:/etc/ssh.conf")).isEqualTo("port 2222\n\npasswords no");
+    cli.good("checkout", "port", directory.resolve("port.out"));
+    Kernel.mounted(
+        directory.resolve("port.out"),
+        "loop",
+        root ->
+            assertThat(Tool.run("getfacl", "-n", root.resolve("etc/ssh.conf")).text())
+                .contains("owner: 7", "group: 8", "user:9:r--", "other::---"));
+  }
+
+  @Test
   void preservesHoldsDiversionsAndStatOverrides() {
     checkIn("choosing-base", "choice");
     checkIn("choosing", "choosing", "--derived-from", "choice");

@@ -49,6 +49,8 @@ final class RebaseReport {
         .putOptional("version", version == null ? null : Long.valueOf(version.version()))
         .put("id", version == null ? null : version.id())
         .put("applied", result.applied())
+        .array(
+            "merged", result.merged(), (to, path) -> to.object().putName("path", path).endObject())
         .array("packages");
     for (PackageChange each : result.packages()) {
       if (each.to() != null) {
@@ -112,6 +114,10 @@ final class RebaseReport {
     }
     text.pair(WIDTH, "  base", result.from() + " -> " + result.onto());
     text.pair(WIDTH, "  files", Counts.text(result.applied(), "changed path", "changed paths"));
+    for (byte[] path : result.merged()) {
+      text.print("    ").name(path);
+      text.line(" merged");
+    }
     text.pair(WIDTH, "  packages", counts(result.packages()));
     for (PackageChange each : result.packages()) {
       text.line("    " + each.name() + " " + describe(each));

@@ -96,6 +96,26 @@ public record DirectoryEntry(
         deviceMinor);
   }
 
+  /** Returns a copy with a different modification time. */
+  @Internal
+  public DirectoryEntry withMtime(long seconds) {
+    return new DirectoryEntry(
+        name,
+        type,
+        mode,
+        uid,
+        gid,
+        seconds,
+        0,
+        xattrs,
+        size,
+        content,
+        directory,
+        target,
+        deviceMajor,
+        deviceMinor);
+  }
+
   /** Returns a copy with a different name. */
   public DirectoryEntry withName(byte[] other) {
     return copy(other, content, directory);

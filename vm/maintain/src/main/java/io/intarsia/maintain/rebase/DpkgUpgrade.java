@@ -78,13 +78,14 @@ final class DpkgUpgrade implements PackageUpgrade {
     }
     try (PackageDirectory directory = new PackageDirectory(mounted, request)) {
       progress.begin("repacking the base image's packages", -1);
-      prepare(directory, request);
+      prepare(directory, merged, request);
       progress.end();
       return upgrade(directory, progress);
     }
   }
 
-  private void prepare(PackageDirectory directory, RebaseRequest request) throws IOException {
+  private void prepare(PackageDirectory directory, MergePlan merged, RebaseRequest request)
+      throws IOException {
     DebArchive archive = new DebArchive(choice.theirs(), theirs, directory.path());
     List<String> reinstalled = choice.changed(Kind.REINSTALLED);
     for (DpkgPackage each : choice.offered()) {
@@ -92,7 +93,8 @@ final class DpkgUpgrade implements PackageUpgrade {
     }
     directory.add("apt-unattended.sh");
     directory.write("Packages", archive.index());
-    directory.write("apt.conf", aptConfiguration(request));
+    directory.write(
+        "apt.conf", aptConfiguration(request.resolution() != null || hasMergedConffile(merged)));
     directory.write("versions", versions(choice.all()));
     directory.write("downgraded", versions(choice.changed(Kind.DOWNGRADED)));
     directory.writeLines("replaced", choice.replaced());
@@ -102,6 +104,14 @@ final class DpkgUpgrade implements PackageUpgrade {
     directory.write("held", selections(choice.held(), "hold"));
     directory.writeLines("unused", choice.removed());
     directory.writeLines("kept", request.allowsRemovals() ? List.of() : choice.kept());
+  }
+
+  private boolean hasMergedConffile(MergePlan plan) {
+    List<String> written =
+        plan.changes().stream().filter(Change.Write.class::isInstance).map(Change::path).toList();
+    return choice.offered().stream()
+        .flatMap(each -> each.conffiles().keySet().stream())
+        .anyMatch(written::contains);
   }
 
   private List<PackageChange> upgrade(
@@ -133,9 +143,10 @@ final class DpkgUpgrade implements PackageUpgrade {
   /**
    * What overrides the image's apt configuration. Only packages that the base dropped may be
    * autoremoved. In dpkg, an image's own {@code force-confnew} beats {@code force-confold}, but not
-   * {@code force-confdef}, which therefore protects files that the user chose to keep or merge.
+   * {@code force-confdef}, which therefore protects files that were merged, or that the user chose
+   * to keep.
    */
-  private String aptConfiguration(RebaseRequest request) {
+  private String aptConfiguration(boolean protectsConffiles) {
     TreeSet<String> needed = new TreeSet<>(choice.all());
     choice.removed().forEach(needed::remove);
     String names =
@@ -151,7 +162,7 @@ final class DpkgUpgrade implements PackageUpgrade {
     APT::NeverAutoRemove { "^(%s)$"; };
     Dpkg::Options { %s "--force-confold"; "--force-unsafe-io"; };
     """
-        .formatted(names, request.resolution() == null ? "" : "\"--force-confdef\";");
+        .formatted(names, protectsConffiles ? "\"--force-confdef\";" : "");
   }
 
   /** The base's versions, also for other architectures of a package, which must match them. */

@@ -38,14 +38,24 @@ public record Rebase(LibraryServices library, LiveImages images) {
     if (mergeBase.equals(theirs)) {
       String current = theirs.toString();
       return new RebaseResult(
-          ours.toString(), current, current, null, 0, List.of(), List.of(), List.of(), null);
+          ours.toString(),
+          current,
+          current,
+          null,
+          0,
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          null);
     }
     try (ThreeTrees trees = ThreeTrees.open(library, mergeBase, ours, theirs)) {
       progress.begin("comparing " + mergeBase + ", " + ours + " and " + theirs, -1);
       PackageUpgrade packages = PackageUpgrade.of(trees, request.resolution());
       PackageFiles packageFiles = packages.files();
       GeneratedFiles generated = new GeneratedFiles(trees);
-      MergePlan plan = plan(trees, packageFiles, generated, request, progress);
+      TextMerge texts = new TextMerge(trees);
+      MergePlan plan = plan(trees, packageFiles, generated, texts, request, progress);
       progress.end();
       Outcome outcome =
           request.dryRun() && !MountedImage.canRunInside()
@@ -68,6 +78,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
           theirs.toString(),
           version,
           (long) plan.removals().size() + plan.changes().size(),
+          texts.merged(),
           outcome.packages,
           trees.conflicts(plan.conflicts(), files, kept),
           packages.merges().conflicts(outcome.packages),
@@ -81,6 +92,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
       ThreeTrees trees,
       PackageFiles packages,
       GeneratedFiles generated,
+      TextMerge texts,
       RebaseRequest request,
       Progress progress)
       throws IOException {
@@ -90,9 +102,10 @@ public record Rebase(LibraryServices library, LiveImages images) {
     Stream.concat(trees.translation().warnings().stream(), merge.warnings().stream())
         .forEach(warning -> progress.note(trees.ours() + ": " + warning));
     String command = request.command();
-    return command == null || request.dryRun()
-        ? plan
-        : new ConflictCommand(command, trees).resolve(plan);
+    if (command == null) {
+      return texts.resolve(plan);
+    }
+    return request.dryRun() ? plan : new ConflictCommand(command, trees).resolve(plan);
   }
 
   private static Outcome estimate(ImageReference ours, PackageUpgrade packages, Progress progress) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param onto the new version of the base
  * @param version the new version; null for a dry run or if there was nothing to do
  * @param applied the changed paths
+ * @param merged the text files in which both sides changed separate lines, as raw paths
  * @param overtaken see {@link io.intarsia.library.defaults.ConcurrentVersions#conflict}
  */
 public record RebaseResult(
@@ -20,11 +21,13 @@ public record RebaseResult(
     String onto,
     @Nullable CheckInResult version,
     long applied,
+    List<byte[]> merged,
     List<PackageChange> packages,
     List<Conflict> conflicts,
     List<PackageConflict> packageConflicts,
     @Nullable String overtaken) {
   public RebaseResult {
+    merged = List.copyOf(merged);
     packages = List.copyOf(packages);
     conflicts = List.copyOf(conflicts);
     packageConflicts = List.copyOf(packageConflicts);

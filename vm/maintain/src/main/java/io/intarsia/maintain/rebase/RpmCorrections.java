@@ -112,13 +112,20 @@ final class RpmCorrections {
           && theirs.files().linked(path) == null) {
         String now = read(root, path);
         String copied = now.length() > entry.size() ? theirs.files().read(path) : "";
-        if (!copied.isEmpty()
-            && now.startsWith(copied)
-            && copied.contains(now.substring(copied.length()))) {
+        if (repeatsPartOf(copied, now)) {
           changes.putIfAbsent(path, change);
         }
+      } else if (change instanceof Change.Write write
+          && repeatsPartOf(write.text(), read(root, write.path()))) {
+        changes.putIfAbsent(write.path(), change);
       }
     }
+  }
+
+  private static boolean repeatsPartOf(String written, String now) {
+    return now.length() > written.length()
+        && now.startsWith(written)
+        && written.contains(now.substring(written.length()));
   }
 
   /** A small regular file of the mounted system; empty for anything else. */

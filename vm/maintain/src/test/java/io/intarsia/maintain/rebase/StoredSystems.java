@@ -91,8 +91,10 @@ final class StoredSystems implements AutoCloseable {
 
   MergePlan merge(boolean prefersTheirs) throws IOException {
     PackageFiles packages = PackageUpgrade.of(trees, null).files();
-    return new GeneratedFiles(trees)
-        .withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
+    MergePlan plan =
+        new GeneratedFiles(trees)
+            .withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());
+    return new TextMerge(trees).resolve(plan);
   }
 
   @Override

@@ -80,6 +80,42 @@ class TreeMergeTest {
   }
 
   @Test
+  void mergesSeparateLinesAndKeepsTheChangedPermissions() throws Exception {
+    try (StoredSystems systems =
+        new StoredSystems(
+            directory,
+            CONFIGURED + "configured a 1 'x\\n\\ny'; cp etc/a etc/b",
+            "sed -i s/x/X/ etc/a etc/b; chmod 600 etc/a",
+            "configured a 2 'x\\n\\nY'; cp etc/a etc/b; chmod 640 etc/b")) {
+      for (MergePlan plan : List.of(systems.merge(false), systems.merge(true))) {
+        assertThat(plan.conflicts()).isEmpty();
+        assertThat(plan.changes())
+            .map(Change.Write.class::cast)
+            .map(each -> "%s %o %s".formatted(each.path(), each.attributes().mode(), each.text()))
+            .containsExactly("/etc/a 600 default X\n\nY\n", "/etc/b 640 default X\n\nY\n");
+      }
+    }
+  }
+
+  @Test
+  void doesNotMergeLinesWhereThatIsUnsafe() throws Exception {
+    MergePlan plan =
+        merge(
+            """
+            all='binary large linked modes var/lib/state'
+            for name in $all; do put $name 'x\\n\\ny'; done
+            truncate -s +1 binary; seq 170000 >>large; put etc/default/grub A=1
+            """,
+            "sed -i s/x/X/ $all; ln linked other; chmod 600 modes; sed -i 1iB=1 etc/default/grub",
+            "sed -i s/y/Y/ $all; chmod 640 modes; echo B=2 >>etc/default/grub");
+    assertThat(plan.changes()).isEmpty();
+    assertThat(plan.conflicts())
+        .map(PathConflict::path)
+        .containsExactly(
+            "/binary", "/etc/default/grub", "/large", "/linked", "/modes", "/var/lib/state");
+  }
+
+  @Test
   void keepsTheImagesIdentityAndCaches() throws Exception {
     MergePlan plan =
         merge(
