@@ -87,6 +87,10 @@ public final class CanonicalRow {
     return new CanonicalRow("image_detail").add(imageId).add(kind).add(name).add(value);
   }
 
+  public static CanonicalRow versionStatus(VersionId id, String value) {
+    return new CanonicalRow("version_status").add(id.imageId()).add(id.number()).add(value);
+  }
+
   public static CanonicalRow digest(byte[] object, byte[] sha256) {
     return new CanonicalRow("digest").add(object).add(sha256);
   }

@@ -125,6 +125,15 @@ public interface Catalog extends AutoCloseable {
   /** A version, present or removed, or null if there never was one. */
   @Nullable Version version(VersionId id) throws CatalogException;
 
+  /** What was recorded about a version, which may have been removed. */
+  VersionStatus status(VersionId id) throws CatalogException;
+
+  /** The recorded statuses of all present versions. */
+  Map<VersionId, VersionStatus> statuses() throws CatalogException;
+
+  /** See {@link CatalogChange.DefaultSet#isAutomatic}. False if the image is not pinned. */
+  boolean isPinAutomatic(long imageId) throws CatalogException;
+
   /** The file systems of a version, by disk and partition. */
   List<VersionFileSystem> fileSystems(VersionId id) throws CatalogException;
 

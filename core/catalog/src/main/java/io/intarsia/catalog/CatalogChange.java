@@ -96,12 +96,39 @@ public sealed interface CatalogChange {
   /** A known image gets a name that no image has. */
   record ImageRenamed(long imageId, String newName) implements CatalogChange {}
 
-  /** Pins the default version of an image; a null number means the newest. */
-  record DefaultSet(long imageId, @Nullable Long number) implements CatalogChange {
+  /**
+   * Pins the default version of an image; a null number means the newest.
+   *
+   * @param isAutomatic whether the pin only holds newer versions back, so that the next ordinary version ends it
+   * @param isFallback whether it results from a removal or an undelete, and so releases nothing
+   * @param statuses the changes that take effect with it
+   */
+  record DefaultSet(long imageId, @Nullable Long number, boolean isAutomatic, boolean isFallback, List<VersionStatus.Entry> statuses) implements CatalogChange {
     public DefaultSet {
       if (number != null && number < 1) {
         throw new IllegalArgumentException("version numbers start at 1: " + number);
       }
+      statuses = List.copyOf(statuses);
+    }
+
+    /** A user's pin, which changes no status. */
+    public DefaultSet(long imageId, @Nullable Long number) {
+      this(imageId, number, false, false, List.of());
+    }
+
+    public boolean releasesVersion() {
+      return statuses.stream().anyMatch(each -> each.status().state() == ReleaseState.RELEASED);
+    }
+  }
+
+  /** Changes the status of known versions. */
+  record StatusChanged(List<VersionStatus.Entry> statuses) implements CatalogChange {
+    public StatusChanged {
+      statuses = List.copyOf(statuses);
+    }
+
+    public StatusChanged(VersionId id, VersionStatus change) {
+      this(List.of(new VersionStatus.Entry(id, change)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.library;
 
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.inspection.Inspection;
@@ -22,7 +23,9 @@ public interface LibraryServices extends Library {
 
   RecoveryService recovery();
 
-  SpaceService space();
+  ReleaseService releases();
+
+SpaceService space();
 
   /** Whether the store is itself a mirror, so that reading means downloading. */
   default boolean isMirror() {

@@ -1,5 +1,7 @@
 package io.intarsia.library;
 
+import io.intarsia.library.status.ReleaseService;
+import io.intarsia.library.status.StoredReleases;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessGrant;
@@ -399,6 +401,11 @@ final class LocalLibrary implements LocalServices {
   public EditService edits() {
     return new LocalEdits(this, workspaces);
   }
+
+@Override
+public ReleaseService releases() {
+return new StoredReleases(workspaces);
+}
 
   @Override
   public SpaceService space() {

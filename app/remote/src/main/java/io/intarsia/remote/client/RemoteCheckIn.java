@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.library.LibraryServices;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -23,7 +24,7 @@ import java.util.List;
  *
  * @param scratch the directory for temporary stores
  */
-record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
+record RemoteCheckIn(LibraryServices library, ServerAddress server, Path scratch) {
 
   CheckInResult run(CheckInRequest request, Progress progress) throws IOException {
     try {
@@ -63,7 +64,9 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
           addKnownVersion(image, reference(versions.getLast()), base == null);
         }
         CheckInResult stored = image.checkIn(request, null, progress);
-        if (request.keepDefault() && !versions.isEmpty()) {
+        if (request.keepDefault() && recordsStates(versions)) {
+image.keepDefault();
+} else if (request.keepDefault() && !versions.isEmpty()) {
           keepDefault(image, request.name());
         }
         try {
@@ -77,6 +80,19 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
       }
       work.clear();
       return result;
+    }
+  }
+
+  private boolean recordsStates(List<VersionSummary> versions) throws IOException {
+    if (!versions.isEmpty()) {
+      return versions.getLast().status() != null;
+    }
+    try {
+      library.releases().changeable();
+      return true;
+    } catch (LibraryException e) {
+      DebugLog.ignored("the server cannot hold back a first version", e);
+      return false;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
@@ -179,7 +180,13 @@ public final class Dispatch {
       case EDIT_PART -> edits().sendPart(arg(), arg(), booleanArg(), arg());
       case EDIT_PARTS -> edits().sendParts(arg(), arg(), booleanArg(), intArg(), arg());
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
-      case SPACE_ESTIMATE -> result = space().estimate();
+      case RELEASE_IMAGES -> result = releases().changeable();
+case RELEASE_BEGIN -> releases().requireRelease(arg());
+case RELEASE_HOLD -> result = releases().holdDefault(arg());
+case RELEASE_RECORD -> releases().record(arg());
+case RELEASE_FINISH -> result = releases().release(arg());
+case RELEASE_DISCARD -> releases().discard(arg());
+case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());
       case UNDELETE -> result = recovery().undelete(arg(), arg());
@@ -262,7 +269,11 @@ public final class Dispatch {
     return (EditService) service;
   }
 
-  private SpaceService space() {
+  private ReleaseService releases() {
+return (ReleaseService) service;
+}
+
+private SpaceService space() {
     return (SpaceService) service;
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
@@ -147,6 +148,13 @@ public enum Operation {
   EDIT_PART(EditService.class),
   EDIT_PARTS(EditService.class),
   EDIT_FINISH(EditService.class),
+RELEASE_IMAGES(ReleaseService.class),
+RELEASE_BEGIN(ReleaseService.class),
+RELEASE_HOLD(ReleaseService.class),
+RELEASE_RECORD(ReleaseService.class),
+RELEASE_FINISH(ReleaseService.class),
+RELEASE_DISCARD(ReleaseService.class),
+
 
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),

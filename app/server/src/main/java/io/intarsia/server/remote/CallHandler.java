@@ -1,5 +1,6 @@
 package io.intarsia.server.remote;
 
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.EditService;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupRecords;
@@ -158,7 +159,9 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       call.run(library.inspection(), library);
     } else if (service == EditService.class) {
       call.run(library.edits(), library);
-    } else if (service == SpaceService.class) {
+    } else if (service == ReleaseService.class) {
+call.run(library.releases(), library);
+} else if (service == SpaceService.class) {
       call.run(library.space(), library);
     } else if (service == PublishService.class) {
       call.run(library.publishing(), library);

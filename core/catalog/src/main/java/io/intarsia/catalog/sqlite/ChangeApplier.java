@@ -1,5 +1,6 @@
 package io.intarsia.catalog.sqlite;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.AccessChanged;
@@ -82,6 +83,7 @@ record ChangeApplier(Database database) {
       case VersionProtected changed -> protect(changed);
       case ImageRenamed renamed -> rename(renamed);
       case DefaultSet set -> setDefault(set);
+case CatalogChange.StatusChanged changed -> changeStatuses(changed.statuses());
       case ImageLocked locked -> lock(locked);
       case AccessChanged access ->
           DetailRows.grant(database, prepareDetails(access.imageId()), access.grants());
@@ -235,6 +237,18 @@ record ChangeApplier(Database database) {
       Images.clearDefault(database, set.imageId());
     } else {
       Images.setDefault(database, requirePresent(new VersionId(set.imageId(), number)).id());
+      DetailRows.setPinAutomatic(database, set.imageId(), set.isAutomatic());
+    }
+    changeStatuses(set.statuses());
+  }
+
+  private void changeStatuses(List<VersionStatus.Entry> changes) throws CatalogException {
+    for (VersionStatus.Entry change : changes) {
+      if (Versions.find(database, change.id()) != null) {
+        StatusRows.change(database, change);
+      } else if (!LostRecords.exist(database)) {
+        throw refused("a status belongs to an unknown version of image " + change.id().imageId());
+      }
     }
   }
 

@@ -30,6 +30,7 @@ final class DetailRows {
   private static final String LABEL = "label";
   private static final String LOCK = "lock";
   private static final String PROTECTED = "protected";
+private static final String AUTOMATIC_PIN = "automatic-pin";
 
   private static final String HOLDER = "holder";
   private static final String REASON = "reason";
@@ -123,7 +124,8 @@ final class DetailRows {
         case LABEL -> labels.put(row.name(), row.value());
         case LOCK -> lock.put(row.name(), row.value());
         case PROTECTED -> protectedVersions.add(number(row.name()));
-        default -> throw rows.damaged("unknown type of image attribute");
+        case AUTOMATIC_PIN -> {}
+default -> throw rows.damaged("unknown type of image attribute");
       }
     }
 
@@ -215,6 +217,20 @@ final class DetailRows {
   static void protect(Database database, VersionId id, boolean isProtected)
       throws CatalogException {
     put(database, id.imageId(), PROTECTED, Long.toString(id.number()), isProtected ? "1" : null);
+  }
+
+  static boolean isPinAutomatic(Database database, long imageId) throws CatalogException {
+    return StatusRows.exist(database)
+        && !database.list(DetailRows::read, SELECT + "WHERE image_id = ? AND kind = ?", imageId, AUTOMATIC_PIN).isEmpty();
+  }
+
+  static void setPinAutomatic(Database database, long imageId, boolean isAutomatic) throws CatalogException {
+    if (isAutomatic) {
+      Schema.CURRENT.migrate(database, Schema.STATUSES);
+    }
+    if (StatusRows.exist(database)) {
+      put(database, imageId, AUTOMATIC_PIN, "", isAutomatic ? "1" : null);
+    }
   }
 
   /** A null value deletes the row. */

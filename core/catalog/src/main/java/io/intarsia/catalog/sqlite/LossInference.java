@@ -62,7 +62,7 @@ record LossInference(Database database, long number, Instant time) {
         yield null;
       }
       case VersionProtected(VersionId id, _) -> ensurePresent(id) ? change : null;
-      case DefaultSet(long image, Long version) -> {
+      case DefaultSet(long image, Long version, _, _, _) -> {
         ensureImage(image);
         yield version == null || ensurePresent(new VersionId(image, version))
             ? change
@@ -91,7 +91,7 @@ record LossInference(Database database, long number, Instant time) {
         yield live == null ? null : change;
       }
       case LiveDiscarded(long id) -> live(id) == null ? null : change;
-      case LiveTakenOver _, RecordLost _, LossAccepted _ -> change;
+      case LiveTakenOver _, CatalogChange.StatusChanged _, RecordLost _, LossAccepted _ -> change;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.catalog.sqlite;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogCipher;
@@ -229,6 +230,21 @@ final class SqliteCatalog implements Catalog {
   public synchronized Map<VersionId, VersionId> lateParents(@Nullable Long imageId)
       throws CatalogException {
     return DetailRows.lateParents(database, imageId);
+  }
+
+  @Override
+  public synchronized VersionStatus status(VersionId id) throws CatalogException {
+    return StatusRows.find(database, id);
+  }
+
+  @Override
+  public synchronized Map<VersionId, VersionStatus> statuses() throws CatalogException {
+    return StatusRows.ofPresentVersions(database);
+  }
+
+  @Override
+  public synchronized boolean isPinAutomatic(long imageId) throws CatalogException {
+    return DetailRows.isPinAutomatic(database, imageId);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -110,27 +112,23 @@ record VersionCommit(
                           stored.dropped(),
                           null,
                           request.keepFile());
-                  return withPinIfOvertaken(catalog.image(request.name()), version);
+                  return request.keepDefault() || isOvertaken(catalog.image(request.name()))
+  ? List.of(version, asCandidate(added.id())) : List.of(version);
                 })
-            .getLast();
+            .getFirst();
     ManifestCopies.save(workspace, stored.manifest());
     long number = ((CatalogChange.VersionAdded) entry.change()).id().number();
     return result(request.name(), number, stored).withLost(lost);
   }
 
-  /** Pins the default first if the image has gained a version that the new one would displace. */
-  private List<VersionRecord> withPinIfOvertaken(@Nullable Image image, VersionRecord version) {
+  /** Whether the image has gained a version that the new one would displace. */
+  private boolean isOvertaken(@Nullable Image image) {
     Integer seen = request.newestSeen();
-    if (seen == null
-        || image == null
-        || image.chosenDefault() != null
-        || image.newestVersion() == null
-        || image.newestVersion() <= seen) {
-      return List.of(version);
-    }
-    return List.of(
-        VersionRecord.of(new CatalogChange.DefaultSet(image.id(), image.defaultVersion())),
-        version);
+    return seen != null && image != null && image.newestVersion() != null && image.newestVersion() > seen;
+  }
+
+  private static VersionRecord asCandidate(VersionId id) {
+    return VersionRecord.of(new CatalogChange.StatusChanged(id, VersionStatus.of(ReleaseState.CANDIDATE, "")));
   }
 
   /** An existing version with the given manifest, or null. */

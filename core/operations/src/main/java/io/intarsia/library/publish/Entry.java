@@ -55,7 +55,7 @@ final class Entry {
           present.add(id.number());
       case CatalogChange.VersionRemoved(var id, _) when id.imageId() == image ->
           present.remove(id.number());
-      case CatalogChange.DefaultSet(long id, Long to) when id == image ->
+      case CatalogChange.DefaultSet(long id, Long to, _, _, _) when id == image ->
           pinned = to == null ? NONE : to;
       case CatalogChange.ImageRenamed(long id, _) when id == image -> present.clear();
       case CatalogChange.OwnerChanged(long id, _) when id == image -> present.clear();

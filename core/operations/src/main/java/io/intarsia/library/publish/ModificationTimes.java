@@ -92,7 +92,7 @@ public final class ModificationTimes {
               });
       case CatalogChange.VersionUndeleted(VersionId id) ->
           changeDefault(id.imageId(), image -> image.present.add(id.number()));
-      case CatalogChange.DefaultSet(long id, Long number) ->
+      case CatalogChange.DefaultSet(long id, Long number, _, _, _) ->
           changeDefault(id, image -> image.pinned = number);
       case CatalogChange.ImageRenamed(long id, String name) -> {
         History image = history(id);

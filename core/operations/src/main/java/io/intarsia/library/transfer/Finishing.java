@@ -1,5 +1,7 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.catalog.VersionStatus;
+import java.util.ArrayList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -51,7 +53,11 @@ record Finishing(
     ImageReference.checkName(name);
     Version existing =
         workspace.read(catalog -> Optional.ofNullable(find(catalog, manifest))).orElse(null);
-    if (existing != null) {
+    ReceivedStatus status = ReceivedStatus.of(workspace, sent, keepsDefault);
+if (existing != null) {
+if (!status.sent().equals(VersionStatus.NONE)) {
+workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
+}
       return new Received(name, (int) existing.id().number(), false);
     }
     if (quarantine.lost(manifest) > 0) {
@@ -76,7 +82,7 @@ record Finishing(
       boolean keepsFile = ImageManifest.get(workspace.objects(), manifest).file() != null;
       while (true) {
         VersionRecord entry =
-            workspace.commit(inserter, catalog -> record(catalog, manifest, bytes, keepsFile));
+            workspace.commitAll(inserter, catalog -> withStatus(catalog, record(catalog, manifest, bytes, keepsFile), status)).getFirst();
         if (entry.change() instanceof CatalogChange.VersionAdded added) {
           ManifestCopies.save(workspace, manifest);
           if (!sent.isCheckIn()) {
@@ -91,6 +97,14 @@ record Finishing(
     } catch (InvalidObjectException | IllegalArgumentException e) {
       throw new LibraryException("the received data is not a valid version: " + e.getMessage(), e);
     }
+  }
+
+  private static List<VersionRecord> withStatus(Catalog catalog, VersionRecord entry, ReceivedStatus status) throws IOException {
+    List<VersionRecord> records = new ArrayList<>(List.of(entry));
+    if (entry.change() instanceof CatalogChange.VersionAdded added) {
+      records.addAll(status.ofNew(catalog, added.id()));
+    }
+    return records;
   }
 
   static LibraryException incomplete() {
@@ -140,8 +154,7 @@ record Finishing(
     }
     quarantine.requireCurrent();
     Image image = catalog.image(name);
-    if (keepsDefault
-        && image != null
+    if (keepsDefault && !sent.isHeldBack() && image != null
         && image.chosenDefault() == null
         && image.versionCount() > 0) {
       return VersionRecord.of(new CatalogChange.DefaultSet(image.id(), image.defaultVersion()));

@@ -1,5 +1,7 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.Internal;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.OrderLabels;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An image with all its details.
  *
  * @param chosenDefault the check-in time of the default version, whose number may differ between
- *     stores; null for the newest
+ *     stores; null unless a user has pinned it
  * @param lock the lock holder, or null
  * @param access permissions by user, and by group prefixed with {@code @}
  */
@@ -42,8 +44,17 @@ public record MirroredImage(
    *
    * @param order increases with each version added to the store
    * @param damaged whether it is known to have lost data
+   * @param status null if the store records none
    */
-  public record Entry(int number, Instant created, long order, boolean damaged) {
+  public record Entry(int number, Instant created, long order, boolean damaged, @Internal @Nullable VersionStatus status) {
+    @Internal
+    public Entry {}
+
+    public Entry(int number, Instant created, long order, boolean damaged) {
+      this(number, created, order, damaged, null);
+    }
+
+
     public Entry(int number, Instant created, long order) {
       this(number, created, order, false);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -93,7 +94,7 @@ final class Offering {
             entry.notes(),
             entry.droppedBytes(),
             entry.dropped(),
-            neighbors(order));
+            neighbors(order), ReceivedStatus.toSend(new ReleaseStates(catalog), image, version));
     return new Offer(sent, similar(nearest, ancestors, fileSystems), true);
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
@@ -62,7 +63,9 @@ public record PushAll(
           isComplete = false;
         }
       }
-      if (other != null && other.locked() && !isComplete) {
+      if (other != null && image.chosenDefault() == null && other.chosenDefault() != null) {
+        adopt(image.unlocked().withoutVersions(), false); // or new releases would arrive as candidates
+      } else if (other != null && other.locked() && !isComplete) {
         adopt(other.unlocked().withoutVersions(), false);
       }
     }
@@ -76,7 +79,29 @@ public record PushAll(
         adopt(next.image.unlocked().withoutVersions(), true);
       }
     }
-    return sendDetails(images);
+    List<String> kept = sendDetails(images);
+    sendStatuses(images);
+    return kept;
+  }
+
+  /** Sends the versions again whose status has changed since they arrived. No data is transferred. */
+  private void sendStatuses(List<MirroredImage> images) throws IOException {
+    Map<String, MirroredImage> copies = atDestination();
+    for (MirroredImage image : images) {
+      MirroredImage copy = copies.get(image.name());
+      if (copy == null || copy.locked()) {
+        continue;
+      }
+      Map<Instant, @Nullable VersionStatus> known = new HashMap<>();
+      copy.versions().forEach(each -> known.put(each.created(), each.status()));
+      for (MirroredImage.Entry version : image.versions()) {
+        VersionStatus own = version.status();
+        VersionStatus other = known.get(version.created());
+        if (own != null && other != null && !own.newerThan(other).equals(VersionStatus.NONE)) {
+          new PushVersion(from, to, progress, limit).run(new ImageReference(image.name(), version.number()), null);
+        }
+      }
+    }
   }
 
   private List<String> sendDetails(List<MirroredImage> images) throws IOException {

@@ -1,5 +1,9 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.release.ReleaseRules;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.CatalogChange;
@@ -47,21 +51,19 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       ReadableVersions readable, Image image, DamageMarks marks, boolean withCloud)
       throws IOException {
     ImageDetails details = image.details();
-    Long chosen = image.chosenDefault();
+    ReleaseStates states = new ReleaseStates(readable.catalog());
+List<MirroredImage.Entry> versions = new ArrayList<>();
+for (Version version : readable.of(image, false)) {
+versions.add(new MirroredImage.Entry((int) version.id().number(), version.created(), version.recordNumber(), marks.lost(version.id()) > 0, ReceivedStatus.toSend(states, image, version)));
+}
+Long chosen = states.isPinnedByUser(image) ? image.chosenDefault() : null;
     Version byDefault =
         chosen == null ? null : readable.catalog().version(new VersionId(image.id(), chosen));
     return new MirroredImage(
         image.name(),
         image.owner(),
-        readable.of(image, false).stream()
-            .map(version ->
-                new MirroredImage.Entry(
-                    (int) version.id().number(),
-                    version.created(),
-                    version.recordNumber(),
-                    marks.lost(version.id()) > 0))
-            .toList(),
-        byDefault == null ? null : byDefault.created(),
+        versions,
+byDefault == null ? null : byDefault.created(),
         image.locked(),
         details.lock(),
         details.description(),
@@ -120,12 +122,20 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
             .findFirst()
             .orElse(null);
     if ((chosen == null || number != null) && !Objects.equals(now.chosenDefault(), chosen)) {
-      commit(name, image -> new CatalogChange.DefaultSet(image.id(), number));
+      commit(name, image -> number == null ? unpin(image, now) : new CatalogChange.DefaultSet(image.id(), number));
     }
     if (now.locked() != wanted.locked() || !Objects.equals(now.lock(), wanted.lock())) {
       commit(
           name, image -> new CatalogChange.ImageLocked(image.id(), wanted.locked(), wanted.lock()));
     }
+  }
+
+  /** The end of the sender's pin must not release what this store holds back. */
+  private static CatalogChange unpin(Image image, MirroredImage now) {
+    VersionStatus newest = now.versions().getLast().status();
+    return newest == null || newest.state() == ReleaseState.RELEASED
+        ? new CatalogChange.DefaultSet(image.id(), null)
+        : ReleaseRules.automaticPin(image);
   }
 
   private static List<ImageLabel> labels(Map<String, String> now, Map<String, String> wanted) {

@@ -1,5 +1,8 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.Internal;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Neighbors;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionSizes;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes warnings about the container
  * @param droppedBytes bytes stored as zeros
  * @param neighbors the nearest versions on each side, in the sender's order; null if unknown
+ * @param status null if the sender records none
  */
 public record SentVersion(
     String id,
@@ -41,15 +45,22 @@ public record SentVersion(
     List<String> notes,
     long droppedBytes,
     List<Dropped> dropped,
-    @Nullable Neighbors neighbors) {
+    @Nullable Neighbors neighbors, @Internal @Nullable VersionStatus status) {
 
-  public SentVersion {
+  @Internal
+public SentVersion {
     siblings = List.copyOf(siblings);
     ancestors = List.copyOf(ancestors);
     fileSystems = List.copyOf(fileSystems);
     leftOut = List.copyOf(leftOut);
     notes = List.copyOf(notes);
     dropped = List.copyOf(dropped);
+  }
+
+  /** A version without a status. */
+  public SentVersion(String id, String image, long number, Instant created, List<Instant> siblings, @Nullable String author, @Nullable String message,
+      List<Ancestor> ancestors, VersionSizes sizes, String sourceFormat, List<VersionFileSystem> fileSystems, List<String> leftOut, List<String> notes, long droppedBytes, List<Dropped> dropped, @Nullable Neighbors neighbors) {
+    this(id, image, number, created, siblings, author, message, ancestors, sizes, sourceFormat, fileSystems, leftOut, notes, droppedBytes, dropped, neighbors, null);
   }
 
   /** A version whose place in the sender's order is unknown. */
@@ -94,6 +105,10 @@ public record SentVersion(
    */
   boolean isCheckIn() {
     return author == null;
+  }
+
+  boolean isHeldBack() {
+    return status != null && status.state() != ReleaseState.RELEASED;
   }
 
   /** A copy with new siblings and ancestors, and no author. */

@@ -1,5 +1,7 @@
 package io.intarsia.library.history;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
@@ -265,7 +267,9 @@ public final class ChangeLog {
         String from = old == null ? "" : "from " + old + " ";
         yield of("rename", renamed.imageId(), from + "to " + renamed.newName());
       }
-      case CatalogChange.DefaultSet set ->
+      case CatalogChange.StatusChanged changed -> rejection(changed.statuses());
+case CatalogChange.DefaultSet set when set.isAutomatic() && !set.isFallback() && !set.releasesVersion() -> null;
+case CatalogChange.DefaultSet set ->
           of("default", set.imageId(), set.number() == null ? "the newest" : "@" + set.number());
       case CatalogChange.ImageLocked locked ->
           of(locked.locked() ? "lock" : "unlock", locked.imageId(), reason(locked.lock()));
@@ -299,6 +303,16 @@ public final class ChangeLog {
       case CatalogChange.LiveDiscarded discarded -> ofLive("discard", discarded.id(), null);
       case CatalogChange.RecordLost _, CatalogChange.LossAccepted _ -> null; // of no known image
     };
+  }
+
+  /** Scans and tests change nothing that a user did, so only a rejection is logged. */
+  private @Nullable Event rejection(List<VersionStatus.Entry> changes) throws IOException {
+    for (VersionStatus.Entry change : changes) {
+      if (change.status().state() == ReleaseState.REJECTED) {
+        return of("reject", change.id(), change.status().reason());
+      }
+    }
+    return null;
   }
 
   private @Nullable Event of(String action, VersionId version, @Nullable String detail)

@@ -1,5 +1,11 @@
 package io.intarsia.library.history;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.release.ReleaseStates;
+import java.util.Comparator;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessRight;
@@ -43,7 +49,7 @@ public final class HistoryChanges {
       VersionFinder.Found found =
           VersionFinder.version(workspace, catalog, new ImageReference(name, version));
       permissions.requireRelease(found.image());
-      return new CatalogChange.DefaultSet(found.image().id(), (long) version);
+      return choice(catalog, found.image(), (long) version);
     });
   }
 
@@ -52,8 +58,21 @@ public final class HistoryChanges {
     commit(catalog -> {
       Image image = VersionFinder.image(permissions, catalog, name);
       permissions.requireRelease(image);
-      return new CatalogChange.DefaultSet(image.id(), null);
+      return choice(catalog, image, null);
     });
+  }
+
+  /**
+   * A user's choice also releases a version that is already the default: a first candidate, or
+   * the one that a removal has fallen back to.
+   */
+  private static CatalogChange choice(Catalog catalog, Image image, @Nullable Long pin) throws IOException {
+    VersionId id = new VersionId(image.id(), pin != null ? pin : Objects.requireNonNull(image.newestVersion()));
+    if (catalog.status(id).state() == ReleaseState.RELEASED && !catalog.isPinAutomatic(image.id())) {
+      return new CatalogChange.DefaultSet(image.id(), pin);
+    }
+    var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, ""));
+    return new CatalogChange.DefaultSet(image.id(), pin, false, false, List.of(released));
   }
 
   public void rename(String oldName, String newName) throws IOException {
@@ -104,12 +123,16 @@ public final class HistoryChanges {
     permissions.requireRemoval(found.image());
     int number = found.number();
     requireUnprotected(found.image(), number);
+requireOtherRelease(catalog, found.version().id());
     List<NeededBase> needed =
         new NeededBases(permissions, catalog).among(found.image(), List.of(number));
     List<String> warnings =
         CloudWarnings.ofRemoval(workspace.cloud(catalog), found.image(), List.of(number));
     if (!dryRun) {
-      commit(current -> removal(current, found.version().id()));
+      commit(current -> {
+requireOtherRelease(current, found.version().id());
+return removal(current, found.version().id());
+});
     }
     return new RemoveResult(name, List.of(number), dryRun, warnings).withNeededBases(needed);
   }
@@ -172,12 +195,13 @@ public final class HistoryChanges {
     List<Integer> expired = new ArrayList<>();
     List<String> warnings = new ArrayList<>(plan.warnings(name));
     CloudCatalog cloud = workspace.cloud(catalog);
-    for (int number : plan.expired()) {
+    Set<Integer> downloads = downloadsInUse(catalog, image);
+for (int number : plan.expired()) {
       String id = cloud.usedAs(image, number);
       if (id != null) {
         warnings.add(CloudWarnings.spared(name, number, id));
-      } else {
-        expired.add(number);
+      } else if (!downloads.contains(number)) {
+expired.add(number);
       }
     }
     List<NeededBase> needed = new NeededBases(permissions, catalog).among(image, expired);
@@ -200,6 +224,20 @@ public final class HistoryChanges {
     return new RemoveResult(name, expired, dryRun, warnings).withNeededBases(needed);
   }
 
+  /** The downloads by which {@code patch} follows an upstream: the newest, and the default's own. */
+  private static Set<Integer> downloadsInUse(Catalog catalog, Image image) throws IOException {
+    int newest = 0;
+    int own = 0;
+    for (Version version : catalog.versions(image.id(), false)) {
+      VersionStatus.PatchStep step = catalog.status(version.id()).patchStep();
+      if (step != null && step.kind() == VersionStatus.PatchStep.Kind.DOWNLOAD) {
+        newest = (int) version.id().number();
+        own = newest <= Objects.requireNonNull(image.defaultVersion()) ? newest : own;
+      }
+    }
+    return Set.copyOf(List.of(newest, own));
+  }
+
   private RemoveResult removeAll(Catalog catalog, Image image, boolean dryRun) throws IOException {
     List<VersionId> all = catalog.versions(image.id(), false).stream().map(Version::id).toList();
     for (VersionId id : all) {
@@ -208,7 +246,9 @@ public final class HistoryChanges {
     List<Integer> numbers = all.stream().map(id -> (int) id.number()).toList();
     List<NeededBase> needed = new NeededBases(permissions, catalog).among(image, numbers);
     List<String> warnings = CloudWarnings.ofRemoval(workspace.cloud(catalog), image, numbers);
-    for (VersionId id : dryRun ? List.<VersionId>of() : all) {
+    List<VersionId> defaultLast = new ArrayList<>(all);
+defaultLast.sort(Comparator.comparing(id -> Objects.equals(image.defaultVersion(), id.number())));
+for (VersionId id : dryRun ? List.<VersionId>of() : defaultLast) {
       commit(current -> removal(current, id));
     }
     return new RemoveResult(image.name(), numbers, dryRun, warnings).withNeededBases(needed);
@@ -217,6 +257,7 @@ public final class HistoryChanges {
   /** A removal by retention. The cloud may have begun to use the version since that was planned. */
   private CatalogChange expiry(Catalog catalog, VersionId id) throws IOException {
     CatalogChange removal = removal(catalog, id);
+requireOtherRelease(catalog, id);
     Image image = Objects.requireNonNull(catalog.image(id.imageId()));
     String used = workspace.cloud(catalog).usedAs(image, id.number());
     if (used != null) {
@@ -233,6 +274,20 @@ public final class HistoryChanges {
     permissions.requireRemoval(image);
     requireUnprotected(image, id.number());
     return new CatalogChange.VersionRemoved(id, workspace.now());
+  }
+
+  /** Refuses a removal after which the image's name would refer to a version that was held back. */
+  private static void requireOtherRelease(Catalog catalog, VersionId id) throws IOException {
+    Image image = Objects.requireNonNull(catalog.image(id.imageId()));
+    if (image.versionCount() > 1
+        && Objects.equals(image.defaultVersion(), id.number())
+        && !ImagePermissions.isServiceImage(image.name())
+        && catalog.status(id).state() == ReleaseState.RELEASED
+        && new ReleaseStates(catalog).previousRelease(image) == null) {
+      throw new LibraryException(
+          "%1$s@%2$d is the only released version of '%1$s'; first choose another with 'intarsia default', or remove the image with --all"
+              .formatted(image.name(), id.number()));
+    }
   }
 
   private static void requireUnprotected(Image image, long number) throws LibraryException {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * Finds the versions that {@code rebase} needs. For the default and the newest version of an image,
  * that is the nearest present ancestor in another image.
  */
-final class NeededBases {
+public final class NeededBases {
   private final ImagePermissions permissions;
   private final Catalog catalog;
   private final ImagesById images;
@@ -30,14 +30,14 @@ final class NeededBases {
    */
   private record Step(VersionId version, long imageId) {}
 
-  NeededBases(ImagePermissions permissions, Catalog catalog) {
+  public NeededBases(ImagePermissions permissions, Catalog catalog) {
     this.permissions = permissions;
     this.catalog = catalog;
     this.images = new ImagesById(catalog);
   }
 
   /** Those of an image's versions that are needed. Must be called before any of them is removed. */
-  List<NeededBase> among(Image base, List<Integer> numbers) throws IOException {
+  public List<NeededBase> among(Image base, List<Integer> numbers) throws IOException {
     List<NeededBase> needed = new ArrayList<>();
     for (int number : numbers) {
       Set<String> names = new TreeSet<>();

@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -25,7 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the lists of images and versions that a user may see. */
 public record VersionLists(
-    ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known) {
+    ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known, ReleaseStates states) {
+
+  public VersionLists(ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known) {
+    this(readable, catalog, marks, known, new ReleaseStates(catalog));
+  }
   @FunctionalInterface
   public interface Query<T> {
     T of(VersionLists lists) throws IOException;
@@ -174,7 +179,7 @@ public record VersionLists(
         marks.lost(version.id()),
         author(image, version),
         version.removedAt() == null ? null : time(version.removedAt()),
-        image.details().isProtected(version.id().number()));
+        image.details().isProtected(version.id().number()), states.status(image, version));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.Internal;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param author the user who checked it in, or null if unknown
  * @param removed the time of removal in RFC 3339 format, or null if it has not been removed
  * @param isProtected whether it is exempt from retention and cannot be removed
+ * @param status null if an older server sent the summary
  */
 public record VersionSummary(
     String image,
@@ -28,7 +32,16 @@ public record VersionSummary(
     long lost,
     @Nullable String author,
     @Nullable String removed,
-    boolean isProtected) {
+    boolean isProtected, @Internal @Nullable VersionStatus status) {
+
+  @Internal
+  public VersionSummary {}
+
+  /** Creates a summary without a status. */
+  public VersionSummary(String image, int version, String id, String created, @Nullable String derivedFrom, @Nullable String message,
+      long virtualBytes, long dataBytes, long newBytes, long storedBytes, boolean isDefault, long lost, @Nullable String author, @Nullable String removed, boolean isProtected) {
+    this(image, version, id, created, derivedFrom, message, virtualBytes, dataBytes, newBytes, storedBytes, isDefault, lost, author, removed, isProtected, null);
+  }
 
   /** Creates a summary of a version that is not protected. */
   public VersionSummary(
@@ -93,5 +106,16 @@ public record VersionSummary(
         lost,
         null,
         null);
+  }
+
+  /** The status, which is empty if the server sent none. */
+  @Internal
+  public VersionStatus knownStatus() {
+    return status == null ? VersionStatus.NONE : status;
+  }
+
+  @Internal
+  public ImageReference reference() {
+    return new ImageReference(image, version);
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
@@ -35,13 +36,13 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     Catalog current = catalog.caughtUp(records);
     CloudCatalog cloud = clouds.apply(current);
     RecordAuthor author = new RecordAuthor(user.name(), clock.now());
-    List<VersionRecord> entries =
-        maker.apply(current).stream()
+    List<VersionRecord> drafts = maker.apply(current).stream()
             .map(draft -> draft.author() == null ? draft.by(author) : draft)
             .toList();
-    if (entries.isEmpty()) {
-      return entries;
-    }
+    if (drafts.isEmpty()) {
+return drafts;
+}
+List<VersionRecord> entries = new ReleaseRules(current, author).complete(drafts);
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());
@@ -70,8 +71,8 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     } catch (CatalogFullException e) {
       DebugLog.ignored("the catalog is full, so it is rebuilt in memory", e);
       catalog.rebuildInMemory(records); // the change is committed, since its record is durable
-    }
-    return entries;
+}
+return drafts;
   }
 
   private static boolean prepare(CloudCatalog cloud, CatalogChange change) throws IOException {

@@ -1,0 +1,154 @@
+package io.intarsia.catalog;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.catalog.VersionStatus.Boot;
+import io.intarsia.catalog.VersionStatus.Conflicts;
+import io.intarsia.catalog.VersionStatus.Decision;
+import io.intarsia.catalog.VersionStatus.Fixable;
+import io.intarsia.catalog.VersionStatus.PatchProblem;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.catalog.VersionStatus.Scan;
+
+/** Encodes a status for records and the catalog; see docs/internals/formats/record.md. */
+public final class VersionStatusCodec {
+  private VersionStatusCodec() {}
+
+  private interface PartWriter<T> {
+    void write(DataOutputStream out, T part) throws IOException;
+  }
+
+  private interface PartReader<T> {
+    T read() throws IOException;
+  }
+
+  public static byte[] encode(VersionStatus status) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      writeOptional(out, status.decision(), VersionStatusCodec::writeDecision);
+      writeOptional(out, status.scan(), VersionStatusCodec::writeScan);
+      writeOptional(out, status.boot(), VersionStatusCodec::writeBoot);
+      writeOptional(out, status.conflicts(), VersionStatusCodec::writeConflicts);
+      writeOptional(out, status.patchStep(), VersionStatusCodec::writeStep);
+      writeOptional(out, status.patchProblem(), VersionStatusCodec::writeProblem);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("a text in a version's status is too long", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Throws {@link IllegalArgumentException} if the data is not a valid status. */
+  public static VersionStatus decode(byte[] bytes) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      VersionStatus status =
+          new VersionStatus(
+              in.readBoolean() ? new Decision(ReleaseState.valueOf(in.readUTF()), in.readUTF(), readAuthor(in)) : null,
+              in.readBoolean() ? new Scan(in.readBoolean(), in.readInt(), readFixable(in), readAuthor(in)) : null,
+              in.readBoolean() ? readBoot(in) : null,
+              in.readBoolean() ? new Conflicts(in.readInt(), readList(in, () -> in.readUTF()), readAuthor(in)) : null,
+              in.readBoolean() ? readStep(in) : null,
+              in.readBoolean() ? new PatchProblem(in.readUTF(), readAuthor(in)) : null);
+      if (in.read() >= 0) {
+        throw new IllegalArgumentException("a version's status has trailing data");
+      }
+      return status;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("a version's status is malformed", e);
+    }
+  }
+
+  private static void writeDecision(DataOutputStream out, Decision decision) throws IOException {
+    out.writeUTF(decision.state().name());
+    out.writeUTF(decision.reason());
+    writeAuthor(out, decision.by());
+  }
+
+  private static void writeScan(DataOutputStream out, Scan scan) throws IOException {
+    out.writeBoolean(scan.isComplete());
+    out.writeInt(scan.findings());
+    Fixable fixable = scan.fixable();
+    for (int count : List.of(fixable.critical(), fixable.high(), fixable.medium(), fixable.low(), fixable.unknown())) {
+      out.writeInt(count);
+    }
+    writeAuthor(out, scan.by());
+  }
+
+  private static Fixable readFixable(DataInputStream in) throws IOException {
+    return new Fixable(in.readInt(), in.readInt(), in.readInt(), in.readInt(), in.readInt());
+  }
+
+  private static void writeBoot(DataOutputStream out, Boot boot) throws IOException {
+    out.writeUTF(boot.result().name());
+    out.writeUTF(boot.reason());
+    out.writeBoolean(boot.knowsServices());
+    writeList(out, boot.failedServices(), (to, name) -> to.writeUTF(name));
+    writeAuthor(out, boot.by());
+  }
+
+  private static Boot readBoot(DataInputStream in) throws IOException {
+    return new Boot(Boot.Result.valueOf(in.readUTF()), in.readUTF(), in.readBoolean(), readList(in, () -> in.readUTF()), readAuthor(in));
+  }
+
+  private static void writeConflicts(DataOutputStream out, Conflicts conflicts) throws IOException {
+    out.writeInt(conflicts.count());
+    writeList(out, conflicts.paths(), (to, path) -> to.writeUTF(path));
+    writeAuthor(out, conflicts.by());
+  }
+
+  private static void writeStep(DataOutputStream out, PatchStep step) throws IOException {
+    out.writeUTF(step.kind().name());
+    out.writeInt(step.from());
+    writeList(out, step.packages(), DataOutputStream::writeLong);
+    out.writeUTF(step.passed());
+  }
+
+  private static PatchStep readStep(DataInputStream in) throws IOException {
+    return new PatchStep(PatchStep.Kind.valueOf(in.readUTF()), in.readInt(), readList(in, in::readLong), in.readUTF());
+  }
+
+  private static void writeProblem(DataOutputStream out, PatchProblem problem) throws IOException {
+    out.writeUTF(problem.text());
+    writeAuthor(out, problem.by());
+  }
+
+  private static void writeAuthor(DataOutputStream out, @Nullable RecordAuthor author) throws IOException {
+    out.writeBoolean(author != null);
+    if (author != null) {
+      out.writeUTF(author.name());
+      out.writeLong(author.at().toEpochMilli());
+    }
+  }
+
+  private static @Nullable RecordAuthor readAuthor(DataInputStream in) throws IOException {
+    return in.readBoolean() ? new RecordAuthor(in.readUTF(), Instant.ofEpochMilli(in.readLong())) : null;
+  }
+
+  private static <T> void writeOptional(DataOutputStream out, @Nullable T part, PartWriter<T> writer) throws IOException {
+    out.writeBoolean(part != null);
+    if (part != null) {
+      writer.write(out, part);
+    }
+  }
+
+  private static <T> void writeList(DataOutputStream out, List<T> items, PartWriter<T> writer) throws IOException {
+    out.writeShort(items.size());
+    for (T item : items) {
+      writer.write(out, item);
+    }
+  }
+
+  private static <T> List<T> readList(DataInputStream in, PartReader<T> reader) throws IOException {
+    List<T> items = new ArrayList<>();
+    for (int left = in.readUnsignedShort(); left > 0; left--) {
+      items.add(reader.read());
+    }
+    return items;
+  }
+}

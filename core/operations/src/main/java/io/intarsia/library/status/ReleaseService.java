@@ -1,0 +1,65 @@
+package io.intarsia.library.status;
+
+import io.intarsia.bytes.Internal;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+/** Changes the status of versions. Every reference has a version number. */
+@Internal
+public interface ReleaseService {
+  /** The most reports that {@link #record} takes at once. */
+  int MAX_REPORTS = 1000;
+
+  /** A change of a version's status. */
+  record Report(ImageReference version, VersionStatus change) {}
+
+  /**
+   * A release, with what must not have changed since the work began.
+   *
+   * @param state the version's state
+   * @param from the number of the image's default version
+   * @param base the default version of the image's base; null if it does not matter
+   * @param unpins whether to end a user's pin too
+   */
+  record Release(ImageReference version, ReleaseState state, int from, @Nullable ImageReference base, boolean unpins) {
+    /** Explains that somebody else has released or withdrawn a version. */
+    public String defaultChanged(long now) {
+      return "the default changed from %1$s@%2$d to %1$s@%3$d in the meantime".formatted(version.name(), from, now);
+    }
+  }
+
+  /** The images to which the user may add versions, except VM backups. */
+  List<String> changeable() throws IOException;
+
+  /** Throws unless the user may add a version to an image now, and release it. */
+  void requireRelease(String image) throws IOException;
+
+  /**
+   * Pins the default version, unless it is pinned already. Unlike a user's pin, this one ends with
+   * the next version that is not held back. Returns false if a user has pinned the image.
+   */
+  boolean holdDefault(String image) throws IOException;
+
+  /**
+   * Records results. They are ignored for VM backups, for removed versions, and where the user may
+   * not add versions. The only decision that is accepted is the rejection of a version that was
+   * never released.
+   */
+  void record(List<Report> reports) throws IOException;
+
+  default void record(ImageReference version, VersionStatus change) throws IOException {
+    record(List.of(new Report(version, change)));
+  }
+
+  /** Makes a version the default. Returns null, or else what has changed in the meantime. */
+  @Nullable String release(Release release) throws IOException;
+
+  /**
+   * Removes a version that {@code patch} made and that was never released, unless it is protected
+   * or another image needs it. Without permission to remove versions, it must be the user's own.
+   */
+  void discard(ImageReference version) throws IOException;
+}

@@ -1,0 +1,189 @@
+package io.intarsia.library.release;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.rights.ImagePermissions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.catalog.CatalogChange.DefaultSet;
+import io.intarsia.catalog.CatalogChange.StatusChanged;
+import io.intarsia.catalog.CatalogChange.VersionAdded;
+
+/**
+ * Completes each commit, so that states follow the default version, and no version that was held
+ * back becomes the default by itself. A pin precedes the change that it guards against, because a
+ * crash may keep only the first records of a commit.
+ */
+public final class ReleaseRules {
+  private final Catalog catalog;
+  private final ReleaseStates states;
+  private final RecordAuthor author;
+
+  public ReleaseRules(Catalog catalog, RecordAuthor author) {
+    this.catalog = catalog;
+    this.states = new ReleaseStates(catalog);
+    this.author = author;
+  }
+
+  /** A pin that holds back whatever is newer, until an ordinary version is added. */
+  public static DefaultSet automaticPin(Image image) {
+    return new DefaultSet(image.id(), image.defaultVersion(), true, false, List.of());
+  }
+
+  /**
+   * The change that makes a version the default.
+   *
+   * @param status is recorded with it
+   * @param staysPinned whether the pin is a user's; otherwise later versions replace this one
+   */
+  public static DefaultSet release(Image image, VersionId id, VersionStatus status, boolean staysPinned) {
+    boolean needsPin = staysPinned || !Objects.equals(image.newestVersion(), id.number());
+    var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, "").with(status));
+    return new DefaultSet(image.id(), needsPin ? id.number() : null, needsPin && !staysPinned, false, List.of(released));
+  }
+
+  /**
+   * Returns the records to write. To hold a new version back, a commit follows it with its status.
+   * A commit changes at most one version of each user's image.
+   */
+  public List<VersionRecord> complete(List<VersionRecord> drafts) throws IOException {
+    List<VersionRecord> records = new ArrayList<>();
+    for (VersionRecord draft : drafts) {
+      for (CatalogChange change : complete(draft.change(), drafts)) {
+        records.add(change.equals(draft.change()) ? draft : VersionRecord.of(change).by(author));
+      }
+    }
+    return records;
+  }
+
+  private List<CatalogChange> complete(CatalogChange change, List<VersionRecord> commit) throws IOException {
+    return switch (change) {
+      case VersionAdded added -> add(added, stateIn(commit, added.id()));
+      case CatalogChange.VersionRemoved removed -> after(fallback(removed.id()), change);
+      case CatalogChange.VersionUndeleted(VersionId id) ->
+          catalog.status(id).state() == ReleaseState.RELEASED ? restore(id, change) : after(guard(id), change);
+      case DefaultSet set -> List.of(withStates(set));
+      case StatusChanged changed -> List.of(new StatusChanged(signed(changed.statuses())));
+      default -> List.of(change);
+    };
+  }
+
+  private static List<CatalogChange> after(@Nullable DefaultSet pin, CatalogChange change) {
+    return pin == null ? List.of(change) : List.of(pin, change);
+  }
+
+  private static ReleaseState stateIn(List<VersionRecord> commit, VersionId id) {
+    return commit.stream()
+        .flatMap(each -> each.change() instanceof StatusChanged changed ? changed.statuses().stream() : Stream.empty())
+        .filter(each -> each.id().equals(id))
+        .map(each -> each.status().state())
+        .findAny()
+        .orElse(ReleaseState.RELEASED);
+  }
+
+  private List<CatalogChange> add(VersionAdded added, ReleaseState state) throws IOException {
+    if (state != ReleaseState.RELEASED) {
+      return after(guard(added.id()), added);
+    }
+    Image image = image(added.id().imageId());
+    if (image == null || image.chosenDefault() == null || !follows(added, image.chosenDefault())) {
+      return List.of(added);
+    }
+    if (states.isPinnedByUser(image)) {
+      return List.of(added, new StatusChanged(List.of(decision(added.id(), ReleaseState.CANDIDATE))));
+    }
+    boolean isNewest = follows(added, Objects.requireNonNull(image.newestVersion()));
+    return List.of(added, automatic(added.id(), isNewest, false));
+  }
+
+  /** A version from another store may be older than one with a lower number. */
+  private boolean follows(VersionAdded added, long number) throws IOException {
+    Version other = Objects.requireNonNull(catalog.version(new VersionId(added.id().imageId(), number)));
+    return added.id().number() > number
+        && !(added.created().isBefore(other.created()) && added.created().isBefore(author.at()));
+  }
+
+  /** An undeleted release takes its place again, as it does in an image without a pin. */
+  private List<CatalogChange> restore(VersionId id, CatalogChange change) throws IOException {
+    Image image = image(id.imageId());
+    return image != null
+            && catalog.isPinAutomatic(image.id())
+            && states.isPassedOver(image, Objects.requireNonNull(catalog.version(id)))
+        ? List.of(change, automatic(id, false, true))
+        : List.of(change);
+  }
+
+  private static DefaultSet automatic(VersionId id, boolean isNewest, boolean isFallback) {
+    return new DefaultSet(id.imageId(), isNewest ? null : id.number(), !isNewest, isFallback, List.of());
+  }
+
+  /** The pin that keeps a version from becoming the default when it appears. */
+  private @Nullable DefaultSet guard(VersionId id) throws IOException {
+    Image image = image(id.imageId());
+    return image == null || image.chosenDefault() != null ? null : automaticPin(image);
+  }
+
+  /** The pin that is needed if a removal would leave another default than the previous release. */
+  private @Nullable DefaultSet fallback(VersionId removed) throws IOException {
+    Image image = image(removed.imageId());
+    if (image == null || !Objects.equals(image.defaultVersion(), removed.number())) {
+      return null;
+    }
+    Version previous = states.previousRelease(image);
+    if (previous == null) {
+      return null;
+    }
+    VersionId newest =
+        catalog.newestVersions(image.id(), 2).stream().map(Version::id).filter(id -> !id.equals(removed)).findFirst().orElseThrow();
+    return newest.equals(previous.id()) ? null : automatic(previous.id(), false, true);
+  }
+
+  /** Releases the new default version, and withdraws the releases that are newer. */
+  private DefaultSet withStates(DefaultSet set) throws IOException {
+    List<VersionStatus.Entry> changes = new ArrayList<>(signed(set.statuses()));
+    Image image = image(set.imageId());
+    Long chosen = set.number() != null || image == null ? set.number() : image.newestVersion();
+    if (image != null && !Objects.equals(chosen, image.defaultVersion())) {
+      boolean isNewer = false;
+      for (Version version : catalog.versions(image.id(), false)) {
+        boolean isChosen = Objects.equals(chosen, version.id().number());
+        ReleaseState state = isChosen ? ReleaseState.RELEASED : states.status(image, version).state();
+        if (isNewer && state == ReleaseState.RELEASED) {
+          state = ReleaseState.WITHDRAWN;
+        }
+        if (state != catalog.status(version.id()).state() && !(isChosen && set.releasesVersion())) {
+          changes.add(decision(version.id(), state));
+        }
+        isNewer |= isChosen;
+      }
+    }
+    return new DefaultSet(set.imageId(), set.number(), set.isAutomatic(), set.isFallback(), changes);
+  }
+
+  private VersionStatus.Entry decision(VersionId id, ReleaseState state) {
+    return new VersionStatus.Entry(id, VersionStatus.of(state, "").signed(_ -> author));
+  }
+
+  private List<VersionStatus.Entry> signed(List<VersionStatus.Entry> entries) {
+    return entries.stream()
+        .map(each -> new VersionStatus.Entry(each.id(), each.status().signed(by -> by == null ? author : by)))
+        .toList();
+  }
+
+  /** Null unless it is a user's image that has a version. */
+  private @Nullable Image image(long id) throws IOException {
+    Image image = catalog.image(id);
+    return image == null || image.versionCount() == 0 || ImagePermissions.isServiceImage(image.name()) ? null : image;
+  }
+}
