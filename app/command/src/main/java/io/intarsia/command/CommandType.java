@@ -78,7 +78,8 @@ public enum CommandType {
   CACHE(DISKS, NO_MIRROR, STANDARD, it -> new CacheCommand(it)),
 
   EDIT(MODIFY, NO_MIRROR.writing(), STANDARD),
-  REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
+  PATCH(MODIFY, NO_MIRROR.writing(), STANDARD),
+REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
   OUTDATED(MODIFY, ANY_STORE, STANDARD, it -> new OutdatedCommand(it)),
   PROVENANCE(MODIFY, ANY_STORE, STANDARD, it -> new ProvenanceCommand(it)),
 

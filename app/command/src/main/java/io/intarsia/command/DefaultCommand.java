@@ -1,5 +1,7 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.command.report.CloudReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
@@ -28,7 +30,8 @@ final class DefaultCommand extends LibraryCommand {
         program,
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
-            + " newest version is the default.");
+            + " newest version is the default, unless it was held back.",
+"The chosen version is released, and newer releases are withdrawn. If it was rejected or has failed a test, the command warns.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
@@ -73,7 +76,8 @@ final class DefaultCommand extends LibraryCommand {
   protected int run(LibraryServices library) throws IOException {
     String name = image.get().name();
     ImageReference chosen = chosen();
-    int number;
+    List<VersionSummary> before = library.versions(name);
+int number;
     if (chosen == null) {
       library.unsetDefault(name);
       number = library.versions(name).getLast().version();
@@ -83,6 +87,10 @@ final class DefaultCommand extends LibraryCommand {
       offerAfterRemoval(library, name, number);
       library.setDefault(name, number);
     }
+    before.stream()
+        .filter(each -> each.version() == number)
+        .flatMap(each -> StatusReport.objection(each.knownStatus()).stream())
+        .forEach(objection -> program.note(name + "@" + number + " is now the default, although it " + objection));
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
     String outcome =
         chosen == null

@@ -19,7 +19,7 @@ public record VersionStatus(
   public static final VersionStatus NONE = new VersionStatus(null, null, null, null, null, null);
 
   private static final int MAX_TEXT = 1000;
-  private static final int MAX_NAME = 200;
+  private static final int MAX_NAME = 255;
   private static final int MAX_NAMES = 200;
 
   /** The status of one version, in a record. */

@@ -1,5 +1,8 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
@@ -75,10 +78,14 @@ final class BootGate {
       return reject(version, "could not run: " + e.getMessage());
     }
     Path log = BootArtifacts.save(program, result, null).consoleLog();
-    if (result.outcome() != Outcome.PASSED) {
+    VersionStatus tested = VersionStatus.of(result.summary());
+if (result.outcome() != Outcome.PASSED) {
       String what = result.outcome() == Outcome.FAILED ? "failed" : "was inconclusive";
-      return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
+      String reason = "its boot test " + what + ": " + result.reason();
+library.releases().record(version, tested.with(VersionStatus.of(ReleaseState.REJECTED, reason)));
+return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
     }
+library.releases().record(version, tested);
     program.hint(version + " boots: " + result.reason());
     return keepDefault || release(created, before);
   }
@@ -86,21 +93,19 @@ final class BootGate {
   /** A test takes minutes, and must not undo a release or a rollback that happened during it. */
   private boolean release(CheckInResult created, int defaultBefore) throws IOException {
     String image = created.image();
-    int now = library.image(image).defaultVersion();
-    if (now != defaultBefore && now != created.version()) {
-      return refuse(ConcurrentVersions.defaultChanged(created, defaultBefore, now));
-    }
+    ImageReference version = new ImageReference(image, created.version());
     try {
-      library.setDefault(image, created.version());
+      String obstacle = library.releases().release(new ReleaseService.Release(version, ReleaseState.CANDIDATE, defaultBefore, null, true));
+      if (obstacle != null) {
+        return refuse(version + " was not made the default, because " + obstacle + "; repeat the command");
+      }
     } catch (NotAllowedException e) {
       return refuse(
           "%1$s@%2$d was not made the default: %3$s; run 'intarsia default %1$s@%2$d' with a --release token"
               .formatted(image, created.version(), e.getMessage()));
     }
     int newest = library.versions(image).getLast().version();
-    if (newest == created.version()) {
-      library.unsetDefault(image);
-    } else {
+    if (newest != created.version()) {
       program.note(
           "'%1$s' stays pinned to %1$s@%2$d, because %1$s@%3$d was added during the test and may lack its changes"
               .formatted(image, created.version(), newest));

@@ -197,9 +197,6 @@ final class EditCommand extends DiskServingCommand {
             + " 'virt-customize --format=raw --add={}'");
     refuseIf(retry.get() && !isBatch(), "--retry requires several images, --all or --derived-from");
     refuseIf(!target.isAbsent() && isBatch(), "--as requires a single image to edit");
-    refuseIf( // an image's first version is its default, whatever the test finds
-        !target.isAbsent() && testBoot.get(),
-        "--as cannot be combined with --test-boot; run 'intarsia test-boot' afterwards");
     references();
   }
 

@@ -37,7 +37,8 @@ public final class ProgramCommands {
       case NBD -> new NbdCommand(program);
       case PUT -> new PutCommand(program);
       case EDIT -> new EditCommand(program);
-      case REBASE -> new RebaseCommand(program);
+      case PATCH -> new PatchCommand(program);
+case REBASE -> new RebaseCommand(program);
       case BACKUP -> new BackupCommand(program);
       case NIGHTLY -> new NightlyCommand(program);
       case TEST_BOOT -> new TestBootCommand(program);

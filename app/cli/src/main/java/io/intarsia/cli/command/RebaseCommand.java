@@ -117,7 +117,7 @@ final class RebaseCommand extends DiskServingCommand {
       return gate.status(
           derivedFrom.isAbsent()
               ? runOne(new Rebase(library, images), request, defaults, gate)
-              : runAll(library, new DerivedImages(library, images), request, defaults, gate));
+              : runAll(library, new DerivedImages(library, images, keepDefault.get()), request, defaults, gate));
     }
   }
 
@@ -126,10 +126,17 @@ final class RebaseCommand extends DiskServingCommand {
     CheckInResult version = result == null ? null : result.version();
     if (result != null && version != null) {
       version.notes().forEach(program::note);
-      if (gate.admit(version, result.overtaken())) {
+      if (gate.admit(version, obstacle(result, version))) {
         defaults.after(version).forEach(program::note);
       }
     }
+  }
+
+  private static @Nullable String obstacle(RebaseResult result, CheckInResult version) {
+    return Conflict.openPaths(result.conflicts()).isEmpty()
+        ? result.overtaken()
+        : "%s@%d was not made the default, because it has unresolved conflicts; repeat the rebase with --ours, --theirs or --resolve"
+            .formatted(version.image(), version.version());
   }
 
   private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion defaults, BootGate gate)

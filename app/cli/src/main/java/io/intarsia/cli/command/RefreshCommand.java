@@ -125,21 +125,7 @@ final class RefreshCommand extends LibraryCommand {
   private Outcome refresh(LibraryServices library, LastDownload last, Source trusted)
       throws IOException {
     String image = last.version().image();
-    String upstream = last.origin().upstream();
-    Source source = upstream == null ? trusted : Upstreams.read(program).follow(upstream, image);
-    if (upstream != null && last.origin().source().keyring() != null && source.keyring() == null) {
-      throw new LibraryException(
-          ("%s was verified by a signature, but the upstream image '%s' no longer has a keyring; restore it in"
-                  + " upstreams.toml, or accept unsigned releases with 'intarsia checkin --upstream %s %s'")
-              .formatted(last.reference(), upstream, upstream, image));
-    }
-    CheckInResult result =
-        new UrlCheckIn(program, library, upstream)
-            .run(
-                source,
-                UrlCheckIn.request(null, image, last.origin(), null, null, keepDefault.get()),
-                last.origin(),
-                force.get() ? null : last);
+CheckInResult result = UrlCheckIn.refresh(program, library, last, trusted, keepDefault.get(), force.get());
     if (result != null) {
       result.notes().forEach(program::note);
       new DefaultVersion(library).after(result).forEach(program::note);
@@ -170,7 +156,7 @@ final class RefreshCommand extends LibraryCommand {
     return last.origin().upstream() == null && last.origin().source().isIncomplete();
   }
 
-  private static String untrusted(LastDownload last) {
+  static String untrusted(LastDownload last) {
     String image = last.version().image();
     return "the download URL of "
         + last.reference()

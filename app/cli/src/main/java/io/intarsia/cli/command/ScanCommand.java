@@ -130,7 +130,7 @@ final class ScanCommand extends LibraryCommand {
         "intarsia scan --all --default-only --advisories osv/");
   }
 
-  private static Severity severity(String text) {
+  static Severity severity(String text) {
     return Stream.of(Severity.values())
         .filter(each -> each.name().equalsIgnoreCase(text.strip()))
         .findFirst()

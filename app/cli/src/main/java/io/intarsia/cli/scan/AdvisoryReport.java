@@ -1,5 +1,8 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.VersionStatus;
+import java.util.EnumMap;
+import java.util.Map;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
@@ -115,16 +118,33 @@ public final class AdvisoryReport {
     return lines;
   }
 
-  /** Adds the results of default versions; the store keeps no others. */
+  /** Adds each version's counts, and the findings of those that are or may become the default. */
   public void addTo(ScanSummary summary) {
     boolean hasAllFeeds = gaps.stream().allMatch(gap -> gap.file().isEmpty());
     Set<ImageReference> incomplete =
         gaps.stream().flatMap(gap -> gap.images().stream()).collect(Collectors.toSet());
     for (int i = 0; i < versions.size(); i++) {
-      if (versions.get(i).isDefault()) {
-        summary.add(outcome(i, hasAllFeeds && !incomplete.contains(reference(versions.get(i)))));
+      VersionSummary version = versions.get(i);
+      boolean isComplete = hasAllFeeds && !incomplete.contains(reference(version));
+      summary.add(version.reference(), counts(i, isComplete));
+      if (version.isDefault() || version.knownStatus().state().wasNeverReleased()) {
+        summary.add(outcome(i, isComplete));
       }
     }
+  }
+
+  /** Includes what a filter has left out, unless the user has made an exception for it by name. */
+  VersionStatus.Scan counts(int image, boolean isComplete) {
+    int findings = 0;
+    Map<Severity, Integer> fixable = new EnumMap<>(Severity.class);
+    for (Finding each : all) {
+      if (each.images.get(image) || each.isSuppressedBy(Suppression.UNFIXED, image) || each.isSuppressedBy(Suppression.SEVERITY, image)) {
+        findings++;
+        fixable.merge(each.advisory.severity(), each.isFixable() ? 1 : 0, Integer::sum);
+      }
+    }
+    var bySeverity = new VersionStatus.Fixable(fixable.getOrDefault(Severity.CRITICAL, 0), fixable.getOrDefault(Severity.HIGH, 0), fixable.getOrDefault(Severity.MEDIUM, 0), fixable.getOrDefault(Severity.LOW, 0), fixable.getOrDefault(Severity.UNKNOWN, 0));
+    return new VersionStatus.Scan(isComplete, findings, bySeverity, null);
   }
 
   ScanOutcome outcome(int image, boolean isComplete) {

@@ -100,6 +100,11 @@ final class Finding {
     return !suppressed.isEmpty() && suppressed.values().stream().anyMatch(each -> each.get(image));
   }
 
+  boolean isSuppressedBy(Suppression reason, int image) {
+    BitSet versions = suppressed.get(reason);
+    return versions != null && versions.get(image);
+  }
+
   boolean isFixable() {
     return advisory.fixed() != null;
   }

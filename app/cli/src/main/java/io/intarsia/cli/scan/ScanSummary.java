@@ -1,5 +1,9 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.status.ReleaseService;
+import java.util.stream.Gatherers;
 import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
@@ -13,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Summarizes a scan per version, for the start page of the web UI. */
+/** Summarizes a scan per version, for its status and the alerts. */
 public final class ScanSummary {
   /** Half of the server's maximum message size. */
   private static final int BATCH_BYTES = 512 << 10;
@@ -21,9 +25,19 @@ public final class ScanSummary {
   private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
 
   private final Set<ImageReference> incomplete;
+private final List<ReleaseService.Report> counts = new ArrayList<>();
 
   public ScanSummary(List<Unexamined> unexamined) {
     incomplete = unexamined.stream().map(Unexamined::version).collect(Collectors.toSet());
+  }
+
+  public void add(VersionScanner.Result result) {
+    add(result.outcome());
+    add(result.outcome().version(), result.counts());
+  }
+
+  void add(ImageReference version, VersionStatus.Scan scan) {
+    counts.add(new ReleaseService.Report(version, VersionStatus.of(scan)));
   }
 
   void add(ScanOutcome outcome) {
@@ -48,7 +62,7 @@ public final class ScanSummary {
    *
    * @param command the scanner's command; empty for advisories
    */
-  public void report(Library library, String command, Consumer<String> note) {
+  public void report(LibraryServices library, String command, Consumer<String> note) {
     try {
       List<ScanOutcome> batch = new ArrayList<>();
       int bytes = 0;
@@ -62,6 +76,9 @@ public final class ScanSummary {
         bytes += maxBytes(outcome);
       }
       library.reportScan(command, batch);
+for (var some : counts.stream().gather(Gatherers.windowFixed(ReleaseService.MAX_REPORTS)).toList()) {
+library.releases().record(some);
+}
     } catch (IOException e) {
       note.accept("cannot record this scan for the web UI: " + e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.UnexaminedParts;
 import io.intarsia.library.LibraryServices;
@@ -45,7 +46,7 @@ public final class VersionScanner implements Closeable {
    * @param outcome the summary that the store records
    */
   public record Result(
-      List<Vulnerability> findings, List<String> gaps, List<String> warnings, ScanOutcome outcome) {
+      List<Vulnerability> findings, List<String> gaps, List<String> warnings, ScanOutcome outcome, VersionStatus.Scan counts) {
     public boolean isComplete() {
       return gaps.isEmpty();
     }
@@ -75,7 +76,7 @@ public final class VersionScanner implements Closeable {
             .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
             .toList(),
         report.warnings(),
-        report.outcome(0, report.isComplete()));
+        report.outcome(0, report.isComplete()), report.counts(0, report.isComplete()));
   }
 
   private static Vulnerability vulnerability(Finding finding) {

@@ -40,7 +40,8 @@ public record Alert(
     NODE("1 node or server is not responding", "%s nodes or servers are not responding"),
     COMMIT("1 node has an overdue commit", "%s nodes have overdue commits"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
-    SCAN("A scan has findings", "%s scans have findings"),
+    PATCH("1 image could not be patched", "%s images could not be patched"),
+SCAN("A scan has findings", "%s scans have findings"),
     OUTDATED("1 image has an outdated base image", "%s images have an outdated base image");
 
     private final String one;
@@ -63,7 +64,7 @@ public record Alert(
 
     /** Whether data is lost or at risk, or work has stopped. */
     public boolean isUrgent() {
-      return this != SCAN && this != OUTDATED;
+      return this != PATCH && this != SCAN && this != OUTDATED;
     }
   }
 

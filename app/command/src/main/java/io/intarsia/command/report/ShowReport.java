@@ -179,7 +179,8 @@ public final class ShowReport {
     if (summary.message() != null) {
       text.pair(WIDTH, "message", MessageLine.of(summary.message()));
     }
-    if (cloud != null) {
+    StatusReport.text(text, WIDTH, summary.status());
+if (cloud != null) {
       text.pair(
           WIDTH,
           "openstack",

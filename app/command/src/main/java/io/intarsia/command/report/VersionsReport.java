@@ -1,5 +1,7 @@
 package io.intarsia.command.report;
 
+import io.intarsia.catalog.VersionStatus;
+import org.jspecify.annotations.Nullable;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -20,7 +22,7 @@ public final class VersionsReport {
 
   /** Begins the object of a version, to which the caller may add keys. */
   static JsonOutput begin(JsonOutput json, VersionSummary version) {
-    return json.object()
+    json.object()
         .put("image", version.image())
         .put("version", version.version())
         .put("id", version.id())
@@ -36,6 +38,8 @@ public final class VersionsReport {
         .put("author", version.author())
         .put("removed", version.removed())
         .put("protected", version.isProtected());
+StatusReport.json(json, version.status());
+return json;
   }
 
   public static void text(TextOutput text, List<VersionSummary> versions) throws IOException {
@@ -46,9 +50,20 @@ public final class VersionsReport {
         .right("DATA", each -> Sizes.text(each.dataBytes()))
         .right("NEW", each -> Sizes.text(each.newBytes()))
         .right("STORED", each -> Sizes.text(each.storedBytes()))
-        .left("DERIVED FROM", VersionSummary::derivedFrom)
+        .leftIfAny("STATE", each -> StatusReport.state(each.knownStatus()), versions)
+.leftIfAny("SCAN", each -> scan(each.knownStatus().scan()), versions)
+.leftIfAny("BOOT", each -> boot(each.knownStatus().boot()), versions)
+.left("DERIVED FROM", VersionSummary::derivedFrom)
         .left("MESSAGE", VersionsReport::remark)
         .print(text, versions);
+  }
+
+  private static String scan(VersionStatus.@Nullable Scan scan) {
+    return scan == null ? "" : StatusReport.text(scan);
+  }
+
+  private static String boot(VersionStatus.@Nullable Boot boot) {
+    return boot == null ? "" : boot.result().word();
   }
 
   /** Versions that were removed, of any image. */

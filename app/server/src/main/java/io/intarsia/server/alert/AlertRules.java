@@ -1,5 +1,9 @@
 package io.intarsia.server.alert;
 
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.rights.Principal;
+import java.util.Objects;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
@@ -223,6 +227,20 @@ public final class AlertRules {
                 "failed on " + Times.withZone(end) + ": " + error.message(),
                 List.of("jobs", job.id()),
                 "intarsia " + job.kind()));
+      }
+    }
+    return alerts;
+  }
+
+  /** For the user's own images. The cause lasts until a run succeeds or the default changes. */
+  static List<Alert> patches(Principal user, Overview overview) {
+    List<Alert> alerts = new ArrayList<>();
+    for (Image image : overview.images().values()) {
+      VersionId current = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
+      String problem = overview.statuses().getOrDefault(current, VersionStatus.NONE).problem();
+      if (!problem.isEmpty() && (user.administrator() || image.owner().equals(user.name()))) {
+        alerts.add(new Alert(Kind.PATCH, image.id() + "@" + current.number(), image.name(), "was not patched: " + problem + ".",
+            List.of("images", image.name()), "sudo intarsia patch " + image.name() + " --retry"));
       }
     }
     return alerts;

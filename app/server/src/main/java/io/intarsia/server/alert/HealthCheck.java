@@ -80,7 +80,8 @@ public record HealthCheck(
           Kind.NIGHTLY,
           "The record of the nightly job",
           () -> NightlyAlerts.of(library.backups().latestRuns(), known, now));
-      results.check(
+      results.add(Kind.PATCH, AlertRules.patches(user, overview));
+results.check(
           Kind.SCAN, "The list of findings", () -> AlertRules.findings(Threads.await(findings)));
       results.add(Kind.OUTDATED, AlertRules.outdated(outdated(user, overview), overview));
       if (use != null) {

@@ -73,7 +73,7 @@ record OwnerAlerts(LocalServices library, Mail mail) {
 
   private static @Nullable String imageOf(Alert alert) {
     return switch (alert.kind()) {
-      case OUTDATED -> alert.subject();
+      case OUTDATED, PATCH -> alert.subject();
       case DAMAGE, BACKUP, SCAN -> alert.page().size() > 1 ? alert.page().get(1) : null;
       default -> null;
     };

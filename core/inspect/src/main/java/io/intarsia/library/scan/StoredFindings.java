@@ -1,5 +1,9 @@
 package io.intarsia.library.scan;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -25,12 +29,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored scan findings for the default version of each image, by scanner. The next scan
+ * The stored scan findings for the default version of each image, by scanner. Those of candidates are kept too, and take effect with their release. The next scan
  * recreates a lost or damaged file. Thread-safe.
  */
 public final class StoredFindings {
   private static final String FOLDER = "findings/";
   private static final int FILES = 32;
+private static final int MAX_CANDIDATES = 3;
 
   private final Workspaces workspaces;
 
@@ -39,7 +44,7 @@ public final class StoredFindings {
   }
 
   /**
-   * Replaces the scanner's earlier results. Results are ignored for non-default versions and for
+   * Replaces the scanner's earlier results. Results are ignored for former default versions and for
    * images to which the user may not add versions.
    *
    * @param command the scanner's command; empty for a comparison with advisories
@@ -67,7 +72,7 @@ public final class StoredFindings {
       if (image != null
           && number != null
           && permissions.mayAdd(image.name(), image.owner(), image.details())
-          && Objects.equals(image.defaultVersion(), number.longValue())) {
+          && (Objects.equals(image.defaultVersion(), number.longValue()) || isCandidate(catalog, image, new VersionId(image.id(), number)))) {
         files
             .computeIfAbsent(file(image), _ -> new HashMap<>())
             .put(new VersionId(image.id(), number), outcome);
@@ -82,21 +87,21 @@ public final class StoredFindings {
     Instant now = workspace.now();
     CatalogSnapshot snapshot = workspace.snapshot();
     int scanner = ScanOutcome.mark(command);
+Catalog catalog = workspace.catalog();
     ServiceFiles.changeOrBeginAnew(
         workspace,
         file,
         text -> {
           List<ScanEntry> entries = ScanEntry.LIST.decode(file, text);
-          Map<Long, ScanEntry> own = new TreeMap<>();
-          entries.stream()
-              .filter(entry -> entry.scanner() == scanner)
-              .forEach(entry -> own.put(entry.version().imageId(), entry));
-          outcomes.forEach((version, outcome) ->
-              own.compute(
-                  version.imageId(),
-                  (_, before) -> next(snapshot, before, version, command, outcome, now)));
-          entries.removeIf(entry -> entry.scanner() == scanner);
-          entries.addAll(own.values());
+          for (Map.Entry<VersionId, ScanOutcome> each : outcomes.entrySet()) {
+            VersionId version = each.getKey();
+            Image image = Objects.requireNonNull(catalog.image(version.imageId()));
+            List<ScanEntry> own =
+                entries.stream().filter(entry -> entry.scanner() == scanner && entry.version().imageId() == image.id()).toList();
+            ScanEntry before = find(own, version.number()).orElse(inEffect(catalog, image, own));
+            entries.removeAll(own);
+            entries.addAll(replace(catalog, image, own, next(snapshot, before, version, command, each.getValue(), now)));
+          }
           String encoded = ScanEntry.LIST.encode(entries);
           if (encoded != null && encoded.length() > ServiceFiles.MAX_BYTES) {
             throw new LibraryException("the store's list of findings is full");
@@ -105,7 +110,38 @@ public final class StoredFindings {
         });
   }
 
-  private static @Nullable ScanEntry next(
+  private static boolean isCandidate(Catalog catalog, Image image, VersionId version) throws IOException {
+    return !Objects.equals(image.defaultVersion(), version.number()) && catalog.status(version).state().wasNeverReleased();
+  }
+
+  private static Optional<ScanEntry> find(List<ScanEntry> entries, @Nullable Long number) {
+    return entries.stream().filter(each -> Objects.equals(number, each.version().number())).findAny();
+  }
+
+  /** Of one scanner's entries, that of the default version, or else of the latest former one. */
+  private static @Nullable ScanEntry inEffect(Catalog catalog, Image image, List<ScanEntry> entries) throws IOException {
+    ScanEntry latest = null;
+    for (ScanEntry each : entries) {
+      if (!isCandidate(catalog, image, each.version()) && (latest == null || each.version().number() > latest.version().number())) {
+        latest = each;
+      }
+    }
+    return find(entries, image.defaultVersion()).orElse(latest);
+  }
+
+  /** One scanner's entries after a scan. Only a candidate needs an entry to show that it is clean. */
+  private static List<ScanEntry> replace(Catalog catalog, Image image, List<ScanEntry> entries, ScanEntry added) throws IOException {
+    TreeMap<Long, ScanEntry> candidates = new TreeMap<>(Comparator.reverseOrder());
+    for (ScanEntry each : Stream.concat(entries.stream(), Stream.of(added)).toList()) {
+      if (isCandidate(catalog, image, each.version())) {
+        candidates.put(each.version().number(), each);
+      }
+    }
+    ScanEntry current = candidates.containsKey(added.version().number()) ? inEffect(catalog, image, entries) : added;
+    return Stream.concat(Stream.ofNullable(current).filter(each -> each.count() > 0), candidates.values().stream().limit(MAX_CANDIDATES)).toList();
+  }
+
+  private static ScanEntry next(
       CatalogSnapshot snapshot,
       @Nullable ScanEntry before,
       VersionId version,
@@ -118,7 +154,7 @@ public final class StoredFindings {
       return before;
     }
     ScanOutcome merged = before == null ? outcome : before.carryOver(version, outcome);
-    return merged.count() == 0 ? null : ScanEntry.of(version, command, merged, now, before);
+    return  ScanEntry.of(version, command, merged, now, before);
   }
 
   /** The findings in versions that exist and that the user may read, by image. */
@@ -148,7 +184,11 @@ public final class StoredFindings {
         entries.stream().collect(Collectors.groupingBy(entry -> entry.version().imageId()));
     List<ScanFindings> visible = new ArrayList<>();
     for (Image image : snapshot.images().values()) {
-      for (ScanEntry entry : byImage.getOrDefault(image.id(), List.of())) {
+      for (List<ScanEntry> own : byImage.getOrDefault(image.id(), List.of()).stream().collect(Collectors.groupingBy(ScanEntry::scanner, LinkedHashMap::new, Collectors.toList())).values()) {
+ScanEntry entry = inEffect(readable.catalog(), image, own);
+if (entry == null || entry.count() == 0) {
+continue;
+}
         boolean isDefault = Objects.equals(image.defaultVersion(), entry.version().number());
         if (readable.contains(image, entry.version().number())
             && snapshot.isPresent(entry.version())) {

@@ -36,7 +36,7 @@ public record ConcurrentVersions(Library library, int newestSeen, @Nullable Inte
         .filter(each -> each.version() > newestSeen && each.version() < created.version())
         .findFirst()
         .map(other ->
-            "%1$s@%2$d was not made the default, because it lacks the changes of %1$s@%3$d, which was added in the meantime; repeat the command on %1$s@%3$d, then run 'intarsia default %1$s newest'"
+            "%1$s@%2$d was not made the default, because it lacks the changes of %1$s@%3$d, which was added in the meantime; repeat the command on %1$s@%3$d"
                 .formatted(created.image(), created.version(), other.version()))
         .orElse(movedDefault(created, defaultOf(versions)));
   }
@@ -48,7 +48,7 @@ public record ConcurrentVersions(Library library, int newestSeen, @Nullable Inte
   }
 
   /** Explains that somebody else has released or withdrawn a version. */
-  public static String defaultChanged(CheckInResult created, int before, int now) {
+  private static String defaultChanged(CheckInResult created, int before, int now) {
     return "%1$s@%2$d was not made the default, because the default changed from %1$s@%3$d to %1$s@%4$d in the meantime; repeat the command on %1$s@%4$d"
         .formatted(created.image(), created.version(), before, now);
   }

@@ -67,9 +67,8 @@ public record DefaultVersion(Library library) {
         .filter(each -> created.contains(each.version()))
         .findFirst()
         .map(newer ->
-            ("'%s' still refers to %s, not to %s; run 'intarsia default %s newest' to make the"
-                    + " newest version the default")
-                .formatted(image, image + "@" + current, name(newer), image))
+            "'%1$s' still refers to %1$s@%2$d, not to %3$s; run 'intarsia default %3$s' to release that version, or 'intarsia default %1$s newest' to also follow new versions"
+                .formatted(image, current, name(newer)))
         .orElse(
             "%1$s@%2$d is older than %1$s@%3$d, so '%1$s' refers to %1$s@%3$d"
                 .formatted(image, highest, current));

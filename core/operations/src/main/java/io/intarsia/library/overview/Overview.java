@@ -1,5 +1,7 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.damage.DamageMarks;
@@ -25,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param images the images that have a version, sorted by name
  * @param damaged their versions in which the last verification found lost data
+ * @param statuses the recorded statuses of all present versions, including unreadable ones
  * @param use the space usage of the whole store; null unless the user may see all images
  */
 public record Overview(
     Map<String, Image> images,
     List<ImageReference> damaged,
-    List<OutdatedImage> outdated,
-    @Nullable StoreUse use) {
+    List<OutdatedImage> outdated, Map<VersionId, VersionStatus> statuses, @Nullable StoreUse use) {
 
   public static Overview of(Workspace workspace) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
@@ -71,6 +73,6 @@ public record Overview(
                 marks.packs().size(),
                 UsageHistory.read(workspace))
             : null;
-    return new Overview(images, damaged, outdated, use);
+    return new Overview(images, damaged, outdated, readable.catalog().statuses(), use);
   }
 }

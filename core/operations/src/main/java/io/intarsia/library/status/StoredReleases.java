@@ -1,5 +1,6 @@
 package io.intarsia.library.status;
 
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -41,7 +42,7 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   }
 
   private static boolean isBackup(Version version) {
-    return version.sourceFormat().equals(BACKUPFORMAT);
+    return BackupDescription.isBackup(version.message());
   }
 
   @Override

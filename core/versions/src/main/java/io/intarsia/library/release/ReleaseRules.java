@@ -72,7 +72,7 @@ public final class ReleaseRules {
       case VersionAdded added -> add(added, stateIn(commit, added.id()));
       case CatalogChange.VersionRemoved removed -> after(fallback(removed.id()), change);
       case CatalogChange.VersionUndeleted(VersionId id) ->
-          catalog.status(id).state() == ReleaseState.RELEASED ? restore(id, change) : after(guard(id), change);
+          undelete(id, change);
       case DefaultSet set -> List.of(withStates(set));
       case StatusChanged changed -> List.of(new StatusChanged(signed(changed.statuses())));
       default -> List.of(change);
@@ -115,13 +115,16 @@ public final class ReleaseRules {
   }
 
   /** An undeleted release takes its place again, as it does in an image without a pin. */
-  private List<CatalogChange> restore(VersionId id, CatalogChange change) throws IOException {
+  private List<CatalogChange> undelete(VersionId id, CatalogChange change) throws IOException {
     Image image = image(id.imageId());
-    return image != null
-            && catalog.isPinAutomatic(image.id())
-            && states.isPassedOver(image, Objects.requireNonNull(catalog.version(id)))
-        ? List.of(change, automatic(id, false, true))
-        : List.of(change);
+    Version version = catalog.version(id);
+    if (image == null || version == null || !states.isPassedOver(image, version)) {
+      return List.of(change);
+    }
+    if (!states.wasReleased(version)) {
+      return after(guard(id), change);
+    }
+    return catalog.isPinAutomatic(image.id()) ? List.of(change, automatic(id, false, true)) : List.of(change);
   }
 
   private static DefaultSet automatic(VersionId id, boolean isNewest, boolean isFallback) {

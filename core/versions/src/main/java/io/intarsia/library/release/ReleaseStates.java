@@ -1,5 +1,6 @@
 package io.intarsia.library.release;
 
+import java.util.List;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -43,7 +44,11 @@ public final class ReleaseStates {
       return false;
     }
     Version current = catalog.version(new VersionId(image.id(), number));
-    return current != null && !version.created().isBefore(current.created());
+    if (current == null || !version.created().isBefore(current.created())) {
+      return true;
+    }
+    List<VersionId> order = catalog.versions(image.id(), true).stream().map(Version::id).toList();
+    return order.indexOf(version.id()) > order.indexOf(current.id());
   }
 
   /** The newest release other than the default version; null if there is none. */
@@ -51,11 +56,17 @@ public final class ReleaseStates {
     for (Version version : catalog.versions(image.id(), false).reversed()) {
       if (!Objects.equals(image.defaultVersion(), version.id().number())
           && status(image, version).state() == ReleaseState.RELEASED
-          && (catalog.status(version.id()).decision() != null || !wasNeverDefault(version))) {
+          && wasReleased(version)) {
         return version;
       }
     }
     return null;
+  }
+
+  /** Whether a version was released, and no rollback has been recorded. May read the whole log. */
+  boolean wasReleased(Version version) throws IOException {
+    VersionStatus.Decision decision = catalog.status(version.id()).decision();
+    return decision == null ? !wasNeverDefault(version) : decision.state() == ReleaseState.RELEASED;
   }
 
   /** Whether a user has pinned the default version, so that no new version replaces it. */

@@ -1,5 +1,6 @@
 package io.intarsia.boot.probe;
 
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.reference.ImageReference;
 import java.time.Duration;
@@ -23,4 +24,16 @@ public record BootResult(
     String consoleLog,
     byte @Nullable [] screenshot,
     FailedServices failedServices,
-    String testOutput) {}
+    String testOutput) {
+
+  /** What the store records of this result. */
+  public VersionStatus.Boot summary() {
+    var result =
+        switch (outcome) {
+          case PASSED -> VersionStatus.Boot.Result.PASSED;
+          case FAILED -> VersionStatus.Boot.Result.FAILED;
+          case UNKNOWN -> VersionStatus.Boot.Result.UNKNOWN;
+        };
+    return new VersionStatus.Boot(result, reason, failedServices.complete(), failedServices.names(), null);
+  }
+}

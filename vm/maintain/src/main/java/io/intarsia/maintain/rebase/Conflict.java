@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,11 @@ public record Conflict(
     @Nullable Resolution resolution) {
   public Conflict {
     records = Set.copyOf(records);
+  }
+
+  /** The paths of the unresolved conflicts, for display. */
+  public static List<String> openPaths(List<Conflict> conflicts) {
+    return conflicts.stream().filter(each -> each.resolution == null).map(each -> new String(each.path, StandardCharsets.UTF_8)).toList();
   }
 
   public enum Resolution {

@@ -1,5 +1,9 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.checkin.CheckInResult;
+import java.util.HashMap;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.error.LibraryException;
@@ -20,9 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class DerivedImages {
   private final LibraryServices library;
   private final Rebase rebase;
+private final boolean buildsOnCandidates;
   private final Set<String> tried = new HashSet<>();
 
-  public DerivedImages(LibraryServices library, LiveImages images) {
+/** The new versions that the user wants to test first. Their descendants are built on them. */
+private final Map<String, ImageReference> candidates = new HashMap<>();
+
+  public DerivedImages(LibraryServices library, LiveImages images, boolean buildsOnCandidates) {
+this.buildsOnCandidates = buildsOnCandidates;
     this.library = library;
     this.rebase = new Rebase(library, images);
   }
@@ -52,7 +61,19 @@ public final class DerivedImages {
         return;
       }
       tried.add(next.image());
-      visitor.accept(run(next, request, progress));
+      Outcome outcome = run(next, request, progress);
+visitor.accept(outcome);
+CheckInResult created = outcome.result == null ? null : outcome.result.version();
+if (created != null && buildsOnCandidates) {
+addCandidate(new ImageReference(created.image(), created.version()));
+}
+    }
+  }
+
+  private void addCandidate(ImageReference version) throws IOException {
+    VersionStatus status = library.show(version).summary().knownStatus();
+    if (status.state() == ReleaseState.CANDIDATE && status.conflicts() == null) {
+      candidates.put(version.name(), version);
     }
   }
 
@@ -67,6 +88,10 @@ public final class DerivedImages {
     }
     try {
       ImageReference newest = ImageReference.parse(image.newest());
+if (library.show(newest).summary().knownStatus().state() != ReleaseState.RELEASED) {
+return new Outcome(version.toString(), null, newest + " has not been released");
+}
+newest = candidates.getOrDefault(newest.name(), newest);
       return new Outcome(version.toString(), rebase.run(version, newest, request, progress), null);
     } catch (IOException | RuntimeException e) {
       if (Thread.currentThread().isInterrupted()) {
@@ -124,7 +149,7 @@ public final class DerivedImages {
   private @Nullable String waitsFor(OutdatedImage image, Map<String, OutdatedImage> outdated)
       throws IOException {
     for (String ancestor : ancestors(image)) {
-      if (!ancestor.equals(image.image()) && outdated.containsKey(ancestor)) {
+      if (!ancestor.equals(image.image()) && outdated.containsKey(ancestor) && !candidates.containsKey(ancestor)) {
         return ancestor;
       }
     }

@@ -30,11 +30,20 @@ public record Rebase(LibraryServices library, LiveImages images) {
   public RebaseResult run(
       ImageReference image, ImageReference base, RebaseRequest request, Progress progress)
       throws IOException {
+    return run(image, null, base, request, progress);
+  }
+
+  /**
+   * Merges the changes between two versions into an image.
+   *
+   * @param oldBase null for the version of the base from which the image is derived
+   */
+  public RebaseResult run(ImageReference image, @Nullable ImageReference oldBase, ImageReference base, RebaseRequest request, Progress progress) throws IOException {
     NextVersion next =
         request.dryRun() ? null : NextVersion.begin(library, images, resolve(image).name());
     ImageReference ours = resolve(image);
     ImageReference theirs = resolve(base);
-    ImageReference mergeBase = mergeBase(ours, theirs, progress);
+    ImageReference mergeBase = oldBase != null ? oldBase : mergeBase(ours, theirs, progress);
     if (mergeBase.equals(theirs)) {
       String current = theirs.toString();
       return new RebaseResult(
@@ -72,6 +81,11 @@ public record Rebase(LibraryServices library, LiveImages images) {
       }
       Conflict.Resolution kept =
           request.resolution() == Conflict.Resolution.OURS ? Conflict.Resolution.OURS : null;
+List<Conflict> conflicts = trees.conflicts(plan.conflicts(), files, kept);
+String overtaken = next == null || version == null ? null : next.concurrent().conflict(version);
+if (version != null && outcome.hold != null) {
+overtaken = outcome.hold.settle(version, conflicts, overtaken);
+}
       return new RebaseResult(
           ours.toString(),
           mergeBase.toString(),
@@ -80,13 +94,12 @@ public record Rebase(LibraryServices library, LiveImages images) {
           (long) plan.removals().size() + plan.changes().size(),
           texts.merged(),
           outcome.packages,
-          trees.conflicts(plan.conflicts(), files, kept),
-          packages.merges().conflicts(outcome.packages),
-          next == null || version == null ? null : next.concurrent().conflict(version));
+          conflicts, packages.merges().conflicts(outcome.packages),
+          overtaken);
     }
   }
 
-  private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages) {}
+  private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages, @Nullable ConflictHold hold) {}
 
   private static MergePlan plan(
       ThreeTrees trees,
@@ -116,7 +129,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
               + ": dependencies were not checked, so the rebase may still be refused; repeat the dry"
               + " run with sudo to check them");
     }
-    return new Outcome(null, changes);
+    return new Outcome(null, changes, null);
   }
 
   /**
@@ -161,16 +174,17 @@ public record Rebase(LibraryServices library, LiveImages images) {
       }
       guard.requireStillBootable();
       if (next == null) {
-        return new Outcome(null, packages);
+        return new Outcome(null, packages, null);
       }
-      String message = request.message();
+      ConflictHold hold = ConflictHold.begin(next, plan, request);
+String message = request.message();
       CommitRequest commit =
           new CommitRequest(
               null,
               message == null ? ours + " rebased onto " + trees.theirs() : message,
               trees.theirs(),
-              request.keepDefault());
-      return new Outcome(next.commit(live, commit, progress), packages);
+              request.keepDefault() || hold != null);
+      return new Outcome(next.commit(live, commit, progress), packages, hold);
     }
   }
 

@@ -1,0 +1,151 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.library.Library;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.packages.InstalledPackage;
+import io.intarsia.remote.download.Checksum;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+
+/**
+ * An image's history, read for what earlier runs have tried. An update is identified by its inputs:
+ * the default version, the new base or download, and the package changes.
+ */
+final class Attempts {
+  private static final String REMOVED = " removed";
+
+  private final Library library;
+
+  /** Includes removed versions, because a removal undoes neither a rejection nor a rollback. */
+  private final SequencedMap<String, VersionSummary> versions = new LinkedHashMap<>();
+
+  private final VersionSummary current;
+
+  Attempts(Library library, VersionSummary current) throws IOException {
+    this.library = library;
+    this.current = current;
+    Stream.concat(library.versions(current.image()).stream(), library.removed(current.image()).stream())
+        .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
+        .forEach(each -> versions.put(each.reference().toString(), each));
+  }
+
+  static List<Long> hashes(List<String> changes) {
+    return changes.stream().map(Attempts::hash).sorted().toList();
+  }
+
+  private static long hash(String change) {
+    return HexFormat.fromHexDigitsToLong(Checksum.ofText(change), 0, 16);
+  }
+
+  static boolean isStep(VersionSummary version, PatchStep.Kind kind) {
+    PatchStep step = version.knownStatus().patchStep();
+    return step != null && step.kind() == kind;
+  }
+
+  /** A version and its ancestors in this image, nearest first. A download starts afresh. */
+  List<VersionSummary> lineage(VersionSummary version) {
+    Set<VersionSummary> lineage = new LinkedHashSet<>();
+    VersionSummary each = versions.get(version.reference().toString());
+    while (each != null && lineage.add(each) && !isStep(each, PatchStep.Kind.DOWNLOAD)) {
+      each = versions.get(each.derivedFrom());
+    }
+    return List.copyOf(lineage);
+  }
+
+  /** Whether a version is built on a base or download. A download may have been stored twice. */
+  boolean contains(VersionSummary version, ImageReference source) {
+    VersionSummary download = versions.get(source.toString());
+    return lineage(version).stream()
+        .anyMatch(each -> download == null ? source.toString().equals(each.derivedFrom()) : each.id().equals(download.id()));
+  }
+
+  /** An earlier rebase that still exists, or that was removed with its conflicts unresolved. */
+  Optional<VersionSummary> rebase(ImageReference source) {
+    return made(List.of())
+        .filter(each -> isStep(each, PatchStep.Kind.REBASE) && contains(each, source))
+        .filter(each -> each.removed() == null || each.knownStatus().conflicts() != null)
+        .findFirst();
+  }
+
+  /** A candidate that has made these changes to a version. */
+  Optional<VersionSummary> upgrade(VersionSummary version, List<String> changes) {
+    return made(changes)
+        .filter(each -> each.removed() == null && state(each) == ReleaseState.CANDIDATE && version.reference().toString().equals(each.derivedFrom()))
+        .findFirst();
+  }
+
+  /** The rejected or withdrawn version that an update would repeat. */
+  Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes) throws IOException {
+    Optional<VersionSummary> rejected =
+        made(changes)
+            .filter(each -> state(each) == ReleaseState.REJECTED)
+            .filter(each -> source == null ? current.reference().toString().equals(each.derivedFrom()) : contains(each, source))
+            .findFirst();
+    if (rejected.isPresent()) {
+      return rejected;
+    }
+    // A rollback can withdraw several releases, each with a part of the changes.
+    List<VersionSummary> withdrawn =
+        versions.values().stream().filter(each -> each.version() > current.version() && state(each) == ReleaseState.WITHDRAWN).toList();
+    List<String> unseen = new ArrayList<>(changes);
+    for (VersionSummary each : withdrawn) {
+      if (!unseen.isEmpty()) {
+        unseen.removeIf(changesIn(each));
+      }
+    }
+    return withdrawn.stream().filter(each -> unseen.isEmpty() && (source == null || contains(each, source))).findFirst();
+  }
+
+  /** A version has the changes that it made, and may have got others from its base or by hand. */
+  private Predicate<String> changesIn(VersionSummary version) throws IOException {
+    PatchStep step = version.knownStatus().patchStep();
+    Set<Long> made = step == null ? Set.of() : Set.copyOf(step.packages());
+    Predicate<String> wasMade = change -> made.contains(hash(change));
+    if (version.removed() != null) {
+      return wasMade;
+    }
+    Set<String> installed = new HashSet<>();
+    for (InstalledPackage each : library.software(version.reference()).packages()) {
+      installed.addAll(List.of(each.name(), each.name() + " " + each.version()));
+    }
+    return wasMade.or(change -> change.endsWith(REMOVED) ? !installed.contains(change.replace(REMOVED, "")) : installed.contains(change));
+  }
+
+  /** The versions that were made from the default version, with exactly these package changes. */
+  private Stream<VersionSummary> made(List<String> changes) {
+    List<Long> hashes = hashes(changes);
+    return versions.values().stream()
+        .filter(each -> each.knownStatus().patchStep() instanceof PatchStep step && step.from() == current.version() && step.packages().equals(hashes));
+  }
+
+  /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
+  List<ImageReference> obsolete(VersionSummary latest) {
+    Set<VersionSummary> needed = new HashSet<>(lineage(current));
+    needed.addAll(lineage(latest));
+    versions.values().stream().filter(each -> isStep(each, PatchStep.Kind.DOWNLOAD)).findFirst().ifPresent(needed::add);
+    return versions.values().stream()
+        .filter(each -> each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
+        .filter(each -> each.knownStatus().patchStep() instanceof PatchStep step && (each.version() < latest.version() || step.from() < current.version()))
+        .map(VersionSummary::reference)
+        .toList();
+  }
+
+  private static ReleaseState state(VersionSummary version) {
+    return version.knownStatus().state();
+  }
+}

@@ -1,0 +1,91 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.boot.probe.FailedServices;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.scan.ScanSummary;
+import io.intarsia.cli.scan.VersionScanner;
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.packages.advisory.Severity;
+import io.intarsia.remote.download.Checksum;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.catalog.VersionStatus.Boot;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+
+/** Scans and boots a new version, and records the results. */
+record Gate(LibraryServices library, PatchOperations operations, PatchOptions options, Consumer<String> notes) {
+  /** Returns why the version must be rejected, or null if it may replace the current one. */
+  @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
+    String objection = scan(version.reference());
+    PatchStep step = Objects.requireNonNull(version.knownStatus().patchStep());
+    String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
+    boolean hasPassed =
+        step.passed().equals(tests) && version.knownStatus().boot() instanceof Boot boot && boot.result() == Boot.Result.PASSED;
+    if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
+      return objection;
+    }
+    objection = boot(version, current);
+    if (objection == null) {
+      library.releases().record(version.reference(), VersionStatus.of(new PatchStep(step.kind(), step.from(), step.packages(), tests)));
+    }
+    return objection;
+  }
+
+  private @Nullable String scan(ImageReference version) throws IOException {
+    VersionScanner.Result result = operations.scan(version);
+    ScanSummary summary = new ScanSummary(List.of());
+    summary.add(result);
+    summary.report(library, "", notes);
+    Severity limit = options.rejectedSeverity();
+    if (limit == null) {
+      return null;
+    }
+    List<String> found =
+        result.findings().stream()
+            .filter(each -> each.isFixable() && each.severity().compareTo(limit) >= 0)
+            .map(VersionScanner.Vulnerability::description)
+            .distinct()
+            .toList();
+    if (!found.isEmpty()) {
+      return "it has fixable findings: " + StatusReport.names(found.subList(0, 1), found.size());
+    }
+    return result.isComplete() ? null : "its scan is incomplete: " + result.gaps().getFirst();
+  }
+
+  private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {
+    Boot boot = bootAndRecord(version, options.test());
+    if (boot.result() != Boot.Result.PASSED) {
+      return "its boot test " + (boot.result() == Boot.Result.FAILED ? "failed: " : "was inconclusive: ") + boot.reason();
+    }
+    Boot before = current.knownStatus().boot();
+    if (before != null && before.knowsServices() && !boot.knowsServices() && boot.failedServices().isEmpty()) {
+      return "unlike " + current.reference() + ", it did not report the state of its services";
+    }
+    if (newFailures(boot, before).isEmpty()) {
+      return null;
+    }
+    if (before == null || !before.knowsServices()) {
+      before = bootAndRecord(current, null);
+    }
+    List<String> failed = newFailures(boot, before);
+    return failed.isEmpty()
+        ? null
+        : "%s failed to start, unlike in %s".formatted(StatusReport.names(failed, failed.size()), current.reference());
+  }
+
+  private static List<String> newFailures(Boot boot, @Nullable Boot before) {
+    return new FailedServices(boot.failedServices(), boot.knowsServices()).newSince(before == null ? List.of() : before.failedServices());
+  }
+
+  private Boot bootAndRecord(VersionSummary version, @Nullable String test) throws IOException {
+    Boot boot = operations.boot(version.reference(), test);
+    library.releases().record(version.reference(), VersionStatus.of(boot));
+    return boot;
+  }
+}

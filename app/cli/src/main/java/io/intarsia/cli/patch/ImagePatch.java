@@ -1,0 +1,196 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.command.terminal.Counts;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ReleaseService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.cli.patch.PatchOutcome.Result;
+
+/**
+ * Updates, tests and releases one image. Each step stores its inputs with its version, so a later
+ * run takes up the work where this one has stopped.
+ */
+final class ImagePatch {
+  private final Gate gate;
+  private final LibraryServices library;
+  private final PatchOperations operations;
+  private final PatchOptions options;
+  private final VersionSummary current;
+  private final @Nullable ImageReference newBase;
+  private Attempts attempts;
+
+  /**
+   * @param newBase the version to rebase onto, or null
+   */
+  ImagePatch(Gate gate, VersionSummary current, @Nullable ImageReference newBase) throws IOException {
+    this.gate = gate;
+    this.library = gate.library();
+    this.operations = gate.operations();
+    this.options = gate.options();
+    this.current = current;
+    this.newBase = newBase;
+    this.attempts = new Attempts(library, current);
+  }
+
+  Verdict run() throws IOException {
+    ImageReference source = newBase != null ? newBase : newDownload();
+    if (source == null) {
+      return upgrade(current, null);
+    }
+    Optional<VersionSummary> earlier = attempts.rebase(source).filter(_ -> !options.retries());
+    ImageReference oldDownload = newBase == null ? downloadBelowOwnChanges() : null;
+    if (newBase == null && oldDownload == null) {
+      return upgrade(summary(source), source);
+    }
+    if (earlier.isEmpty() && options.isDryRun()) {
+      return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
+    }
+    VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
+    return rebased.knownStatus().conflicts() == null ? upgrade(rebased, source) : Verdict.refused(rebased);
+  }
+
+  /** The latest download, if the default version is not built on it yet. */
+  private @Nullable ImageReference newDownload() throws IOException {
+    VersionSummary last = lastDownload();
+    if (last != null && options.isDryRun()) {
+      gate.notes().accept("a dry run does not check the upstream of '" + current.image() + "'");
+    } else if (last != null) {
+      library.releases().holdDefault(current.image());
+      operations.refresh(current.image());
+      last = lastDownload();
+      attempts = new Attempts(library, current);
+    }
+    return last != null
+            && (last.version() > current.version() || last.knownStatus().state().wasNeverReleased())
+            && !attempts.contains(current, last.reference())
+        ? last.reference()
+        : null;
+  }
+
+  /** Also marks it, so that retention spares it. */
+  private @Nullable VersionSummary lastDownload() throws IOException {
+    ImageReference reference = operations.lastDownload(current.image());
+    VersionSummary last = reference == null ? null : summary(reference);
+    return last == null || options.isDryRun() || Attempts.isStep(last, PatchStep.Kind.DOWNLOAD)
+        ? last
+        : record(last.reference(), step(PatchStep.Kind.DOWNLOAD, List.of()));
+  }
+
+  /** The download that the user has changed; null if a new one can simply replace the default. */
+  private @Nullable ImageReference downloadBelowOwnChanges() throws IOException {
+    boolean hasOwnChanges = false;
+    for (VersionSummary each : attempts.lineage(current)) {
+      if (each.removed() == null && operations.isDownload(each.reference())) {
+        return hasOwnChanges ? each.reference() : null;
+      }
+      if (Attempts.isStep(each, PatchStep.Kind.DOWNLOAD) && !hasOwnChanges) {
+        return null;
+      }
+      hasOwnChanges |= !Attempts.isStep(each, PatchStep.Kind.UPGRADE);
+    }
+    throw new LibraryException(
+        "the changes in %s cannot be carried over to the new download, because it is not derived from a download that still exists; repeat them there with 'intarsia edit'"
+            .formatted(current.reference()));
+  }
+
+  private VersionSummary rebase(@Nullable ImageReference oldBase, ImageReference source) throws IOException {
+    library.releases().holdDefault(current.image());
+    PatchOperations.Rebased rebased = operations.rebase(current.reference(), oldBase, source);
+    VersionStatus status = step(PatchStep.Kind.REBASE, List.of());
+    List<String> conflicts = rebased.conflicts();
+    if (!conflicts.isEmpty()) {
+      String reason = "it conflicts with %s in %s".formatted(source, StatusReport.names(conflicts, conflicts.size()));
+      status = status.with(VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null))).with(VersionStatus.of(ReleaseState.REJECTED, reason));
+    }
+    return record(rebased.version(), status);
+  }
+
+  private Verdict upgrade(VersionSummary version, @Nullable ImageReference source) throws IOException {
+    Optional<String> unsupported = operations.unsupported(version.reference());
+    if (unsupported.isPresent()) {
+      Verdict verdict = withoutUpgrade(version, source);
+      return verdict.result().isCurrent()
+          ? new Verdict(Result.UNSUPPORTED, verdict.version(), "its packages cannot be updated: " + unsupported.get())
+          : verdict;
+    }
+    PatchOperations.Upgraded upgraded = operations.upgrade(version.reference(), changes -> proceeds(version, source, changes));
+    List<String> changes = upgraded.changes();
+    if (upgraded.version() != null) {
+      return testAndRelease(record(upgraded.version(), step(PatchStep.Kind.UPGRADE, changes)));
+    }
+    if (changes.isEmpty()) {
+      return withoutUpgrade(version, source);
+    }
+    Optional<VersionSummary> refused = refused(source, changes);
+    if (refused.isPresent()) {
+      return Verdict.refused(refused.get());
+    }
+    return options.isDryRun()
+        ? Verdict.without(Result.PENDING, Counts.text(changes.size(), "package", "packages") + " would change: " + StatusReport.names(changes, changes.size()))
+        : testAndRelease(attempts.upgrade(version, changes).orElseThrow(() -> new LibraryException("the package manager did not install the updates")));
+  }
+
+  private boolean proceeds(VersionSummary version, @Nullable ImageReference source, List<String> changes) throws IOException {
+    if (options.isDryRun() || refused(source, changes).isPresent() || attempts.upgrade(version, changes).isPresent()) {
+      return false;
+    }
+    library.releases().holdDefault(current.image());
+    return true;
+  }
+
+  private Verdict withoutUpgrade(VersionSummary version, @Nullable ImageReference source) throws IOException {
+    if (source == null) {
+      return Verdict.without(Result.CURRENT, null);
+    }
+    ReleaseState state = version.knownStatus().state();
+    boolean isRefused = (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
+    Optional<VersionSummary> refused = isRefused ? Optional.of(version) : refused(source, List.of());
+    if (refused.isPresent()) {
+      return Verdict.refused(refused.get());
+    }
+    return options.isDryRun() ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released") : testAndRelease(version);
+  }
+
+  private Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes) throws IOException {
+    return options.retries() ? Optional.empty() : attempts.refused(source, changes);
+  }
+
+  private Verdict testAndRelease(VersionSummary version) throws IOException {
+    ImageReference reference = version.reference();
+    String objection = gate.objection(version, current);
+    if (objection != null) {
+      return new Verdict(Result.REJECTED, record(reference, VersionStatus.of(ReleaseState.REJECTED, objection)), reference + " was rejected, because " + objection);
+    }
+    if (options.keepsDefault()) {
+      return new Verdict(Result.CANDIDATE, summary(reference), "to release " + reference + ", repeat the command without --keep-default");
+    }
+    ReleaseState expected = options.retries() ? version.knownStatus().state() : ReleaseState.CANDIDATE;
+    String obstacle = library.releases().release(new ReleaseService.Release(reference, expected, current.version(), newBase, false));
+    return obstacle == null
+        ? new Verdict(Result.RELEASED, summary(reference), null)
+        : new Verdict(Result.FAILED, summary(reference), reference + " was not released, because " + obstacle);
+  }
+
+  private VersionStatus step(PatchStep.Kind kind, List<String> changes) {
+    return VersionStatus.of(new PatchStep(kind, current.version(), Attempts.hashes(changes), ""));
+  }
+
+  private VersionSummary record(ImageReference version, VersionStatus change) throws IOException {
+    library.releases().record(version, change);
+    return summary(version);
+  }
+
+  private VersionSummary summary(ImageReference version) throws IOException {
+    return library.show(version).summary();
+  }
+}

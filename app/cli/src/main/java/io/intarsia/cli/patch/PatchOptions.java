@@ -1,0 +1,13 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.packages.advisory.Severity;
+import org.jspecify.annotations.Nullable;
+/**
+ * The options of a run.
+ *
+ * @param keepsDefault whether to stop before the release
+ * @param retries whether to disregard the rejections, rollbacks and failures of earlier runs
+ * @param test a shell command to run in the guest, or null
+ * @param rejectedSeverity the severity from which a fixable finding rejects a version, or null
+ */
+public record PatchOptions(boolean isDryRun, boolean keepsDefault, boolean retries, boolean boots, @Nullable String test, @Nullable Severity rejectedSeverity) {}

@@ -1,0 +1,85 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.Counts;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+/** Prints the outcomes of a run. */
+public final class PatchReport {
+  private static final String NONE = "-";
+
+  private PatchReport() {}
+
+  public static void json(JsonOutput json, PatchOutcome outcome) {
+    json.object()
+        .put("image", outcome.from().name())
+        .putOptional("from", number(outcome.from().version()))
+        .putOptional("to", outcome.to() == null ? null : number(outcome.to().version()))
+        .put("result", outcome.result().word())
+        .put("reason", outcome.reason())
+        .putOptional("packages", number(outcome.packages()));
+    StatusReport.scan(json, "scanBefore", outcome.before());
+    StatusReport.scan(json, "scanAfter", outcome.after().scan());
+    StatusReport.boot(json, outcome.after().boot());
+    json.endObject();
+  }
+
+  private static @Nullable Long number(@Nullable Integer value) {
+    return value == null ? null : value.longValue();
+  }
+
+  /** The remarks come first, so that the output ends with the table. */
+  public static void text(TextOutput text, List<PatchOutcome> outcomes) throws IOException {
+    List<String> remarks = outcomes.stream().flatMap(each -> remarks(each).stream()).toList();
+    for (String remark : remarks) {
+      text.line(MessageLine.of(remark));
+    }
+    if (!remarks.isEmpty()) {
+      text.line();
+    }
+    new Columns<PatchOutcome>()
+        .left("IMAGE", each -> each.from().name())
+        .left("VERSION", each -> each.from().version() + (each.to() == null ? "" : " -> " + each.to().version()))
+        .right("PACKAGES", each -> Objects.toString(each.packages(), NONE))
+        .left("FINDINGS", each -> change(each, VersionStatus.Scan::findings))
+        .left("FIXABLE", each -> change(each, scan -> scan.fixable().total()))
+        .left("BOOT", each -> each.after().boot() instanceof VersionStatus.Boot boot ? boot.result().word() : NONE)
+        .left("RESULT", each -> each.result().word())
+        .print(text, outcomes);
+  }
+
+  private static List<String> remarks(PatchOutcome outcome) {
+    List<String> remarks = new ArrayList<>();
+    String image = outcome.from().name();
+    if (outcome.reason() != null) {
+      remarks.add(image + ": " + outcome.reason());
+    }
+    VersionStatus.Scan scan = outcome.to() == null ? outcome.before() : outcome.after().scan();
+    if (scan != null && outcome.result().isCurrent() && scan.fixable().total() > 0) {
+      remarks.add("%1$s: %2$s a fix that the package manager could not install; run 'intarsia scan %1$s --ignore-unfixed'"
+          .formatted(image, Counts.text(scan.fixable().total(), "finding has", "findings have")));
+    }
+    if (scan != null && outcome.result().isCurrent() && !scan.isComplete()) {
+      remarks.add("%1$s: the scan is incomplete (+); run 'intarsia scan %1$s' to see why".formatted(image));
+    }
+    return remarks;
+  }
+
+  private static String change(PatchOutcome outcome, ToIntFunction<VersionStatus.Scan> count) {
+    VersionStatus.Scan after = outcome.after().scan();
+    return cell(outcome.before(), count) + (after == null ? "" : " -> " + cell(after, count));
+  }
+
+  private static String cell(VersionStatus.@Nullable Scan scan, ToIntFunction<VersionStatus.Scan> count) {
+    return scan == null ? NONE : count.applyAsInt(scan) + (scan.isComplete() ? "" : "+");
+  }
+}

@@ -1,0 +1,188 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.scan.ScanSummary;
+import io.intarsia.cli.scan.VersionScanner;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupDescription;
+import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import io.intarsia.cli.patch.PatchOutcome.Result;
+
+/** Patches images, parents first. A failure stops only the image and its descendants. */
+public final class PatchRun {
+  private final LibraryServices library;
+  private final Family family;
+  private final PatchOptions options;
+  private final Consumer<String> notes;
+  private final Gate gate;
+  private final Map<String, PatchOutcome> outcomes = new LinkedHashMap<>();
+
+  /** The scans of default versions. They share one record, so that an idle night writes little. */
+  private final ScanSummary scans = new ScanSummary(List.of());
+
+  private List<OutdatedImage> outdated = List.of();
+
+  public PatchRun(LibraryServices library, Family family, PatchOperations operations, PatchOptions options, Consumer<String> notes) {
+    this.library = library;
+    this.family = family;
+    this.options = options;
+    this.notes = notes;
+    this.gate = new Gate(library, operations, options, notes);
+  }
+
+  public List<PatchOutcome> run(List<String> images) throws IOException {
+    outdated = library.outdated();
+    for (String image : family.parentsFirst(images)) {
+      outcomes.put(image, patch(image));
+    }
+    if (!options.isDryRun()) {
+      scans.report(library, "", notes);
+    }
+    return List.copyOf(outcomes.values());
+  }
+
+  private PatchOutcome patch(String image) throws IOException {
+    ImageReference from = family.start(image);
+    VersionStatus.Scan before = null;
+    Verdict verdict;
+    try {
+      VersionSummary current = defaultOf(image);
+      from = current.reference();
+      if (BackupDescription.isBackup(current.message())) {
+        return new PatchOutcome(from, null, Result.UNSUPPORTED, "it is a VM backup", null, null);
+      }
+      VersionScanner.Result scan = gate.operations().scan(from);
+      scans.add(scan);
+      before = scan.counts();
+      verdict = decide(current);
+    } catch (IOException | RuntimeException e) {
+      verdict = Verdict.without(Result.FAILED, reason(image, e));
+    }
+    Integer packages = null;
+    try {
+      if (!options.isDryRun()) {
+        finish(from, verdict);
+      }
+      packages = changedPackages(from, verdict.version());
+    } catch (IOException e) {
+      notes.accept(image + ": " + reason(image, e));
+    }
+    return new PatchOutcome(from, verdict.version(), verdict.result(), verdict.reason(), packages, before);
+  }
+
+  /** The first line of an error. Any others are a program's output, and are shown at once. */
+  private String reason(String image, Exception error) throws IOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw error instanceof IOException failure ? failure : new IOException(error);
+    }
+    DebugLog.ignored("an image was not patched", error);
+    String message = error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
+    message.lines().skip(1).forEach(line -> notes.accept(image + ": " + line));
+    return message.lines().findFirst().orElse(error.toString()).replaceFirst(":$", "");
+  }
+
+  private Verdict decide(VersionSummary current) throws IOException {
+    String image = current.image();
+    if (current.knownStatus().state() != ReleaseState.RELEASED) {
+      return Verdict.without(Result.SKIPPED, "it has no released version; choose one with 'intarsia default'");
+    }
+    if (library.image(image).locked()) {
+      return Verdict.without(Result.SKIPPED, "it is locked");
+    }
+    library.releases().requireRelease(image);
+    List<String> ancestors = family.ancestors(image);
+    for (String ancestor : ancestors) {
+      if (hasFailed(ancestor)) {
+        return Verdict.without(Result.BLOCKED, "it waits for '" + ancestor + "', which could not be patched");
+      }
+    }
+    PatchOutcome parent = ancestors.isEmpty() ? null : outcomes.get(ancestors.getFirst());
+    if (parent == null || !parent.result().isDeferred()) {
+      return followParent(current, ancestors);
+    }
+    return parent.to() == null
+        ? Verdict.without(Result.PENDING, "it would be rebased onto the update of '" + parent.from().name() + "'")
+        : new ImagePatch(gate, current, parent.to().reference()).run();
+  }
+
+  /** Whether an image failed in this run, or else in the latest run of another job. */
+  private boolean hasFailed(String image) throws IOException {
+    PatchOutcome outcome = outcomes.get(image);
+    return outcome != null
+        ? outcome.result().isFailure()
+        : !options.retries() && !defaultOf(image).knownStatus().problem().isEmpty();
+  }
+
+  private Verdict followParent(VersionSummary current, List<String> ancestors) throws IOException {
+    OutdatedImage entry = outdatedEntry(current, ancestors);
+    if (entry == null) {
+      return new ImagePatch(gate, current, null).run();
+    }
+    if (!entry.canRebase()) {
+      return Verdict.without(Result.BLOCKED, obstacle(entry));
+    }
+    VersionSummary base = library.show(ImageReference.parse(entry.newest())).summary();
+    return base.knownStatus().state() == ReleaseState.RELEASED
+        ? new ImagePatch(gate, current, base.reference()).run()
+        : Verdict.without(Result.BLOCKED, "its base " + base.reference() + " is not a released version");
+  }
+
+  /** The list covers all images, so it is read again only if this family has changed. */
+  private @Nullable OutdatedImage outdatedEntry(VersionSummary current, List<String> ancestors) throws IOException {
+    boolean hasChanged = !current.reference().equals(family.start(current.image()));
+    for (String ancestor : ancestors) {
+      hasChanged |= !defaultOf(ancestor).reference().equals(family.start(ancestor));
+    }
+    return (hasChanged ? library.outdated() : outdated).stream().filter(each -> each.image().equals(current.image())).findAny().orElse(null);
+  }
+
+  private static String obstacle(OutdatedImage image) {
+    if (image.hasHiddenParent()) {
+      return "it waits for an image that you cannot read";
+    }
+    return image.waitsFor() != null
+        ? "it waits for '" + image.waitsFor() + "', which is outdated"
+        : "it contains " + image.withdrawn() + ", which was withdrawn; go back with 'intarsia default', or wait for a new release of that image";
+  }
+
+  /** Raises or ends the owner's alert, and removes the candidates that are no longer needed. */
+  private void finish(ImageReference from, Verdict verdict) throws IOException {
+    VersionSummary current = defaultOf(from.name());
+    boolean hasProblem = verdict.result().isFailure() && current.reference().equals(from);
+    String problem = hasProblem ? Objects.requireNonNull(verdict.reason()) : "";
+    VersionStatus change = VersionStatus.of(new VersionStatus.PatchProblem(problem, null));
+    if (!library.show(from).summary().knownStatus().problem().equals(change.problem())) {
+      library.releases().record(from, change);
+    }
+    if (verdict.result() == Result.CURRENT || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
+      for (ImageReference obsolete : new Attempts(library, current).obsolete(Objects.requireNonNullElse(verdict.version(), current))) {
+        library.releases().discard(obsolete);
+      }
+    }
+  }
+
+  private @Nullable Integer changedPackages(ImageReference from, @Nullable VersionSummary to) throws IOException {
+    if (to == null || to.removed() != null) {
+      return null;
+    }
+    var changes = PackageComparison.of(library.software(from).packages(), library.software(to.reference()).packages());
+    return changes.added().size() + changes.removed().size() + changes.upgraded().size() + changes.downgraded().size();
+  }
+
+  private VersionSummary defaultOf(String image) throws IOException {
+    return library.show(new ImageReference(image, library.image(image).defaultVersion())).summary();
+  }
+}

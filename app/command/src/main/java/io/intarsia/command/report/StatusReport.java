@@ -1,0 +1,139 @@
+package io.intarsia.command.report;
+
+import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.command.terminal.Counts;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+/** Prints the status of a version. */
+public final class StatusReport {
+  private static final int SHOWN_NAMES = 5;
+
+  private StatusReport() {}
+
+  /** Adds the key {@code status}, unless an older server has sent none. */
+  static void json(JsonOutput json, @Nullable VersionStatus status) {
+    if (status == null) {
+      return;
+    }
+    json.object("status").put("state", status.state().word()).put("reason", orNull(status.reason()));
+    author(json, status.decision() == null ? null : status.decision().by());
+    scan(json, "scan", status.scan());
+    boot(json, status.boot());
+    VersionStatus.Conflicts conflicts = status.conflicts();
+    if (conflicts == null) {
+      json.put("conflicts", (String) null);
+    } else {
+      json.object("conflicts").put("count", conflicts.count()).put("paths", conflicts.paths());
+      author(json, conflicts.by()).endObject();
+    }
+    json.put("patchProblem", orNull(status.problem())).endObject();
+  }
+
+  public static void scan(JsonOutput json, String key, VersionStatus.@Nullable Scan scan) {
+    if (scan == null) {
+      json.put(key, (String) null);
+      return;
+    }
+    json.object(key).put("complete", scan.isComplete()).put("findings", scan.findings()).put("fixable", scan.fixable().total());
+    json.object("fixableBySeverity");
+    bySeverity(scan.fixable()).forEach(each -> json.put(each.getKey(), (long) each.getValue()));
+    author(json.endObject(), scan.by()).endObject();
+  }
+
+  public static void boot(JsonOutput json, VersionStatus.@Nullable Boot boot) {
+    if (boot == null) {
+      json.put("boot", (String) null);
+      return;
+    }
+    json.object("boot").put("result", boot.result().word()).put("reason", boot.reason())
+        .put("failedServices", boot.failedServices()).put("servicesComplete", boot.knowsServices());
+    author(json, boot.by()).endObject();
+  }
+
+  private static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
+    return json.put("by", by == null ? null : by.name()).put("at", by == null ? null : by.at().toString());
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  /** The most severe first. */
+  public static List<Map.Entry<String, Integer>> bySeverity(VersionStatus.Fixable fixable) {
+    return List.of(Map.entry("critical", fixable.critical()), Map.entry("high", fixable.high()), Map.entry("medium", fixable.medium()), Map.entry("low", fixable.low()), Map.entry("unknown", fixable.unknown()));
+  }
+
+  static void text(TextOutput text, int width, @Nullable VersionStatus status) throws IOException {
+    if (status == null) {
+      return;
+    }
+    String state = status.state().word() + (status.reason().isEmpty() ? "" : ": " + status.reason());
+    text.pair(width, "state", signed(state, status.decision() == null ? null : status.decision().by()));
+    VersionStatus.Scan scan = status.scan();
+    text.pair(width, "scan", scan == null ? "never scanned" : signed(text(scan), scan.by()));
+    VersionStatus.Boot boot = status.boot();
+    if (boot != null) {
+      text.pair(width, "boot test", signed(text(boot), boot.by()));
+    }
+    VersionStatus.Conflicts conflicts = status.conflicts();
+    if (conflicts != null) {
+      text.pair(width, "conflicts", signed(names(conflicts.paths(), conflicts.count()), conflicts.by()));
+    }
+    VersionStatus.PatchProblem problem = status.patchProblem();
+    if (problem != null && !problem.text().isEmpty()) {
+      text.pair(width, "not patched", signed(problem.text(), problem.by()));
+    }
+  }
+
+  public static String text(VersionStatus.Scan scan) {
+    if (scan.findings() == 0) {
+      return scan.isComplete() ? "clean" : "incomplete";
+    }
+    return Counts.text(scan.findings(), "finding", "findings") + ", " + scan.fixable().total() + " fixable" + (scan.isComplete() ? "" : ", incomplete");
+  }
+
+  public static String text(VersionStatus.Boot boot) {
+    List<String> failed = boot.failedServices();
+    return boot.result().word() + ": " + boot.reason() + (failed.isEmpty() ? "" : "; failed services: " + names(failed, failed.size()));
+  }
+
+  /** The first few of {@code count} names. */
+  public static String names(List<String> names, int count) {
+    List<String> shown = names.stream().limit(SHOWN_NAMES).toList();
+    return String.join(", ", shown) + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
+  }
+
+  private static String signed(String text, @Nullable RecordAuthor by) {
+    return MessageLine.of(by == null ? text : "%s (%s, %s)".formatted(text, by.name(), Times.withZone(by.at())));
+  }
+
+  /** The state, with the number of open conflicts, for a table. */
+  static String state(VersionStatus status) {
+    VersionStatus.Conflicts conflicts = status.conflicts();
+    return status.decision() == null
+        ? ""
+        : status.state().word() + (conflicts == null ? "" : ", " + Counts.text(conflicts.count(), "conflict", "conflicts"));
+  }
+
+  /** What a user who makes a version the default should know; empty if nothing speaks against it. */
+  public static Optional<String> objection(VersionStatus status) {
+    VersionStatus.Boot boot = status.boot();
+    VersionStatus.Conflicts conflicts = status.conflicts();
+    if (status.state() == ReleaseState.REJECTED) {
+      return Optional.of("was rejected: " + status.reason());
+    }
+    if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
+      return Optional.of("failed its boot test: " + boot.reason());
+    }
+    return Optional.ofNullable(conflicts).map(open -> "has unresolved conflicts: " + names(open.paths(), open.count()));
+  }
+}

@@ -1,0 +1,48 @@
+package io.intarsia.maintain.rebase;
+
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ReleaseService;
+import io.intarsia.maintain.edit.NextVersion;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+/**
+ * Keeps a version with unresolved file conflicts from becoming the default. A conflict disappears
+ * if a package generates the file again, which only the stored version shows. So the version is
+ * committed as a candidate whenever the merge had a conflict, and released if none remains.
+ *
+ * @param releases whether the version would have become the default without this hold
+ */
+record ConflictHold(NextVersion next, boolean releases) {
+  /** Returns null if no conflict can remain. */
+  static @Nullable ConflictHold begin(NextVersion next, MergePlan plan, RebaseRequest request) throws IOException {
+    if (request.resolution() == Conflict.Resolution.OURS || plan.conflicts().stream().allMatch(each -> each.winner() != null)) {
+      return null;
+    }
+    return new ConflictHold(next, !request.keepDefault() && next.library().releases().holdDefault(next.image()));
+  }
+
+  /** Records the open conflicts, or ends the hold. Takes and returns {@link RebaseResult#overtaken}. */
+  @Nullable String settle(CheckInResult created, List<Conflict> conflicts, @Nullable String overtaken) throws IOException {
+    ReleaseService service = next.library().releases();
+    ImageReference version = new ImageReference(created.image(), created.version());
+    List<String> open = Conflict.openPaths(conflicts);
+    Integer from = next.concurrent().defaultSeen();
+    if (!open.isEmpty()) {
+      service.record(version, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
+    } else if (releases && overtaken == null && from != null) {
+      String obstacle;
+      try {
+        obstacle = service.release(new ReleaseService.Release(version, ReleaseState.CANDIDATE, from, null, false));
+      } catch (NotAllowedException e) {
+        obstacle = e.getMessage();
+      }
+      return obstacle == null ? null : version + " was not made the default, because " + obstacle;
+    }
+    return overtaken;
+  }
+}
