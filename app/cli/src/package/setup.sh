@@ -74,13 +74,14 @@ may-remove) require_idle_node ;;
 remove)
   require_idle_node
   if has_systemd; then
-    systemctl disable --now intarsia-backup.timer intarsia.service intarsia-node.service
+    systemctl disable --now intarsia-backup.timer intarsia-patch.timer intarsia.service intarsia-node.service
     # The tasks of the Cockpit page need the program to release their VMs.
-    systemctl stop intarsia-backup.service 'intarsia-task-*.service'
-    systemctl reset-failed intarsia-backup.service 2>/dev/null || true
+    systemctl stop intarsia-backup.service intarsia-patch.service 'intarsia-task-*.service'
+    systemctl reset-failed intarsia-backup.service intarsia-patch.service 2>/dev/null || true
   fi
   exclude_apparmor_rule
-  rm -f "$root/run/intarsia-mounts/lock" "$root/var/lib/systemd/timers/stamp-intarsia-backup.timer"
+  rm -f "$root/run/intarsia-mounts/lock" "$root/var/lib/systemd/timers/stamp-intarsia-backup.timer" \
+    "$root/var/lib/systemd/timers/stamp-intarsia-patch.timer"
   # It is not empty while images are mounted.
   [ ! -d "$root/run/intarsia-mounts" ] || rmdir --ignore-fail-on-non-empty "$root/run/intarsia-mounts"
   ;;

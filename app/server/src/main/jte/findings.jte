@@ -13,7 +13,7 @@
 @template.layout(frame = frame, content = @`
 @if(findings.total() == 0)
 <p>There are no scan findings. To check the packages of all default versions against security advisories, run:</p>
-<pre class="command">intarsia --store ${frame.server()} scan --all --default-only --advisories DIR</pre>
+<pre class="command">intarsia --store ${frame.server()} scan --all --default-only</pre>
 @else
 <table class="cards">
 <thead><tr><th scope="col">Findings</th><th scope="col">Scanned</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>

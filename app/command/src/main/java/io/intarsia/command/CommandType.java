@@ -79,7 +79,7 @@ public enum CommandType {
 
   EDIT(MODIFY, NO_MIRROR.writing(), STANDARD),
   PATCH(MODIFY, NO_MIRROR.writing(), STANDARD),
-REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
+  REBASE(MODIFY, NO_MIRROR.writing(), STANDARD),
   OUTDATED(MODIFY, ANY_STORE, STANDARD, it -> new OutdatedCommand(it)),
   PROVENANCE(MODIFY, ANY_STORE, STANDARD, it -> new ProvenanceCommand(it)),
 

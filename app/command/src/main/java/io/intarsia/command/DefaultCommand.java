@@ -1,13 +1,13 @@
 package io.intarsia.command;
 
-import io.intarsia.command.report.StatusReport;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.command.report.CloudReport;
+import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.cloud.CloudVersion;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ final class DefaultCommand extends LibraryCommand {
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default, unless it was held back.",
-"The chosen version is released, and newer releases are withdrawn. If it was rejected or has failed a test, the command warns.");
+        "The chosen version is released, and newer releases are withdrawn. If it was rejected or has failed a test, the command warns.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
@@ -77,7 +77,7 @@ final class DefaultCommand extends LibraryCommand {
     String name = image.get().name();
     ImageReference chosen = chosen();
     List<VersionSummary> before = library.versions(name);
-int number;
+    int number;
     if (chosen == null) {
       library.unsetDefault(name);
       number = library.versions(name).getLast().version();
@@ -90,7 +90,8 @@ int number;
     before.stream()
         .filter(each -> each.version() == number)
         .flatMap(each -> StatusReport.objection(each.knownStatus()).stream())
-        .forEach(objection -> program.note(name + "@" + number + " is now the default, although it " + objection));
+        .forEach(objection ->
+            program.note(name + "@" + number + " is now the default, although it " + objection));
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
     String outcome =
         chosen == null

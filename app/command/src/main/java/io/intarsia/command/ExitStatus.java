@@ -10,9 +10,9 @@ public final class ExitStatus {
   public static final int DAMAGE_FOUND = 3;
 
   /** {@code patch} was told not to install or release the updates that it found. */
-public static final int UPDATES_PENDING = 4;
+  public static final int UPDATES_PENDING = 4;
 
-/** The scan was incomplete, and {@code --exit-code} did not apply. */
+  /** The scan was incomplete, and {@code --exit-code} did not apply. */
   public static final int SCAN_INCOMPLETE = 5;
 
   /** A boot test got no signal from the guest. */

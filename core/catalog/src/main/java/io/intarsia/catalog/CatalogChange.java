@@ -99,11 +99,18 @@ public sealed interface CatalogChange {
   /**
    * Pins the default version of an image; a null number means the newest.
    *
-   * @param isAutomatic whether the pin only holds newer versions back, so that the next ordinary version ends it
+   * @param isAutomatic whether the pin only holds newer versions back, so that the next ordinary
+   *     version ends it
    * @param isFallback whether it results from a removal or an undelete, and so releases nothing
    * @param statuses the changes that take effect with it
    */
-  record DefaultSet(long imageId, @Nullable Long number, boolean isAutomatic, boolean isFallback, List<VersionStatus.Entry> statuses) implements CatalogChange {
+  record DefaultSet(
+      long imageId,
+      @Nullable Long number,
+      boolean isAutomatic,
+      boolean isFallback,
+      List<VersionStatus.Entry> statuses)
+      implements CatalogChange {
     public DefaultSet {
       if (number != null && number < 1) {
         throw new IllegalArgumentException("version numbers start at 1: " + number);

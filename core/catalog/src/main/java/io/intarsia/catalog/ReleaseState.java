@@ -1,6 +1,7 @@
 package io.intarsia.catalog;
 
 import java.util.Locale;
+
 /** Whether a version is meant to be used. */
 public enum ReleaseState {
   /** It was held back when it was added, and nobody has decided on it. */

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What is known about a version's fitness for use. A null part is unknown. As a change, a status
  * replaces only the parts that it has. The store sets the author of each part when it records it.
@@ -40,7 +41,8 @@ public record VersionStatus(
    *
    * @param findings includes those without a fix
    */
-  public record Scan(boolean isComplete, int findings, Fixable fixable, @Nullable RecordAuthor by) {}
+  public record Scan(
+      boolean isComplete, int findings, Fixable fixable, @Nullable RecordAuthor by) {}
 
   /** The findings that have a fix, by severity. */
   public record Fixable(int critical, int high, int medium, int low, int unknown) {
@@ -55,7 +57,11 @@ public record VersionStatus(
    * @param knowsServices whether the guest reported on its services
    */
   public record Boot(
-      Result result, String reason, boolean knowsServices, List<String> failedServices, @Nullable RecordAuthor by) {
+      Result result,
+      String reason,
+      boolean knowsServices,
+      List<String> failedServices,
+      @Nullable RecordAuthor by) {
     public enum Result {
       PASSED,
       FAILED,
@@ -173,12 +179,27 @@ public record VersionStatus(
   /** Replaces the author of each part. */
   public VersionStatus signed(UnaryOperator<@Nullable RecordAuthor> author) {
     return new VersionStatus(
-        decision == null ? null : new Decision(decision.state, decision.reason, author.apply(decision.by)),
-        scan == null ? null : new Scan(scan.isComplete, scan.findings, scan.fixable, author.apply(scan.by)),
-        boot == null ? null : new Boot(boot.result, boot.reason, boot.knowsServices, boot.failedServices, author.apply(boot.by)),
-        conflicts == null ? null : new Conflicts(conflicts.count, conflicts.paths, author.apply(conflicts.by)),
+        decision == null
+            ? null
+            : new Decision(decision.state, decision.reason, author.apply(decision.by)),
+        scan == null
+            ? null
+            : new Scan(scan.isComplete, scan.findings, scan.fixable, author.apply(scan.by)),
+        boot == null
+            ? null
+            : new Boot(
+                boot.result,
+                boot.reason,
+                boot.knowsServices,
+                boot.failedServices,
+                author.apply(boot.by)),
+        conflicts == null
+            ? null
+            : new Conflicts(conflicts.count, conflicts.paths, author.apply(conflicts.by)),
         patchStep,
-        patchProblem == null ? null : new PatchProblem(patchProblem.text, author.apply(patchProblem.by)));
+        patchProblem == null
+            ? null
+            : new PatchProblem(patchProblem.text, author.apply(patchProblem.by)));
   }
 
   /** The parts that another store should take over, given its status of the same version. */

@@ -1,5 +1,12 @@
 package io.intarsia.catalog;
 
+import io.intarsia.catalog.VersionStatus.Boot;
+import io.intarsia.catalog.VersionStatus.Conflicts;
+import io.intarsia.catalog.VersionStatus.Decision;
+import io.intarsia.catalog.VersionStatus.Fixable;
+import io.intarsia.catalog.VersionStatus.PatchProblem;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.catalog.VersionStatus.Scan;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -9,13 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.catalog.VersionStatus.Boot;
-import io.intarsia.catalog.VersionStatus.Conflicts;
-import io.intarsia.catalog.VersionStatus.Decision;
-import io.intarsia.catalog.VersionStatus.Fixable;
-import io.intarsia.catalog.VersionStatus.PatchProblem;
-import io.intarsia.catalog.VersionStatus.PatchStep;
-import io.intarsia.catalog.VersionStatus.Scan;
 
 /** Encodes a status for records and the catalog; see docs/internals/formats/record.md. */
 public final class VersionStatusCodec {
@@ -49,10 +49,16 @@ public final class VersionStatusCodec {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       VersionStatus status =
           new VersionStatus(
-              in.readBoolean() ? new Decision(ReleaseState.valueOf(in.readUTF()), in.readUTF(), readAuthor(in)) : null,
-              in.readBoolean() ? new Scan(in.readBoolean(), in.readInt(), readFixable(in), readAuthor(in)) : null,
+              in.readBoolean()
+                  ? new Decision(ReleaseState.valueOf(in.readUTF()), in.readUTF(), readAuthor(in))
+                  : null,
+              in.readBoolean()
+                  ? new Scan(in.readBoolean(), in.readInt(), readFixable(in), readAuthor(in))
+                  : null,
               in.readBoolean() ? readBoot(in) : null,
-              in.readBoolean() ? new Conflicts(in.readInt(), readList(in, () -> in.readUTF()), readAuthor(in)) : null,
+              in.readBoolean()
+                  ? new Conflicts(in.readInt(), readList(in, () -> in.readUTF()), readAuthor(in))
+                  : null,
               in.readBoolean() ? readStep(in) : null,
               in.readBoolean() ? new PatchProblem(in.readUTF(), readAuthor(in)) : null);
       if (in.read() >= 0) {
@@ -74,7 +80,13 @@ public final class VersionStatusCodec {
     out.writeBoolean(scan.isComplete());
     out.writeInt(scan.findings());
     Fixable fixable = scan.fixable();
-    for (int count : List.of(fixable.critical(), fixable.high(), fixable.medium(), fixable.low(), fixable.unknown())) {
+    for (int count :
+        List.of(
+            fixable.critical(),
+            fixable.high(),
+            fixable.medium(),
+            fixable.low(),
+            fixable.unknown())) {
       out.writeInt(count);
     }
     writeAuthor(out, scan.by());
@@ -93,7 +105,12 @@ public final class VersionStatusCodec {
   }
 
   private static Boot readBoot(DataInputStream in) throws IOException {
-    return new Boot(Boot.Result.valueOf(in.readUTF()), in.readUTF(), in.readBoolean(), readList(in, () -> in.readUTF()), readAuthor(in));
+    return new Boot(
+        Boot.Result.valueOf(in.readUTF()),
+        in.readUTF(),
+        in.readBoolean(),
+        readList(in, () -> in.readUTF()),
+        readAuthor(in));
   }
 
   private static void writeConflicts(DataOutputStream out, Conflicts conflicts) throws IOException {
@@ -110,7 +127,11 @@ public final class VersionStatusCodec {
   }
 
   private static PatchStep readStep(DataInputStream in) throws IOException {
-    return new PatchStep(PatchStep.Kind.valueOf(in.readUTF()), in.readInt(), readList(in, in::readLong), in.readUTF());
+    return new PatchStep(
+        PatchStep.Kind.valueOf(in.readUTF()),
+        in.readInt(),
+        readList(in, in::readLong),
+        in.readUTF());
   }
 
   private static void writeProblem(DataOutputStream out, PatchProblem problem) throws IOException {
@@ -118,7 +139,8 @@ public final class VersionStatusCodec {
     writeAuthor(out, problem.by());
   }
 
-  private static void writeAuthor(DataOutputStream out, @Nullable RecordAuthor author) throws IOException {
+  private static void writeAuthor(DataOutputStream out, @Nullable RecordAuthor author)
+      throws IOException {
     out.writeBoolean(author != null);
     if (author != null) {
       out.writeUTF(author.name());
@@ -127,17 +149,21 @@ public final class VersionStatusCodec {
   }
 
   private static @Nullable RecordAuthor readAuthor(DataInputStream in) throws IOException {
-    return in.readBoolean() ? new RecordAuthor(in.readUTF(), Instant.ofEpochMilli(in.readLong())) : null;
+    return in.readBoolean()
+        ? new RecordAuthor(in.readUTF(), Instant.ofEpochMilli(in.readLong()))
+        : null;
   }
 
-  private static <T> void writeOptional(DataOutputStream out, @Nullable T part, PartWriter<T> writer) throws IOException {
+  private static <T> void writeOptional(
+      DataOutputStream out, @Nullable T part, PartWriter<T> writer) throws IOException {
     out.writeBoolean(part != null);
     if (part != null) {
       writer.write(out, part);
     }
   }
 
-  private static <T> void writeList(DataOutputStream out, List<T> items, PartWriter<T> writer) throws IOException {
+  private static <T> void writeList(DataOutputStream out, List<T> items, PartWriter<T> writer)
+      throws IOException {
     out.writeShort(items.size());
     for (T item : items) {
       writer.write(out, item);

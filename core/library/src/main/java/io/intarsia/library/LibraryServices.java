@@ -1,12 +1,12 @@
 package io.intarsia.library;
 
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.coverage.Coverage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.status.ReleaseService;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ public interface LibraryServices extends Library {
 
   ReleaseService releases();
 
-SpaceService space();
+  SpaceService space();
 
   /** Whether the store is itself a mirror, so that reading means downloading. */
   default boolean isMirror() {

@@ -1,7 +1,5 @@
 package io.intarsia.library;
 
-import io.intarsia.library.status.ReleaseService;
-import io.intarsia.library.status.StoredReleases;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessGrant;
@@ -123,6 +121,8 @@ import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.space.StoredSpace;
 import io.intarsia.library.stable.CachedValues;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.status.ReleaseService;
+import io.intarsia.library.status.StoredReleases;
 import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
@@ -402,10 +402,10 @@ final class LocalLibrary implements LocalServices {
     return new LocalEdits(this, workspaces);
   }
 
-@Override
-public ReleaseService releases() {
-return new StoredReleases(workspaces);
-}
+  @Override
+  public ReleaseService releases() {
+    return new StoredReleases(workspaces);
+  }
 
   @Override
   public SpaceService space() {

@@ -36,8 +36,8 @@ public interface RecordLog {
   /** The format of records that stand in for a lost one, or accept that loss. */
   int LOSS_VERSION = 9;
 
-/** The format of records with the status of a version, which older releases would disregard. */
-int STATUS_VERSION = 10;
+  /** The format of records with the status of a version, which older releases would disregard. */
+  int STATUS_VERSION = 10;
 
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;

@@ -1,21 +1,20 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Emulator;
 import io.intarsia.boot.qemu.VmOptions;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.report.CloudReport;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.defaults.ConcurrentVersions;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ReleaseService;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -79,13 +78,15 @@ final class BootGate {
     }
     Path log = BootArtifacts.save(program, result, null).consoleLog();
     VersionStatus tested = VersionStatus.of(result.summary());
-if (result.outcome() != Outcome.PASSED) {
+    if (result.outcome() != Outcome.PASSED) {
       String what = result.outcome() == Outcome.FAILED ? "failed" : "was inconclusive";
       String reason = "its boot test " + what + ": " + result.reason();
-library.releases().record(version, tested.with(VersionStatus.of(ReleaseState.REJECTED, reason)));
-return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
+      library
+          .releases()
+          .record(version, tested.with(VersionStatus.of(ReleaseState.REJECTED, reason)));
+      return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
     }
-library.releases().record(version, tested);
+    library.releases().record(version, tested);
     program.hint(version + " boots: " + result.reason());
     return keepDefault || release(created, before);
   }
@@ -95,9 +96,15 @@ library.releases().record(version, tested);
     String image = created.image();
     ImageReference version = new ImageReference(image, created.version());
     try {
-      String obstacle = library.releases().release(new ReleaseService.Release(version, ReleaseState.CANDIDATE, defaultBefore, null, true));
+      String obstacle =
+          library
+              .releases()
+              .release(
+                  new ReleaseService.Release(
+                      version, ReleaseState.CANDIDATE, defaultBefore, null, true));
       if (obstacle != null) {
-        return refuse(version + " was not made the default, because " + obstacle + "; repeat the command");
+        return refuse(
+            version + " was not made the default, because " + obstacle + "; repeat the command");
       }
     } catch (NotAllowedException e) {
       return refuse(

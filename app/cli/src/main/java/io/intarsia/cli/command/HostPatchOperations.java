@@ -24,6 +24,9 @@ import io.intarsia.maintain.rebase.Conflict;
 import io.intarsia.maintain.rebase.Rebase;
 import io.intarsia.maintain.rebase.RebaseRequest;
 import io.intarsia.maintain.rebase.RebaseResult;
+import io.intarsia.maintain.update.PackageUpdate;
+import io.intarsia.maintain.update.UpdateRequest;
+import io.intarsia.maintain.update.UpdateResult;
 import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import java.io.IOException;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /** Does the steps of {@code patch} on this host, as the commands of the same names do. */
 final class HostPatchOperations implements PatchOperations {
   private final Intarsia program;
@@ -44,7 +48,12 @@ final class HostPatchOperations implements PatchOperations {
   private final Duration bootTimeout;
   private final Set<String> warned = new HashSet<>();
 
-  HostPatchOperations(Intarsia program, LibraryServices library, LiveImages images, VersionScanner scanner, Duration bootTimeout) {
+  HostPatchOperations(
+      Intarsia program,
+      LibraryServices library,
+      LiveImages images,
+      VersionScanner scanner,
+      Duration bootTimeout) {
     this.program = program;
     this.library = library;
     this.images = images;
@@ -85,17 +94,31 @@ final class HostPatchOperations implements PatchOperations {
   }
 
   @Override
-  public Rebased rebase(ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase) throws IOException {
+  public Rebased rebase(
+      ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      throws IOException {
     program.hint("rebasing " + version + " onto " + newBase);
-    var request = new RebaseRequest(null, null, null, /* keepDefault= */ true, /* dryRun= */ false, /* online= */ true, /* allowsRemovals= */ false, temporary());
-    RebaseResult result = new Rebase(library, images).run(version, oldBase, newBase, request, program.progress());
+    var request =
+        new RebaseRequest(
+            null,
+            null,
+            null,
+            /* keepDefault= */ true,
+            /* dryRun= */ false,
+            /* online= */ true,
+            /* allowsRemovals= */ false,
+            temporary());
+    RebaseResult result =
+        new Rebase(library, images).run(version, oldBase, newBase, request, program.progress());
     CheckInResult created = result.version();
     if (created == null) {
       throw new LibraryException("the rebase onto " + newBase + " created no version");
     }
     created.notes().forEach(program::note);
     List<String> conflicts = new ArrayList<>(Conflict.openPaths(result.conflicts()));
-    result.packageConflicts().stream().filter(each -> each.resolution() == null).forEach(each -> conflicts.add("package " + each.name()));
+    result.packageConflicts().stream()
+        .filter(each -> each.resolution() == null)
+        .forEach(each -> conflicts.add("package " + each.name()));
     return new Rebased(reference(created), conflicts);
   }
 
@@ -105,19 +128,30 @@ final class HostPatchOperations implements PatchOperations {
   }
 
   @Override
-  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds) throws IOException {
+  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+      throws IOException {
     program.hint("checking " + version + " for package updates");
     var request =
         new UpdateRequest(
             proceeds,
-            changes -> new CommitRequest(null, Counts.text(changes.size(), "package", "packages") + " updated", null, true),
+            changes ->
+                new CommitRequest(
+                    null,
+                    Counts.text(changes.size(), "package", "packages") + " updated",
+                    null,
+                    true),
             temporary());
-    UpdateResult result = new PackageUpdate(library, images).run(version, request, program.progress());
+    UpdateResult result =
+        new PackageUpdate(library, images).run(version, request, program.progress());
     List<String> kept = result.keptBack();
     if (!kept.isEmpty()) {
-      program.note(version + ": a hold or a dependency prevents the update of " + StatusReport.names(kept, kept.size()));
+      program.note(
+          version
+              + ": a hold or a dependency prevents the update of "
+              + StatusReport.names(kept, kept.size()));
     }
-    return new Upgraded(result.pending(), result.version() == null ? null : reference(result.version()));
+    return new Upgraded(
+        result.pending(), result.version() == null ? null : reference(result.version()));
   }
 
   @Override
@@ -131,8 +165,10 @@ final class HostPatchOperations implements PatchOperations {
   @Override
   public VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException {
     program.hint("testing whether " + version + " boots");
-    BootResult result = new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note).run(version, test);
-    if (result.outcome() != BackupCheck.Outcome.PASSED || !result.failedServices().names().isEmpty()) {
+    BootResult result =
+        new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note).run(version, test);
+    if (result.outcome() != BackupCheck.Outcome.PASSED
+        || !result.failedServices().names().isEmpty()) {
       result.testOutput().lines().forEach(line -> program.note(version + ": " + line));
       Path log = BootArtifacts.save(program, result, null).consoleLog();
       if (log != null) {

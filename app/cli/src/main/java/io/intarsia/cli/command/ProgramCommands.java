@@ -38,7 +38,7 @@ public final class ProgramCommands {
       case PUT -> new PutCommand(program);
       case EDIT -> new EditCommand(program);
       case PATCH -> new PatchCommand(program);
-case REBASE -> new RebaseCommand(program);
+      case REBASE -> new RebaseCommand(program);
       case BACKUP -> new BackupCommand(program);
       case NIGHTLY -> new NightlyCommand(program);
       case TEST_BOOT -> new TestBootCommand(program);

@@ -61,7 +61,7 @@ final class RebaseCommand extends DiskServingCommand {
         "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
             + " the image. The updated packages come from the base image, not from the network. The image keeps its"
             + " host name, keys and logs. The command requires root, except with --dry-run.",
-        "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept and"
+        "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept, the new version does not become the default, and"
             + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.",
         "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
             + " With a server as the store, the rebase runs on this host, and only the changes are sent.");
@@ -117,7 +117,12 @@ final class RebaseCommand extends DiskServingCommand {
       return gate.status(
           derivedFrom.isAbsent()
               ? runOne(new Rebase(library, images), request, defaults, gate)
-              : runAll(library, new DerivedImages(library, images, keepDefault.get()), request, defaults, gate));
+              : runAll(
+                  library,
+                  new DerivedImages(library, images, keepDefault.get()),
+                  request,
+                  defaults,
+                  gate));
     }
   }
 

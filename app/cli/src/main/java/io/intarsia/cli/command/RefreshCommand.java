@@ -125,7 +125,8 @@ final class RefreshCommand extends LibraryCommand {
   private Outcome refresh(LibraryServices library, LastDownload last, Source trusted)
       throws IOException {
     String image = last.version().image();
-CheckInResult result = UrlCheckIn.refresh(program, library, last, trusted, keepDefault.get(), force.get());
+    CheckInResult result =
+        UrlCheckIn.refresh(program, library, last, trusted, keepDefault.get(), force.get());
     if (result != null) {
       result.notes().forEach(program::note);
       new DefaultVersion(library).after(result).forEach(program::note);

@@ -1,9 +1,9 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.probe.FailedServices;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
@@ -52,11 +52,12 @@ final class TestBootCommand extends VmCommand {
     byte[] screenshot = Objects.requireNonNullElse(result.screenshot(), new byte[0]);
     BootOutput out = new BootOutput(result.consoleLog(), screenshot);
     record(library, result.image(), result.outcome(), result.reason(), out);
-try {
-library.releases().record(result.image(), VersionStatus.of(result.summary()));
-} catch (IOException e) {
-program.note("cannot record this result, so 'intarsia show' will not print it: " + e.getMessage());
-}
+    try {
+      library.releases().record(result.image(), VersionStatus.of(result.summary()));
+    } catch (IOException e) {
+      program.note(
+          "cannot record this result, so 'intarsia show' will not print it: " + e.getMessage());
+    }
     print(result, BootArtifacts.save(program, result, output.orNull()));
     return switch (result.outcome()) {
       case PASSED -> ExitStatus.DONE;

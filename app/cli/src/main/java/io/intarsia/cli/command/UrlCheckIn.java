@@ -51,7 +51,14 @@ record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable String up
    *
    * @param force whether to store it even if it is no plausible successor
    */
-  static @Nullable CheckInResult refresh(Intarsia program, LibraryServices library, LastDownload last, Source trusted, boolean keepDefault, boolean force) throws IOException {
+  static @Nullable CheckInResult refresh(
+      Intarsia program,
+      LibraryServices library,
+      LastDownload last,
+      Source trusted,
+      boolean keepDefault,
+      boolean force)
+      throws IOException {
     String image = last.version().image();
     String upstream = last.origin().upstream();
     Source source = upstream == null ? trusted : Upstreams.read(program).follow(upstream, image);
@@ -61,16 +68,15 @@ record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable String up
                   + " upstreams.toml, or accept unsigned releases with 'intarsia checkin --upstream %s %s'")
               .formatted(last.reference(), upstream, upstream, image));
     }
-    return
-        new UrlCheckIn(program, library, upstream)
-            .run(
-                source,
-                request(null, image, last.origin(), null, null, keepDefault),
-                last.origin(),
-                force ? null : last);
-}
+    return new UrlCheckIn(program, library, upstream)
+        .run(
+            source,
+            request(null, image, last.origin(), null, null, keepDefault),
+            last.origin(),
+            force ? null : last);
+  }
 
-/** Null if the download follows another one, of the same upstream image if both name one. */
+  /** Null if the download follows another one, of the same upstream image if both name one. */
   private @Nullable String displacedChanges(Succession succession) throws IOException {
     Origin before = Origin.of(library.show(succession.previous()).notes());
     if (before == null) {

@@ -1,6 +1,7 @@
 package io.intarsia.cli.patch;
 
 import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.catalog.VersionStatus.PatchStep;
 
 /**
  * An image's history, read for what earlier runs have tried. An update is identified by its inputs:
@@ -39,7 +39,8 @@ final class Attempts {
   Attempts(Library library, VersionSummary current) throws IOException {
     this.library = library;
     this.current = current;
-    Stream.concat(library.versions(current.image()).stream(), library.removed(current.image()).stream())
+    Stream.concat(
+            library.versions(current.image()).stream(), library.removed(current.image()).stream())
         .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
         .forEach(each -> versions.put(each.reference().toString(), each));
   }
@@ -71,7 +72,10 @@ final class Attempts {
   boolean contains(VersionSummary version, ImageReference source) {
     VersionSummary download = versions.get(source.toString());
     return lineage(version).stream()
-        .anyMatch(each -> download == null ? source.toString().equals(each.derivedFrom()) : each.id().equals(download.id()));
+        .anyMatch(each ->
+            download == null
+                ? source.toString().equals(each.derivedFrom())
+                : each.id().equals(download.id()));
   }
 
   /** An earlier rebase that still exists, or that was removed with its conflicts unresolved. */
@@ -85,30 +89,42 @@ final class Attempts {
   /** A candidate that has made these changes to a version. */
   Optional<VersionSummary> upgrade(VersionSummary version, List<String> changes) {
     return made(changes)
-        .filter(each -> each.removed() == null && state(each) == ReleaseState.CANDIDATE && version.reference().toString().equals(each.derivedFrom()))
+        .filter(each ->
+            each.removed() == null
+                && state(each) == ReleaseState.CANDIDATE
+                && version.reference().toString().equals(each.derivedFrom()))
         .findFirst();
   }
 
   /** The rejected or withdrawn version that an update would repeat. */
-  Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes) throws IOException {
+  Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes)
+      throws IOException {
     Optional<VersionSummary> rejected =
         made(changes)
             .filter(each -> state(each) == ReleaseState.REJECTED)
-            .filter(each -> source == null ? current.reference().toString().equals(each.derivedFrom()) : contains(each, source))
+            .filter(each ->
+                source == null
+                    ? current.reference().toString().equals(each.derivedFrom())
+                    : contains(each, source))
             .findFirst();
     if (rejected.isPresent()) {
       return rejected;
     }
     // A rollback can withdraw several releases, each with a part of the changes.
     List<VersionSummary> withdrawn =
-        versions.values().stream().filter(each -> each.version() > current.version() && state(each) == ReleaseState.WITHDRAWN).toList();
+        versions.values().stream()
+            .filter(
+                each -> each.version() > current.version() && state(each) == ReleaseState.WITHDRAWN)
+            .toList();
     List<String> unseen = new ArrayList<>(changes);
     for (VersionSummary each : withdrawn) {
       if (!unseen.isEmpty()) {
         unseen.removeIf(changesIn(each));
       }
     }
-    return withdrawn.stream().filter(each -> unseen.isEmpty() && (source == null || contains(each, source))).findFirst();
+    return withdrawn.stream()
+        .filter(each -> unseen.isEmpty() && (source == null || contains(each, source)))
+        .findFirst();
   }
 
   /** A version has the changes that it made, and may have got others from its base or by hand. */
@@ -123,24 +139,36 @@ final class Attempts {
     for (InstalledPackage each : library.software(version.reference()).packages()) {
       installed.addAll(List.of(each.name(), each.name() + " " + each.version()));
     }
-    return wasMade.or(change -> change.endsWith(REMOVED) ? !installed.contains(change.replace(REMOVED, "")) : installed.contains(change));
+    return wasMade.or(change ->
+        change.endsWith(REMOVED)
+            ? !installed.contains(change.replace(REMOVED, ""))
+            : installed.contains(change));
   }
 
   /** The versions that were made from the default version, with exactly these package changes. */
   private Stream<VersionSummary> made(List<String> changes) {
     List<Long> hashes = hashes(changes);
     return versions.values().stream()
-        .filter(each -> each.knownStatus().patchStep() instanceof PatchStep step && step.from() == current.version() && step.packages().equals(hashes));
+        .filter(each ->
+            each.knownStatus().patchStep() instanceof PatchStep step
+                && step.from() == current.version()
+                && step.packages().equals(hashes));
   }
 
   /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
   List<ImageReference> obsolete(VersionSummary latest) {
     Set<VersionSummary> needed = new HashSet<>(lineage(current));
     needed.addAll(lineage(latest));
-    versions.values().stream().filter(each -> isStep(each, PatchStep.Kind.DOWNLOAD)).findFirst().ifPresent(needed::add);
+    versions.values().stream()
+        .filter(each -> isStep(each, PatchStep.Kind.DOWNLOAD))
+        .findFirst()
+        .ifPresent(needed::add);
     return versions.values().stream()
-        .filter(each -> each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
-        .filter(each -> each.knownStatus().patchStep() instanceof PatchStep step && (each.version() < latest.version() || step.from() < current.version()))
+        .filter(each ->
+            each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
+        .filter(each ->
+            each.knownStatus().patchStep() instanceof PatchStep step
+                && (each.version() < latest.version() || step.from() < current.version()))
         .map(VersionSummary::reference)
         .toList();
   }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 /** The ancestry of the images that the user can read, by their default versions. */
 public final class Family {
   private final Library library;

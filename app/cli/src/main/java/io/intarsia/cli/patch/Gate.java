@@ -2,6 +2,8 @@ package io.intarsia.cli.patch;
 
 import io.intarsia.boot.probe.FailedServices;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.catalog.VersionStatus.Boot;
+import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.cli.scan.ScanSummary;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.command.report.StatusReport;
@@ -15,24 +17,32 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.catalog.VersionStatus.Boot;
-import io.intarsia.catalog.VersionStatus.PatchStep;
 
 /** Scans and boots a new version, and records the results. */
-record Gate(LibraryServices library, PatchOperations operations, PatchOptions options, Consumer<String> notes) {
+record Gate(
+    LibraryServices library,
+    PatchOperations operations,
+    PatchOptions options,
+    Consumer<String> notes) {
   /** Returns why the version must be rejected, or null if it may replace the current one. */
   @Nullable String objection(VersionSummary version, VersionSummary current) throws IOException {
     String objection = scan(version.reference());
     PatchStep step = Objects.requireNonNull(version.knownStatus().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
     boolean hasPassed =
-        step.passed().equals(tests) && version.knownStatus().boot() instanceof Boot boot && boot.result() == Boot.Result.PASSED;
+        step.passed().equals(tests)
+            && version.knownStatus().boot() instanceof Boot boot
+            && boot.result() == Boot.Result.PASSED;
     if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
       return objection;
     }
     objection = boot(version, current);
     if (objection == null) {
-      library.releases().record(version.reference(), VersionStatus.of(new PatchStep(step.kind(), step.from(), step.packages(), tests)));
+      library
+          .releases()
+          .record(
+              version.reference(),
+              VersionStatus.of(new PatchStep(step.kind(), step.from(), step.packages(), tests)));
     }
     return objection;
   }
@@ -61,10 +71,15 @@ record Gate(LibraryServices library, PatchOperations operations, PatchOptions op
   private @Nullable String boot(VersionSummary version, VersionSummary current) throws IOException {
     Boot boot = bootAndRecord(version, options.test());
     if (boot.result() != Boot.Result.PASSED) {
-      return "its boot test " + (boot.result() == Boot.Result.FAILED ? "failed: " : "was inconclusive: ") + boot.reason();
+      return "its boot test "
+          + (boot.result() == Boot.Result.FAILED ? "failed: " : "was inconclusive: ")
+          + boot.reason();
     }
     Boot before = current.knownStatus().boot();
-    if (before != null && before.knowsServices() && !boot.knowsServices() && boot.failedServices().isEmpty()) {
+    if (before != null
+        && before.knowsServices()
+        && !boot.knowsServices()
+        && boot.failedServices().isEmpty()) {
       return "unlike " + current.reference() + ", it did not report the state of its services";
     }
     if (newFailures(boot, before).isEmpty()) {
@@ -76,11 +91,13 @@ record Gate(LibraryServices library, PatchOperations operations, PatchOptions op
     List<String> failed = newFailures(boot, before);
     return failed.isEmpty()
         ? null
-        : "%s failed to start, unlike in %s".formatted(StatusReport.names(failed, failed.size()), current.reference());
+        : "%s failed to start, unlike in %s"
+            .formatted(StatusReport.names(failed, failed.size()), current.reference());
   }
 
   private static List<String> newFailures(Boot boot, @Nullable Boot before) {
-    return new FailedServices(boot.failedServices(), boot.knowsServices()).newSince(before == null ? List.of() : before.failedServices());
+    return new FailedServices(boot.failedServices(), boot.knowsServices())
+        .newSince(before == null ? List.of() : before.failedServices());
   }
 
   private Boot bootAndRecord(VersionSummary version, @Nullable String test) throws IOException {

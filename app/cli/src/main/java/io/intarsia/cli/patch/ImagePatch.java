@@ -2,6 +2,8 @@ package io.intarsia.cli.patch;
 
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.catalog.VersionStatus.PatchStep;
+import io.intarsia.cli.patch.PatchOutcome.Result;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.library.LibraryServices;
@@ -13,8 +15,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.catalog.VersionStatus.PatchStep;
-import io.intarsia.cli.patch.PatchOutcome.Result;
 
 /**
  * Updates, tests and releases one image. Each step stores its inputs with its version, so a later
@@ -32,7 +32,8 @@ final class ImagePatch {
   /**
    * @param newBase the version to rebase onto, or null
    */
-  ImagePatch(Gate gate, VersionSummary current, @Nullable ImageReference newBase) throws IOException {
+  ImagePatch(Gate gate, VersionSummary current, @Nullable ImageReference newBase)
+      throws IOException {
     this.gate = gate;
     this.library = gate.library();
     this.operations = gate.operations();
@@ -56,7 +57,9 @@ final class ImagePatch {
       return Verdict.without(Result.PENDING, "it would be rebased onto " + source);
     }
     VersionSummary rebased = earlier.isPresent() ? earlier.get() : rebase(oldDownload, source);
-    return rebased.knownStatus().conflicts() == null ? upgrade(rebased, source) : Verdict.refused(rebased);
+    return rebased.knownStatus().conflicts() == null
+        ? upgrade(rebased, source)
+        : Verdict.refused(rebased);
   }
 
   /** The latest download, if the default version is not built on it yet. */
@@ -103,27 +106,39 @@ final class ImagePatch {
             .formatted(current.reference()));
   }
 
-  private VersionSummary rebase(@Nullable ImageReference oldBase, ImageReference source) throws IOException {
+  private VersionSummary rebase(@Nullable ImageReference oldBase, ImageReference source)
+      throws IOException {
     library.releases().holdDefault(current.image());
     PatchOperations.Rebased rebased = operations.rebase(current.reference(), oldBase, source);
     VersionStatus status = step(PatchStep.Kind.REBASE, List.of());
     List<String> conflicts = rebased.conflicts();
     if (!conflicts.isEmpty()) {
-      String reason = "it conflicts with %s in %s".formatted(source, StatusReport.names(conflicts, conflicts.size()));
-      status = status.with(VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null))).with(VersionStatus.of(ReleaseState.REJECTED, reason));
+      String reason =
+          "it conflicts with %s in %s"
+              .formatted(source, StatusReport.names(conflicts, conflicts.size()));
+      status =
+          status
+              .with(
+                  VersionStatus.of(new VersionStatus.Conflicts(conflicts.size(), conflicts, null)))
+              .with(VersionStatus.of(ReleaseState.REJECTED, reason));
     }
     return record(rebased.version(), status);
   }
 
-  private Verdict upgrade(VersionSummary version, @Nullable ImageReference source) throws IOException {
+  private Verdict upgrade(VersionSummary version, @Nullable ImageReference source)
+      throws IOException {
     Optional<String> unsupported = operations.unsupported(version.reference());
     if (unsupported.isPresent()) {
       Verdict verdict = withoutUpgrade(version, source);
       return verdict.result().isCurrent()
-          ? new Verdict(Result.UNSUPPORTED, verdict.version(), "its packages cannot be updated: " + unsupported.get())
+          ? new Verdict(
+              Result.UNSUPPORTED,
+              verdict.version(),
+              "its packages cannot be updated: " + unsupported.get())
           : verdict;
     }
-    PatchOperations.Upgraded upgraded = operations.upgrade(version.reference(), changes -> proceeds(version, source, changes));
+    PatchOperations.Upgraded upgraded =
+        operations.upgrade(version.reference(), changes -> proceeds(version, source, changes));
     List<String> changes = upgraded.changes();
     if (upgraded.version() != null) {
       return testAndRelease(record(upgraded.version(), step(PatchStep.Kind.UPGRADE, changes)));
@@ -136,32 +151,50 @@ final class ImagePatch {
       return Verdict.refused(refused.get());
     }
     return options.isDryRun()
-        ? Verdict.without(Result.PENDING, Counts.text(changes.size(), "package", "packages") + " would change: " + StatusReport.names(changes, changes.size()))
-        : testAndRelease(attempts.upgrade(version, changes).orElseThrow(() -> new LibraryException("the package manager did not install the updates")));
+        ? Verdict.without(
+            Result.PENDING,
+            Counts.text(changes.size(), "package", "packages")
+                + " would change: "
+                + StatusReport.names(changes, changes.size()))
+        : testAndRelease(
+            attempts
+                .upgrade(version, changes)
+                .orElseThrow(
+                    () -> new LibraryException("the package manager did not install the updates")));
   }
 
-  private boolean proceeds(VersionSummary version, @Nullable ImageReference source, List<String> changes) throws IOException {
-    if (options.isDryRun() || refused(source, changes).isPresent() || attempts.upgrade(version, changes).isPresent()) {
+  private boolean proceeds(
+      VersionSummary version, @Nullable ImageReference source, List<String> changes)
+      throws IOException {
+    if (options.isDryRun()
+        || refused(source, changes).isPresent()
+        || attempts.upgrade(version, changes).isPresent()) {
       return false;
     }
     library.releases().holdDefault(current.image());
     return true;
   }
 
-  private Verdict withoutUpgrade(VersionSummary version, @Nullable ImageReference source) throws IOException {
+  private Verdict withoutUpgrade(VersionSummary version, @Nullable ImageReference source)
+      throws IOException {
     if (source == null) {
       return Verdict.without(Result.CURRENT, null);
     }
     ReleaseState state = version.knownStatus().state();
-    boolean isRefused = (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
-    Optional<VersionSummary> refused = isRefused ? Optional.of(version) : refused(source, List.of());
+    boolean isRefused =
+        (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
+    Optional<VersionSummary> refused =
+        isRefused ? Optional.of(version) : refused(source, List.of());
     if (refused.isPresent()) {
       return Verdict.refused(refused.get());
     }
-    return options.isDryRun() ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released") : testAndRelease(version);
+    return options.isDryRun()
+        ? Verdict.without(Result.PENDING, version.reference() + " would be tested and released")
+        : testAndRelease(version);
   }
 
-  private Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes) throws IOException {
+  private Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes)
+      throws IOException {
     return options.retries() ? Optional.empty() : attempts.refused(source, changes);
   }
 
@@ -169,16 +202,30 @@ final class ImagePatch {
     ImageReference reference = version.reference();
     String objection = gate.objection(version, current);
     if (objection != null) {
-      return new Verdict(Result.REJECTED, record(reference, VersionStatus.of(ReleaseState.REJECTED, objection)), reference + " was rejected, because " + objection);
+      return new Verdict(
+          Result.REJECTED,
+          record(reference, VersionStatus.of(ReleaseState.REJECTED, objection)),
+          reference + " was rejected, because " + objection);
     }
     if (options.keepsDefault()) {
-      return new Verdict(Result.CANDIDATE, summary(reference), "to release " + reference + ", repeat the command without --keep-default");
+      return new Verdict(
+          Result.CANDIDATE,
+          summary(reference),
+          "to release " + reference + ", repeat the command without --keep-default");
     }
-    ReleaseState expected = options.retries() ? version.knownStatus().state() : ReleaseState.CANDIDATE;
-    String obstacle = library.releases().release(new ReleaseService.Release(reference, expected, current.version(), newBase, false));
+    ReleaseState expected =
+        options.retries() ? version.knownStatus().state() : ReleaseState.CANDIDATE;
+    String obstacle =
+        library
+            .releases()
+            .release(
+                new ReleaseService.Release(reference, expected, current.version(), newBase, false));
     return obstacle == null
         ? new Verdict(Result.RELEASED, summary(reference), null)
-        : new Verdict(Result.FAILED, summary(reference), reference + " was not released, because " + obstacle);
+        : new Verdict(
+            Result.FAILED,
+            summary(reference),
+            reference + " was not released, because " + obstacle);
   }
 
   private VersionStatus step(PatchStep.Kind kind, List<String> changes) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The existing operations that {@code patch} connects. Each new version is a candidate. An
  * exception means that the operation could not be done, and says nothing against the version.
@@ -29,7 +30,8 @@ public interface PatchOperations {
   /**
    * @param oldBase null for the version of the base from which the image is derived
    */
-  Rebased rebase(ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase) throws IOException;
+  Rebased rebase(ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      throws IOException;
 
   /** Why the packages of a version cannot be upgraded. */
   Optional<String> unsupported(ImageReference version) throws IOException;
@@ -43,7 +45,8 @@ public interface PatchOperations {
   /**
    * @param proceeds decides whether to make the changes, if there are any
    */
-  Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds) throws IOException;
+  Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+      throws IOException;
 
   VersionScanner.Result scan(ImageReference version) throws IOException;
 

@@ -2,6 +2,7 @@ package io.intarsia.cli.patch;
 
 import io.intarsia.packages.advisory.Severity;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The options of a run.
  *
@@ -10,4 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param test a shell command to run in the guest, or null
  * @param rejectedSeverity the severity from which a fixable finding rejects a version, or null
  */
-public record PatchOptions(boolean isDryRun, boolean keepsDefault, boolean retries, boolean boots, @Nullable String test, @Nullable Severity rejectedSeverity) {}
+public record PatchOptions(
+    boolean isDryRun,
+    boolean keepsDefault,
+    boolean retries,
+    boolean boots,
+    @Nullable String test,
+    @Nullable Severity rejectedSeverity) {}

@@ -5,6 +5,7 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What became of one image.
  *
@@ -15,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param before the scan of {@code from}; null if it failed
  */
 public record PatchOutcome(
-    ImageReference from, @Nullable VersionSummary to, Result result, @Nullable String reason, @Nullable Integer packages, VersionStatus.@Nullable Scan before) {
+    ImageReference from,
+    @Nullable VersionSummary to,
+    Result result,
+    @Nullable String reason,
+    @Nullable Integer packages,
+    VersionStatus.@Nullable Scan before) {
 
   public enum Result {
     CURRENT,

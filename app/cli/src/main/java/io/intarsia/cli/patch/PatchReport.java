@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
+
 /** Prints the outcomes of a run. */
 public final class PatchReport {
   private static final String NONE = "-";
@@ -48,11 +49,18 @@ public final class PatchReport {
     }
     new Columns<PatchOutcome>()
         .left("IMAGE", each -> each.from().name())
-        .left("VERSION", each -> each.from().version() + (each.to() == null ? "" : " -> " + each.to().version()))
+        .left(
+            "VERSION",
+            each -> each.from().version() + (each.to() == null ? "" : " -> " + each.to().version()))
         .right("PACKAGES", each -> Objects.toString(each.packages(), NONE))
         .left("FINDINGS", each -> change(each, VersionStatus.Scan::findings))
         .left("FIXABLE", each -> change(each, scan -> scan.fixable().total()))
-        .left("BOOT", each -> each.after().boot() instanceof VersionStatus.Boot boot ? boot.result().word() : NONE)
+        .left(
+            "BOOT",
+            each ->
+                each.after().boot() instanceof VersionStatus.Boot boot
+                    ? boot.result().word()
+                    : NONE)
         .left("RESULT", each -> each.result().word())
         .print(text, outcomes);
   }
@@ -65,11 +73,14 @@ public final class PatchReport {
     }
     VersionStatus.Scan scan = outcome.to() == null ? outcome.before() : outcome.after().scan();
     if (scan != null && outcome.result().isCurrent() && scan.fixable().total() > 0) {
-      remarks.add("%1$s: %2$s a fix that the package manager could not install; run 'intarsia scan %1$s --ignore-unfixed'"
-          .formatted(image, Counts.text(scan.fixable().total(), "finding has", "findings have")));
+      remarks.add(
+          "%1$s: %2$s a fix that the package manager could not install; run 'intarsia scan %1$s --ignore-unfixed'"
+              .formatted(
+                  image, Counts.text(scan.fixable().total(), "finding has", "findings have")));
     }
     if (scan != null && outcome.result().isCurrent() && !scan.isComplete()) {
-      remarks.add("%1$s: the scan is incomplete (+); run 'intarsia scan %1$s' to see why".formatted(image));
+      remarks.add(
+          "%1$s: the scan is incomplete (+); run 'intarsia scan %1$s' to see why".formatted(image));
     }
     return remarks;
   }
@@ -79,7 +90,8 @@ public final class PatchReport {
     return cell(outcome.before(), count) + (after == null ? "" : " -> " + cell(after, count));
   }
 
-  private static String cell(VersionStatus.@Nullable Scan scan, ToIntFunction<VersionStatus.Scan> count) {
+  private static String cell(
+      VersionStatus.@Nullable Scan scan, ToIntFunction<VersionStatus.Scan> count) {
     return scan == null ? NONE : count.applyAsInt(scan) + (scan.isComplete() ? "" : "+");
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.cli.patch;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.patch.PatchOutcome.Result;
 import io.intarsia.cli.scan.ScanSummary;
 import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.library.LibraryServices;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.cli.patch.PatchOutcome.Result;
 
 /** Patches images, parents first. A failure stops only the image and its descendants. */
 public final class PatchRun {
@@ -35,7 +35,12 @@ public final class PatchRun {
 
   private List<OutdatedImage> outdated = List.of();
 
-  public PatchRun(LibraryServices library, Family family, PatchOperations operations, PatchOptions options, Consumer<String> notes) {
+  public PatchRun(
+      LibraryServices library,
+      Family family,
+      PatchOperations operations,
+      PatchOptions options,
+      Consumer<String> notes) {
     this.library = library;
     this.family = family;
     this.options = options;
@@ -80,7 +85,8 @@ public final class PatchRun {
     } catch (IOException e) {
       notes.accept(image + ": " + reason(image, e));
     }
-    return new PatchOutcome(from, verdict.version(), verdict.result(), verdict.reason(), packages, before);
+    return new PatchOutcome(
+        from, verdict.version(), verdict.result(), verdict.reason(), packages, before);
   }
 
   /** The first line of an error. Any others are a program's output, and are shown at once. */
@@ -89,7 +95,8 @@ public final class PatchRun {
       throw error instanceof IOException failure ? failure : new IOException(error);
     }
     DebugLog.ignored("an image was not patched", error);
-    String message = error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
+    String message =
+        error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
     message.lines().skip(1).forEach(line -> notes.accept(image + ": " + line));
     return message.lines().findFirst().orElse(error.toString()).replaceFirst(":$", "");
   }
@@ -97,7 +104,8 @@ public final class PatchRun {
   private Verdict decide(VersionSummary current) throws IOException {
     String image = current.image();
     if (current.knownStatus().state() != ReleaseState.RELEASED) {
-      return Verdict.without(Result.SKIPPED, "it has no released version; choose one with 'intarsia default'");
+      return Verdict.without(
+          Result.SKIPPED, "it has no released version; choose one with 'intarsia default'");
     }
     if (library.image(image).locked()) {
       return Verdict.without(Result.SKIPPED, "it is locked");
@@ -106,7 +114,8 @@ public final class PatchRun {
     List<String> ancestors = family.ancestors(image);
     for (String ancestor : ancestors) {
       if (hasFailed(ancestor)) {
-        return Verdict.without(Result.BLOCKED, "it waits for '" + ancestor + "', which could not be patched");
+        return Verdict.without(
+            Result.BLOCKED, "it waits for '" + ancestor + "', which could not be patched");
       }
     }
     PatchOutcome parent = ancestors.isEmpty() ? null : outcomes.get(ancestors.getFirst());
@@ -114,7 +123,8 @@ public final class PatchRun {
       return followParent(current, ancestors);
     }
     return parent.to() == null
-        ? Verdict.without(Result.PENDING, "it would be rebased onto the update of '" + parent.from().name() + "'")
+        ? Verdict.without(
+            Result.PENDING, "it would be rebased onto the update of '" + parent.from().name() + "'")
         : new ImagePatch(gate, current, parent.to().reference()).run();
   }
 
@@ -137,16 +147,19 @@ public final class PatchRun {
     VersionSummary base = library.show(ImageReference.parse(entry.newest())).summary();
     return base.knownStatus().state() == ReleaseState.RELEASED
         ? new ImagePatch(gate, current, base.reference()).run()
-        : Verdict.without(Result.BLOCKED, "its base " + base.reference() + " is not a released version");
+        : Verdict.without(
+            Result.BLOCKED, "its base " + base.reference() + " is not a released version");
   }
 
   /** The list covers all images, so it is read again only if this family has changed. */
-  private @Nullable OutdatedImage outdatedEntry(VersionSummary current, List<String> ancestors) throws IOException {
+  private @Nullable OutdatedImage outdatedEntry(VersionSummary current, List<String> ancestors)
+      throws IOException {
     boolean hasChanged = !current.reference().equals(family.start(current.image()));
     for (String ancestor : ancestors) {
       hasChanged |= !defaultOf(ancestor).reference().equals(family.start(ancestor));
     }
-    return (hasChanged ? library.outdated() : outdated).stream().filter(each -> each.image().equals(current.image())).findAny().orElse(null);
+    return (hasChanged ? library.outdated() : outdated)
+        .stream().filter(each -> each.image().equals(current.image())).findAny().orElse(null);
   }
 
   private static String obstacle(OutdatedImage image) {
@@ -155,7 +168,9 @@ public final class PatchRun {
     }
     return image.waitsFor() != null
         ? "it waits for '" + image.waitsFor() + "', which is outdated"
-        : "it contains " + image.withdrawn() + ", which was withdrawn; go back with 'intarsia default', or wait for a new release of that image";
+        : "it contains "
+            + image.withdrawn()
+            + ", which was withdrawn; go back with 'intarsia default', or wait for a new release of that image";
   }
 
   /** Raises or ends the owner's alert, and removes the candidates that are no longer needed. */
@@ -167,19 +182,28 @@ public final class PatchRun {
     if (!library.show(from).summary().knownStatus().problem().equals(change.problem())) {
       library.releases().record(from, change);
     }
-    if (verdict.result() == Result.CURRENT || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
-      for (ImageReference obsolete : new Attempts(library, current).obsolete(Objects.requireNonNullElse(verdict.version(), current))) {
+    if (verdict.result() == Result.CURRENT
+        || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
+      for (ImageReference obsolete :
+          new Attempts(library, current)
+              .obsolete(Objects.requireNonNullElse(verdict.version(), current))) {
         library.releases().discard(obsolete);
       }
     }
   }
 
-  private @Nullable Integer changedPackages(ImageReference from, @Nullable VersionSummary to) throws IOException {
+  private @Nullable Integer changedPackages(ImageReference from, @Nullable VersionSummary to)
+      throws IOException {
     if (to == null || to.removed() != null) {
       return null;
     }
-    var changes = PackageComparison.of(library.software(from).packages(), library.software(to.reference()).packages());
-    return changes.added().size() + changes.removed().size() + changes.upgraded().size() + changes.downgraded().size();
+    var changes =
+        PackageComparison.of(
+            library.software(from).packages(), library.software(to.reference()).packages());
+    return changes.added().size()
+        + changes.removed().size()
+        + changes.upgraded().size()
+        + changes.downgraded().size();
   }
 
   private VersionSummary defaultOf(String image) throws IOException {

@@ -1,8 +1,6 @@
 package io.intarsia.cli.scan;
 
 import io.intarsia.catalog.VersionStatus;
-import java.util.EnumMap;
-import java.util.Map;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
@@ -11,7 +9,9 @@ import io.intarsia.packages.advisory.Severity;
 import io.intarsia.packages.filter.Suppression;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -138,12 +138,20 @@ public final class AdvisoryReport {
     int findings = 0;
     Map<Severity, Integer> fixable = new EnumMap<>(Severity.class);
     for (Finding each : all) {
-      if (each.images.get(image) || each.isSuppressedBy(Suppression.UNFIXED, image) || each.isSuppressedBy(Suppression.SEVERITY, image)) {
+      if (each.images.get(image)
+          || each.isSuppressedBy(Suppression.UNFIXED, image)
+          || each.isSuppressedBy(Suppression.SEVERITY, image)) {
         findings++;
         fixable.merge(each.advisory.severity(), each.isFixable() ? 1 : 0, Integer::sum);
       }
     }
-    var bySeverity = new VersionStatus.Fixable(fixable.getOrDefault(Severity.CRITICAL, 0), fixable.getOrDefault(Severity.HIGH, 0), fixable.getOrDefault(Severity.MEDIUM, 0), fixable.getOrDefault(Severity.LOW, 0), fixable.getOrDefault(Severity.UNKNOWN, 0));
+    var bySeverity =
+        new VersionStatus.Fixable(
+            fixable.getOrDefault(Severity.CRITICAL, 0),
+            fixable.getOrDefault(Severity.HIGH, 0),
+            fixable.getOrDefault(Severity.MEDIUM, 0),
+            fixable.getOrDefault(Severity.LOW, 0),
+            fixable.getOrDefault(Severity.UNKNOWN, 0));
     return new VersionStatus.Scan(isComplete, findings, bySeverity, null);
   }
 

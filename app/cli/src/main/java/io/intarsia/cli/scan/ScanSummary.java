@@ -2,12 +2,10 @@ package io.intarsia.cli.scan;
 
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.LibraryServices;
-import io.intarsia.library.status.ReleaseService;
-import java.util.stream.Gatherers;
-import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.library.status.ReleaseService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** Summarizes a scan per version, for its status and the alerts. */
 public final class ScanSummary {
@@ -25,7 +24,7 @@ public final class ScanSummary {
   private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
 
   private final Set<ImageReference> incomplete;
-private final List<ReleaseService.Report> counts = new ArrayList<>();
+  private final List<ReleaseService.Report> counts = new ArrayList<>();
 
   public ScanSummary(List<Unexamined> unexamined) {
     incomplete = unexamined.stream().map(Unexamined::version).collect(Collectors.toSet());
@@ -76,9 +75,10 @@ private final List<ReleaseService.Report> counts = new ArrayList<>();
         bytes += maxBytes(outcome);
       }
       library.reportScan(command, batch);
-for (var some : counts.stream().gather(Gatherers.windowFixed(ReleaseService.MAX_REPORTS)).toList()) {
-library.releases().record(some);
-}
+      for (var some :
+          counts.stream().gather(Gatherers.windowFixed(ReleaseService.MAX_REPORTS)).toList()) {
+        library.releases().record(some);
+      }
     } catch (IOException e) {
       note.accept("cannot record this scan for the web UI: " + e.getMessage());
     }

@@ -46,7 +46,11 @@ public final class VersionScanner implements Closeable {
    * @param outcome the summary that the store records
    */
   public record Result(
-      List<Vulnerability> findings, List<String> gaps, List<String> warnings, ScanOutcome outcome, VersionStatus.Scan counts) {
+      List<Vulnerability> findings,
+      List<String> gaps,
+      List<String> warnings,
+      ScanOutcome outcome,
+      VersionStatus.Scan counts) {
     public boolean isComplete() {
       return gaps.isEmpty();
     }
@@ -76,7 +80,8 @@ public final class VersionScanner implements Closeable {
             .map(gap -> gap.file().isEmpty() ? gap.reason() : gap.file() + ": " + gap.reason())
             .toList(),
         report.warnings(),
-        report.outcome(0, report.isComplete()), report.counts(0, report.isComplete()));
+        report.outcome(0, report.isComplete()),
+        report.counts(0, report.isComplete()));
   }
 
   private static Vulnerability vulnerability(Finding finding) {

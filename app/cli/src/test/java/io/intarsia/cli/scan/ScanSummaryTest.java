@@ -3,7 +3,7 @@ package io.intarsia.cli.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
@@ -48,7 +48,7 @@ class ScanSummaryTest {
                   _ -> Principal.ofProcess(),
                   _ -> {},
                   null);
-          Library remote = RemoteLibrary.open(socket)) {
+          LibraryServices remote = RemoteLibrary.open(socket)) {
         tally.report(remote, "", Assertions::fail);
       }
       assertThat(Libraries.findings(library).list())

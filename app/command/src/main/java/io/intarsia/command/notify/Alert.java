@@ -41,7 +41,7 @@ public record Alert(
     COMMIT("1 node has an overdue commit", "%s nodes have overdue commits"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
     PATCH("1 image could not be patched", "%s images could not be patched"),
-SCAN("A scan has findings", "%s scans have findings"),
+    SCAN("A scan has findings", "%s scans have findings"),
     OUTDATED("1 image has an outdated base image", "%s images have an outdated base image");
 
     private final String one;

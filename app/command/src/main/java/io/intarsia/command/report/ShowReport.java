@@ -180,7 +180,7 @@ public final class ShowReport {
       text.pair(WIDTH, "message", MessageLine.of(summary.message()));
     }
     StatusReport.text(text, WIDTH, summary.status());
-if (cloud != null) {
+    if (cloud != null) {
       text.pair(
           WIDTH,
           "openstack",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /** Prints the status of a version. */
 public final class StatusReport {
   private static final int SHOWN_NAMES = 5;
@@ -24,7 +25,9 @@ public final class StatusReport {
     if (status == null) {
       return;
     }
-    json.object("status").put("state", status.state().word()).put("reason", orNull(status.reason()));
+    json.object("status")
+        .put("state", status.state().word())
+        .put("reason", orNull(status.reason()));
     author(json, status.decision() == null ? null : status.decision().by());
     scan(json, "scan", status.scan());
     boot(json, status.boot());
@@ -43,7 +46,10 @@ public final class StatusReport {
       json.put(key, (String) null);
       return;
     }
-    json.object(key).put("complete", scan.isComplete()).put("findings", scan.findings()).put("fixable", scan.fixable().total());
+    json.object(key)
+        .put("complete", scan.isComplete())
+        .put("findings", scan.findings())
+        .put("fixable", scan.fixable().total());
     json.object("fixableBySeverity");
     bySeverity(scan.fixable()).forEach(each -> json.put(each.getKey(), (long) each.getValue()));
     author(json.endObject(), scan.by()).endObject();
@@ -54,13 +60,17 @@ public final class StatusReport {
       json.put("boot", (String) null);
       return;
     }
-    json.object("boot").put("result", boot.result().word()).put("reason", boot.reason())
-        .put("failedServices", boot.failedServices()).put("servicesComplete", boot.knowsServices());
+    json.object("boot")
+        .put("result", boot.result().word())
+        .put("reason", boot.reason())
+        .put("failedServices", boot.failedServices())
+        .put("servicesComplete", boot.knowsServices());
     author(json, boot.by()).endObject();
   }
 
   private static JsonOutput author(JsonOutput json, @Nullable RecordAuthor by) {
-    return json.put("by", by == null ? null : by.name()).put("at", by == null ? null : by.at().toString());
+    return json.put("by", by == null ? null : by.name())
+        .put("at", by == null ? null : by.at().toString());
   }
 
   private static @Nullable String orNull(String text) {
@@ -69,15 +79,22 @@ public final class StatusReport {
 
   /** The most severe first. */
   public static List<Map.Entry<String, Integer>> bySeverity(VersionStatus.Fixable fixable) {
-    return List.of(Map.entry("critical", fixable.critical()), Map.entry("high", fixable.high()), Map.entry("medium", fixable.medium()), Map.entry("low", fixable.low()), Map.entry("unknown", fixable.unknown()));
+    return List.of(
+        Map.entry("critical", fixable.critical()),
+        Map.entry("high", fixable.high()),
+        Map.entry("medium", fixable.medium()),
+        Map.entry("low", fixable.low()),
+        Map.entry("unknown", fixable.unknown()));
   }
 
   static void text(TextOutput text, int width, @Nullable VersionStatus status) throws IOException {
     if (status == null) {
       return;
     }
-    String state = status.state().word() + (status.reason().isEmpty() ? "" : ": " + status.reason());
-    text.pair(width, "state", signed(state, status.decision() == null ? null : status.decision().by()));
+    String state =
+        status.state().word() + (status.reason().isEmpty() ? "" : ": " + status.reason());
+    text.pair(
+        width, "state", signed(state, status.decision() == null ? null : status.decision().by()));
     VersionStatus.Scan scan = status.scan();
     text.pair(width, "scan", scan == null ? "never scanned" : signed(text(scan), scan.by()));
     VersionStatus.Boot boot = status.boot();
@@ -86,7 +103,8 @@ public final class StatusReport {
     }
     VersionStatus.Conflicts conflicts = status.conflicts();
     if (conflicts != null) {
-      text.pair(width, "conflicts", signed(names(conflicts.paths(), conflicts.count()), conflicts.by()));
+      text.pair(
+          width, "conflicts", signed(names(conflicts.paths(), conflicts.count()), conflicts.by()));
     }
     VersionStatus.PatchProblem problem = status.patchProblem();
     if (problem != null && !problem.text().isEmpty()) {
@@ -98,22 +116,31 @@ public final class StatusReport {
     if (scan.findings() == 0) {
       return scan.isComplete() ? "clean" : "incomplete";
     }
-    return Counts.text(scan.findings(), "finding", "findings") + ", " + scan.fixable().total() + " fixable" + (scan.isComplete() ? "" : ", incomplete");
+    return Counts.text(scan.findings(), "finding", "findings")
+        + ", "
+        + scan.fixable().total()
+        + " fixable"
+        + (scan.isComplete() ? "" : ", incomplete");
   }
 
   public static String text(VersionStatus.Boot boot) {
     List<String> failed = boot.failedServices();
-    return boot.result().word() + ": " + boot.reason() + (failed.isEmpty() ? "" : "; failed services: " + names(failed, failed.size()));
+    return boot.result().word()
+        + ": "
+        + boot.reason()
+        + (failed.isEmpty() ? "" : "; failed services: " + names(failed, failed.size()));
   }
 
   /** The first few of {@code count} names. */
   public static String names(List<String> names, int count) {
     List<String> shown = names.stream().limit(SHOWN_NAMES).toList();
-    return String.join(", ", shown) + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
+    return String.join(", ", shown)
+        + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
   }
 
   private static String signed(String text, @Nullable RecordAuthor by) {
-    return MessageLine.of(by == null ? text : "%s (%s, %s)".formatted(text, by.name(), Times.withZone(by.at())));
+    return MessageLine.of(
+        by == null ? text : "%s (%s, %s)".formatted(text, by.name(), Times.withZone(by.at())));
   }
 
   /** The state, with the number of open conflicts, for a table. */
@@ -121,10 +148,15 @@ public final class StatusReport {
     VersionStatus.Conflicts conflicts = status.conflicts();
     return status.decision() == null
         ? ""
-        : status.state().word() + (conflicts == null ? "" : ", " + Counts.text(conflicts.count(), "conflict", "conflicts"));
+        : status.state().word()
+            + (conflicts == null
+                ? ""
+                : ", " + Counts.text(conflicts.count(), "conflict", "conflicts"));
   }
 
-  /** What a user who makes a version the default should know; empty if nothing speaks against it. */
+  /**
+   * What a user who makes a version the default should know; empty if nothing speaks against it.
+   */
   public static Optional<String> objection(VersionStatus status) {
     VersionStatus.Boot boot = status.boot();
     VersionStatus.Conflicts conflicts = status.conflicts();
@@ -134,6 +166,7 @@ public final class StatusReport {
     if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
       return Optional.of("failed its boot test: " + boot.reason());
     }
-    return Optional.ofNullable(conflicts).map(open -> "has unresolved conflicts: " + names(open.paths(), open.count()));
+    return Optional.ofNullable(conflicts)
+        .map(open -> "has unresolved conflicts: " + names(open.paths(), open.count()));
   }
 }

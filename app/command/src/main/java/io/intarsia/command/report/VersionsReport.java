@@ -1,7 +1,6 @@
 package io.intarsia.command.report;
 
 import io.intarsia.catalog.VersionStatus;
-import org.jspecify.annotations.Nullable;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -12,6 +11,7 @@ import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 public final class VersionsReport {
   private VersionsReport() {}
@@ -38,8 +38,8 @@ public final class VersionsReport {
         .put("author", version.author())
         .put("removed", version.removed())
         .put("protected", version.isProtected());
-StatusReport.json(json, version.status());
-return json;
+    StatusReport.json(json, version.status());
+    return json;
   }
 
   public static void text(TextOutput text, List<VersionSummary> versions) throws IOException {
@@ -51,9 +51,9 @@ return json;
         .right("NEW", each -> Sizes.text(each.newBytes()))
         .right("STORED", each -> Sizes.text(each.storedBytes()))
         .leftIfAny("STATE", each -> StatusReport.state(each.knownStatus()), versions)
-.leftIfAny("SCAN", each -> scan(each.knownStatus().scan()), versions)
-.leftIfAny("BOOT", each -> boot(each.knownStatus().boot()), versions)
-.left("DERIVED FROM", VersionSummary::derivedFrom)
+        .leftIfAny("SCAN", each -> scan(each.knownStatus().scan()), versions)
+        .leftIfAny("BOOT", each -> boot(each.knownStatus().boot()), versions)
+        .left("DERIVED FROM", VersionSummary::derivedFrom)
         .left("MESSAGE", VersionsReport::remark)
         .print(text, versions);
   }

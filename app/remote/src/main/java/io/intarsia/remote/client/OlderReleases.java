@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-/** What a server without states can do: enough for {@code --test-boot}, but not for {@code patch}. */
+
+/**
+ * What a server without states can do: enough for {@code --test-boot}, but not for {@code patch}.
+ */
 record OlderReleases(Library library) implements ReleaseService {
   @Override
   public List<String> changeable() throws IOException {
@@ -26,7 +29,8 @@ record OlderReleases(Library library) implements ReleaseService {
   }
 
   private static LibraryException tooOld() {
-    return new LibraryException("the server is too old to record the states of versions; upgrade it");
+    return new LibraryException(
+        "the server is too old to record the states of versions; upgrade it");
   }
 
   @Override

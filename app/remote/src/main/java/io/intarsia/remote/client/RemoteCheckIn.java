@@ -1,8 +1,7 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.library.LibraryServices;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -65,8 +64,8 @@ record RemoteCheckIn(LibraryServices library, ServerAddress server, Path scratch
         }
         CheckInResult stored = image.checkIn(request, null, progress);
         if (request.keepDefault() && recordsStates(versions)) {
-image.keepDefault();
-} else if (request.keepDefault() && !versions.isEmpty()) {
+          image.keepDefault();
+        } else if (request.keepDefault() && !versions.isEmpty()) {
           keepDefault(image, request.name());
         }
         try {

@@ -1,6 +1,5 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.Library;
@@ -13,6 +12,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.remote.protocol.Dispatch;
 import io.intarsia.remote.protocol.Operation;
@@ -122,13 +122,18 @@ public final class RemoteLibrary implements InvocationHandler {
         && (policy.hourly() > 0 || policy.yearly() > 0 || !policy.otherZones().isEmpty())) {
       return call(Operation.REMOVE_BUT_V2, arguments);
     }
-    if (operation != null && (operation.service() == Inspection.class || operation.service() == ReleaseService.class)) {
+    if (operation != null
+        && (operation.service() == Inspection.class
+            || operation.service() == ReleaseService.class)) {
       try {
         return call(operation, arguments);
       } catch (UnknownOperationException e) {
         DebugLog.retry("the server is too old for an operation", e);
-        Object older = operation.service() == Inspection.class ? new OlderInspection(proxy()) : new OlderReleases(proxy());
-return Dispatch.call(operation, older, arguments);
+        Object older =
+            operation.service() == Inspection.class
+                ? new OlderInspection(proxy())
+                : new OlderReleases(proxy());
+        return Dispatch.call(operation, older, arguments);
       }
     }
     if (operation == Operation.BACKUP_COPIES || operation == Operation.BACKUP_RECORD_COPIES) {

@@ -1,6 +1,5 @@
 package io.intarsia.remote.protocol;
 
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
@@ -15,6 +14,7 @@ import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
@@ -181,12 +181,12 @@ public final class Dispatch {
       case EDIT_PARTS -> edits().sendParts(arg(), arg(), booleanArg(), intArg(), arg());
       case EDIT_FINISH -> result = edits().checkInChanges(arg(), arg(), arg());
       case RELEASE_IMAGES -> result = releases().changeable();
-case RELEASE_BEGIN -> releases().requireRelease(arg());
-case RELEASE_HOLD -> result = releases().holdDefault(arg());
-case RELEASE_RECORD -> releases().record(arg());
-case RELEASE_FINISH -> result = releases().release(arg());
-case RELEASE_DISCARD -> releases().discard(arg());
-case SPACE_ESTIMATE -> result = space().estimate();
+      case RELEASE_BEGIN -> releases().requireRelease(arg());
+      case RELEASE_HOLD -> result = releases().holdDefault(arg());
+      case RELEASE_RECORD -> releases().record(arg());
+      case RELEASE_FINISH -> result = releases().release(arg());
+      case RELEASE_DISCARD -> releases().discard(arg());
+      case SPACE_ESTIMATE -> result = space().estimate();
       case SPACE_MEASURE -> result = space().measure(arg());
       case VERIFY_VERSION -> result = recovery().verify(arg(), arg());
       case UNDELETE -> result = recovery().undelete(arg(), arg());
@@ -270,10 +270,10 @@ case SPACE_ESTIMATE -> result = space().estimate();
   }
 
   private ReleaseService releases() {
-return (ReleaseService) service;
-}
+    return (ReleaseService) service;
+  }
 
-private SpaceService space() {
+  private SpaceService space() {
     return (SpaceService) service;
   }
 

@@ -1,6 +1,5 @@
 package io.intarsia.remote.protocol;
 
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.EditService;
 import io.intarsia.library.Library;
@@ -14,6 +13,7 @@ import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
@@ -148,13 +148,12 @@ public enum Operation {
   EDIT_PART(EditService.class),
   EDIT_PARTS(EditService.class),
   EDIT_FINISH(EditService.class),
-RELEASE_IMAGES(ReleaseService.class),
-RELEASE_BEGIN(ReleaseService.class),
-RELEASE_HOLD(ReleaseService.class),
-RELEASE_RECORD(ReleaseService.class),
-RELEASE_FINISH(ReleaseService.class),
-RELEASE_DISCARD(ReleaseService.class),
-
+  RELEASE_IMAGES(ReleaseService.class),
+  RELEASE_BEGIN(ReleaseService.class),
+  RELEASE_HOLD(ReleaseService.class),
+  RELEASE_RECORD(ReleaseService.class),
+  RELEASE_FINISH(ReleaseService.class),
+  RELEASE_DISCARD(ReleaseService.class),
 
   SPACE_ESTIMATE(SpaceService.class),
   SPACE_MEASURE(SpaceService.class),

@@ -1,12 +1,10 @@
 package io.intarsia.server.alert;
 
-import io.intarsia.catalog.VersionId;
-import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.rights.Principal;
-import java.util.Objects;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
@@ -19,6 +17,7 @@ import io.intarsia.library.overview.DiskSpace;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.job.Job;
@@ -30,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Decides what needs attention, and supplies the text, page and suggested command. */
@@ -239,8 +239,14 @@ public final class AlertRules {
       VersionId current = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
       String problem = overview.statuses().getOrDefault(current, VersionStatus.NONE).problem();
       if (!problem.isEmpty() && (user.administrator() || image.owner().equals(user.name()))) {
-        alerts.add(new Alert(Kind.PATCH, image.id() + "@" + current.number(), image.name(), "was not patched: " + problem + ".",
-            List.of("images", image.name()), "sudo intarsia patch " + image.name() + " --retry"));
+        alerts.add(
+            new Alert(
+                Kind.PATCH,
+                image.id() + "@" + current.number(),
+                image.name(),
+                "was not patched: " + problem + ".",
+                List.of("images", image.name()),
+                "intarsia patch  " + image.name() + " --retry"));
       }
     }
     return alerts;
@@ -270,9 +276,7 @@ public final class AlertRules {
             + (found.examples().isEmpty() ? "." : examples)
             + (found.isDefault() ? "" : " The default version was not scanned completely."),
         List.of("findings", found.image()),
-        "intarsia scan "
-            + found.image()
-            + (found.scanner().isEmpty() ? " --advisories DIR" : " --with COMMAND"));
+        "intarsia scan " + found.image() + (found.scanner().isEmpty() ? "" : " --with COMMAND"));
   }
 
   /** The cause lasts however many versions the parent gains, but changes when a wait ends. */

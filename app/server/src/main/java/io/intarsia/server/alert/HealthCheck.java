@@ -81,7 +81,7 @@ public record HealthCheck(
           "The record of the nightly job",
           () -> NightlyAlerts.of(library.backups().latestRuns(), known, now));
       results.add(Kind.PATCH, AlertRules.patches(user, overview));
-results.check(
+      results.check(
           Kind.SCAN, "The list of findings", () -> AlertRules.findings(Threads.await(findings)));
       results.add(Kind.OUTDATED, AlertRules.outdated(outdated(user, overview), overview));
       if (use != null) {

@@ -1,6 +1,5 @@
 package io.intarsia.server.remote;
 
-import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.EditService;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupRecords;
@@ -10,6 +9,7 @@ import io.intarsia.library.inspection.Inspection;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.status.ReleaseService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
@@ -160,8 +160,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     } else if (service == EditService.class) {
       call.run(library.edits(), library);
     } else if (service == ReleaseService.class) {
-call.run(library.releases(), library);
-} else if (service == SpaceService.class) {
+      call.run(library.releases(), library);
+    } else if (service == SpaceService.class) {
       call.run(library.space(), library);
     } else if (service == PublishService.class) {
       call.run(library.publishing(), library);

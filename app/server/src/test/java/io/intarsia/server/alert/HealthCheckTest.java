@@ -89,7 +89,7 @@ class HealthCheckTest {
     assertThat(commands(library, later))
         .containsExactly(
             "my vm: intarsia backup 'my vm'",
-            "web@1: intarsia scan web --advisories DIR",
+            "web@1: intarsia scan web",
             "web: intarsia rebase web --onto base@2");
     try (LocalServices stranger = library.forUser(new Principal("anna.test", Set.of(), false))) {
       assertThat(HealthCheck.of(stranger, null, later))

@@ -1,6 +1,5 @@
 package io.intarsia.catalog.sqlite;
 
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.AccessChanged;
@@ -31,6 +30,7 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.catalog.VersionStatus;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -83,7 +83,7 @@ record ChangeApplier(Database database) {
       case VersionProtected changed -> protect(changed);
       case ImageRenamed renamed -> rename(renamed);
       case DefaultSet set -> setDefault(set);
-case CatalogChange.StatusChanged changed -> changeStatuses(changed.statuses());
+      case CatalogChange.StatusChanged changed -> changeStatuses(changed.statuses());
       case ImageLocked locked -> lock(locked);
       case AccessChanged access ->
           DetailRows.grant(database, prepareDetails(access.imageId()), access.grants());

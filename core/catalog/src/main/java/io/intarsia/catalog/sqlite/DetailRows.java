@@ -30,7 +30,7 @@ final class DetailRows {
   private static final String LABEL = "label";
   private static final String LOCK = "lock";
   private static final String PROTECTED = "protected";
-private static final String AUTOMATIC_PIN = "automatic-pin";
+  private static final String AUTOMATIC_PIN = "automatic-pin";
 
   private static final String HOLDER = "holder";
   private static final String REASON = "reason";
@@ -125,7 +125,7 @@ private static final String AUTOMATIC_PIN = "automatic-pin";
         case LOCK -> lock.put(row.name(), row.value());
         case PROTECTED -> protectedVersions.add(number(row.name()));
         case AUTOMATIC_PIN -> {}
-default -> throw rows.damaged("unknown type of image attribute");
+        default -> throw rows.damaged("unknown type of image attribute");
       }
     }
 
@@ -221,10 +221,17 @@ default -> throw rows.damaged("unknown type of image attribute");
 
   static boolean isPinAutomatic(Database database, long imageId) throws CatalogException {
     return StatusRows.exist(database)
-        && !database.list(DetailRows::read, SELECT + "WHERE image_id = ? AND kind = ?", imageId, AUTOMATIC_PIN).isEmpty();
+        && !database
+            .list(
+                DetailRows::read,
+                SELECT + "WHERE image_id = ? AND kind = ?",
+                imageId,
+                AUTOMATIC_PIN)
+            .isEmpty();
   }
 
-  static void setPinAutomatic(Database database, long imageId, boolean isAutomatic) throws CatalogException {
+  static void setPinAutomatic(Database database, long imageId, boolean isAutomatic)
+      throws CatalogException {
     if (isAutomatic) {
       Schema.CURRENT.migrate(database, Schema.STATUSES);
     }

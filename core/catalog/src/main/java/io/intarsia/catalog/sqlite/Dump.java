@@ -41,7 +41,11 @@ final class Dump implements Catalog.RowCursor {
               Schema.DETAILS, Authors.SELECT + "ORDER BY record_number", Authors::readCanonical),
           new Table(
               Schema.DETAILS, DetailRows.SELECT + DetailRows.ORDER, DetailRows::readCanonical),
-          new Table(Schema.LOSSES, LostRecords.SELECT, LostRecords::readCanonical), new Table(Schema.STATUSES, StatusRows.SELECT + "ORDER BY s.image_id, s.number", StatusRows::readCanonical));
+          new Table(Schema.LOSSES, LostRecords.SELECT, LostRecords::readCanonical),
+          new Table(
+              Schema.STATUSES,
+              StatusRows.SELECT + "ORDER BY s.image_id, s.number",
+              StatusRows::readCanonical));
 
   private final Database database;
   private int table;

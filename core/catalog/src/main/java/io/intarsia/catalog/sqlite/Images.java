@@ -139,7 +139,7 @@ final class Images {
 
   static void clearDefault(Database database, long imageId) throws CatalogException {
     database.update("DELETE FROM chosen_default WHERE image_id = ?", imageId);
-DetailRows.setPinAutomatic(database, imageId, false);
+    DetailRows.setPinAutomatic(database, imageId, false);
   }
 
   static void setDefault(Database database, VersionId id) throws CatalogException {

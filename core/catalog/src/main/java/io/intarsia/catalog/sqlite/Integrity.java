@@ -31,7 +31,7 @@ final class Integrity {
     requireAbsentBefore(database, Schema.LIVE_IMAGES, "live_image");
     requireAbsentBefore(database, Schema.DETAILS, "image_detail");
     requireAbsentBefore(database, Schema.LOSSES, "lost_record");
-requireAbsentBefore(database, Schema.STATUSES, "version_status");
+    requireAbsentBefore(database, Schema.STATUSES, "version_status");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.

@@ -36,7 +36,8 @@ record Schema(String folder, List<String> migrations, int required) {
               "V4__live_images.sql",
               "V5__details_and_authors.sql",
               "V6__protected_versions.sql",
-              "V7__lost_records.sql", "V8__version_status.sql"),
+              "V7__lost_records.sql",
+              "V8__version_status.sql"),
           3);
 
   /** The schema that has live images. */
@@ -51,8 +52,8 @@ record Schema(String folder, List<String> migrations, int required) {
   /** The schema that lists lost records. */
   static final int LOSSES = 7;
 
-/** The schema that has the statuses of versions, and automatic pins. */
-static final int STATUSES = 8;
+  /** The schema that has the statuses of versions, and automatic pins. */
+  static final int STATUSES = 8;
 
   enum State {
     NEW,

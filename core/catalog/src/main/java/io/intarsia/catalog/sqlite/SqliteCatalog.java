@@ -1,6 +1,5 @@
 package io.intarsia.catalog.sqlite;
 
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogCipher;
@@ -20,6 +19,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -9,9 +9,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 /** The table {@code version_status}, which is created with the first record that has a status. */
 final class StatusRows {
-  static final String SELECT = "SELECT s.image_id, s.number, s.value, s.row_check FROM version_status s ";
+  static final String SELECT =
+      "SELECT s.image_id, s.number, s.value, s.row_check FROM version_status s ";
 
   private StatusRows() {}
 
@@ -20,16 +22,21 @@ final class StatusRows {
   }
 
   static VersionStatus find(Database database, VersionId id) throws CatalogException {
-    List<VersionStatus.Entry> found = select(database, "WHERE s.image_id = ? AND s.number = ?", id.imageId(), id.number());
+    List<VersionStatus.Entry> found =
+        select(database, "WHERE s.image_id = ? AND s.number = ?", id.imageId(), id.number());
     return found.isEmpty() ? VersionStatus.NONE : found.getFirst().status();
   }
 
-  static Map<VersionId, VersionStatus> ofPresentVersions(Database database) throws CatalogException {
-    return select(database, "JOIN version v USING (image_id, number) WHERE v.removed_millis IS NULL").stream()
+  static Map<VersionId, VersionStatus> ofPresentVersions(Database database)
+      throws CatalogException {
+    return select(
+            database, "JOIN version v USING (image_id, number) WHERE v.removed_millis IS NULL")
+        .stream()
         .collect(Collectors.toMap(VersionStatus.Entry::id, VersionStatus.Entry::status));
   }
 
-  private static List<VersionStatus.Entry> select(Database database, String rest, Object... parameters) throws CatalogException {
+  private static List<VersionStatus.Entry> select(
+      Database database, String rest, Object... parameters) throws CatalogException {
     return exist(database) ? database.list(StatusRows::read, SELECT + rest, parameters) : List.of();
   }
 
@@ -39,7 +46,10 @@ final class StatusRows {
     String value = text(find(database, id).with(change.status()));
     database.updateOne(
         "INSERT OR REPLACE INTO version_status VALUES (?, ?, ?, ?)",
-        id.imageId(), id.number(), new Sealed(context(id), value), database.check(CanonicalRow.versionStatus(id, value)));
+        id.imageId(),
+        id.number(),
+        new Sealed(context(id), value),
+        database.check(CanonicalRow.versionStatus(id, value)));
   }
 
   static CanonicalRow readCanonical(Rows rows) throws CatalogException {
@@ -52,7 +62,8 @@ final class StatusRows {
     String value = rows.sealed(3, context(id));
     rows.requireCheck(4, CanonicalRow.versionStatus(id, value));
     try {
-      return new VersionStatus.Entry(id, VersionStatusCodec.decode(Base64.getDecoder().decode(value)));
+      return new VersionStatus.Entry(
+          id, VersionStatusCodec.decode(Base64.getDecoder().decode(value)));
     } catch (IllegalArgumentException e) {
       throw rows.damaged("the status of a version is invalid");
     }

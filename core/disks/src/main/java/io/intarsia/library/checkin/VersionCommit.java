@@ -1,14 +1,14 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.record.Dropped;
@@ -113,7 +113,8 @@ record VersionCommit(
                           null,
                           request.keepFile());
                   return request.keepDefault() || isOvertaken(catalog.image(request.name()))
-  ? List.of(version, asCandidate(added.id())) : List.of(version);
+                      ? List.of(version, asCandidate(added.id()))
+                      : List.of(version);
                 })
             .getFirst();
     ManifestCopies.save(workspace, stored.manifest());
@@ -124,11 +125,15 @@ record VersionCommit(
   /** Whether the image has gained a version that the new one would displace. */
   private boolean isOvertaken(@Nullable Image image) {
     Integer seen = request.newestSeen();
-    return seen != null && image != null && image.newestVersion() != null && image.newestVersion() > seen;
+    return seen != null
+        && image != null
+        && image.newestVersion() != null
+        && image.newestVersion() > seen;
   }
 
   private static VersionRecord asCandidate(VersionId id) {
-    return VersionRecord.of(new CatalogChange.StatusChanged(id, VersionStatus.of(ReleaseState.CANDIDATE, "")));
+    return VersionRecord.of(
+        new CatalogChange.StatusChanged(id, VersionStatus.of(ReleaseState.CANDIDATE, "")));
   }
 
   /** An existing version with the given manifest, or null. */

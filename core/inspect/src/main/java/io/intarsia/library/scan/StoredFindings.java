@@ -1,9 +1,5 @@
 package io.intarsia.library.scan;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -20,22 +16,27 @@ import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored scan findings for the default version of each image, by scanner. Those of candidates are kept too, and take effect with their release. The next scan
- * recreates a lost or damaged file. Thread-safe.
+ * The stored scan findings for the default version of each image, by scanner. Those of candidates
+ * are kept too, and take effect with their release. The next scan recreates a lost or damaged file.
+ * Thread-safe.
  */
 public final class StoredFindings {
   private static final String FOLDER = "findings/";
   private static final int FILES = 32;
-private static final int MAX_CANDIDATES = 3;
+  private static final int MAX_CANDIDATES = 3;
 
   private final Workspaces workspaces;
 
@@ -72,7 +73,8 @@ private static final int MAX_CANDIDATES = 3;
       if (image != null
           && number != null
           && permissions.mayAdd(image.name(), image.owner(), image.details())
-          && (Objects.equals(image.defaultVersion(), number.longValue()) || isCandidate(catalog, image, new VersionId(image.id(), number)))) {
+          && (Objects.equals(image.defaultVersion(), number.longValue())
+              || isCandidate(catalog, image, new VersionId(image.id(), number)))) {
         files
             .computeIfAbsent(file(image), _ -> new HashMap<>())
             .put(new VersionId(image.id(), number), outcome);
@@ -87,7 +89,7 @@ private static final int MAX_CANDIDATES = 3;
     Instant now = workspace.now();
     CatalogSnapshot snapshot = workspace.snapshot();
     int scanner = ScanOutcome.mark(command);
-Catalog catalog = workspace.catalog();
+    Catalog catalog = workspace.catalog();
     ServiceFiles.changeOrBeginAnew(
         workspace,
         file,
@@ -97,10 +99,18 @@ Catalog catalog = workspace.catalog();
             VersionId version = each.getKey();
             Image image = Objects.requireNonNull(catalog.image(version.imageId()));
             List<ScanEntry> own =
-                entries.stream().filter(entry -> entry.scanner() == scanner && entry.version().imageId() == image.id()).toList();
+                entries.stream()
+                    .filter(entry ->
+                        entry.scanner() == scanner && entry.version().imageId() == image.id())
+                    .toList();
             ScanEntry before = find(own, version.number()).orElse(inEffect(catalog, image, own));
             entries.removeAll(own);
-            entries.addAll(replace(catalog, image, own, next(snapshot, before, version, command, each.getValue(), now)));
+            entries.addAll(
+                replace(
+                    catalog,
+                    image,
+                    own,
+                    next(snapshot, before, version, command, each.getValue(), now)));
           }
           String encoded = ScanEntry.LIST.encode(entries);
           if (encoded != null && encoded.length() > ServiceFiles.MAX_BYTES) {
@@ -110,35 +120,50 @@ Catalog catalog = workspace.catalog();
         });
   }
 
-  private static boolean isCandidate(Catalog catalog, Image image, VersionId version) throws IOException {
-    return !Objects.equals(image.defaultVersion(), version.number()) && catalog.status(version).state().wasNeverReleased();
+  private static boolean isCandidate(Catalog catalog, Image image, VersionId version)
+      throws IOException {
+    return !Objects.equals(image.defaultVersion(), version.number())
+        && catalog.status(version).state().wasNeverReleased();
   }
 
   private static Optional<ScanEntry> find(List<ScanEntry> entries, @Nullable Long number) {
-    return entries.stream().filter(each -> Objects.equals(number, each.version().number())).findAny();
+    return entries.stream()
+        .filter(each -> Objects.equals(number, each.version().number()))
+        .findAny();
   }
 
   /** Of one scanner's entries, that of the default version, or else of the latest former one. */
-  private static @Nullable ScanEntry inEffect(Catalog catalog, Image image, List<ScanEntry> entries) throws IOException {
+  private static @Nullable ScanEntry inEffect(Catalog catalog, Image image, List<ScanEntry> entries)
+      throws IOException {
     ScanEntry latest = null;
     for (ScanEntry each : entries) {
-      if (!isCandidate(catalog, image, each.version()) && (latest == null || each.version().number() > latest.version().number())) {
+      if (!isCandidate(catalog, image, each.version())
+          && (latest == null || each.version().number() > latest.version().number())) {
         latest = each;
       }
     }
     return find(entries, image.defaultVersion()).orElse(latest);
   }
 
-  /** One scanner's entries after a scan. Only a candidate needs an entry to show that it is clean. */
-  private static List<ScanEntry> replace(Catalog catalog, Image image, List<ScanEntry> entries, ScanEntry added) throws IOException {
+  /**
+   * One scanner's entries after a scan. Only a candidate needs an entry to show that it is clean.
+   */
+  private static List<ScanEntry> replace(
+      Catalog catalog, Image image, List<ScanEntry> entries, ScanEntry added) throws IOException {
     TreeMap<Long, ScanEntry> candidates = new TreeMap<>(Comparator.reverseOrder());
     for (ScanEntry each : Stream.concat(entries.stream(), Stream.of(added)).toList()) {
       if (isCandidate(catalog, image, each.version())) {
         candidates.put(each.version().number(), each);
       }
     }
-    ScanEntry current = candidates.containsKey(added.version().number()) ? inEffect(catalog, image, entries) : added;
-    return Stream.concat(Stream.ofNullable(current).filter(each -> each.count() > 0), candidates.values().stream().limit(MAX_CANDIDATES)).toList();
+    ScanEntry current =
+        candidates.containsKey(added.version().number())
+            ? inEffect(catalog, image, entries)
+            : added;
+    return Stream.concat(
+            Stream.ofNullable(current).filter(each -> each.count() > 0),
+            candidates.values().stream().limit(MAX_CANDIDATES))
+        .toList();
   }
 
   private static ScanEntry next(
@@ -154,7 +179,7 @@ Catalog catalog = workspace.catalog();
       return before;
     }
     ScanOutcome merged = before == null ? outcome : before.carryOver(version, outcome);
-    return  ScanEntry.of(version, command, merged, now, before);
+    return ScanEntry.of(version, command, merged, now, before);
   }
 
   /** The findings in versions that exist and that the user may read, by image. */
@@ -184,11 +209,16 @@ Catalog catalog = workspace.catalog();
         entries.stream().collect(Collectors.groupingBy(entry -> entry.version().imageId()));
     List<ScanFindings> visible = new ArrayList<>();
     for (Image image : snapshot.images().values()) {
-      for (List<ScanEntry> own : byImage.getOrDefault(image.id(), List.of()).stream().collect(Collectors.groupingBy(ScanEntry::scanner, LinkedHashMap::new, Collectors.toList())).values()) {
-ScanEntry entry = inEffect(readable.catalog(), image, own);
-if (entry == null || entry.count() == 0) {
-continue;
-}
+      for (List<ScanEntry> own :
+          byImage.getOrDefault(image.id(), List.of()).stream()
+              .collect(
+                  Collectors.groupingBy(
+                      ScanEntry::scanner, LinkedHashMap::new, Collectors.toList()))
+              .values()) {
+        ScanEntry entry = inEffect(readable.catalog(), image, own);
+        if (entry == null || entry.count() == 0) {
+          continue;
+        }
         boolean isDefault = Objects.equals(image.defaultVersion(), entry.version().number());
         if (readable.contains(image, entry.version().number())
             && snapshot.isPresent(entry.version())) {

@@ -1,9 +1,10 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.catalog.VersionId;
-import io.intarsia.catalog.VersionStatus;
+import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.OutdatedImage;
@@ -33,7 +34,21 @@ import org.jspecify.annotations.Nullable;
 public record Overview(
     Map<String, Image> images,
     List<ImageReference> damaged,
-    List<OutdatedImage> outdated, Map<VersionId, VersionStatus> statuses, @Nullable StoreUse use) {
+    List<OutdatedImage> outdated,
+    @Internal Map<VersionId, VersionStatus> statuses,
+    @Nullable StoreUse use) {
+
+  @Internal
+  public Overview {}
+
+  /** Creates an overview without statuses. */
+  public Overview(
+      Map<String, Image> images,
+      List<ImageReference> damaged,
+      List<OutdatedImage> outdated,
+      @Nullable StoreUse use) {
+    this(images, damaged, outdated, Map.of(), use);
+  }
 
   public static Overview of(Workspace workspace) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);

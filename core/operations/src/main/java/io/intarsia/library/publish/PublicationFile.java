@@ -58,14 +58,18 @@ record PublicationFile(Workspace workspace) {
     for (long number = first + 1; number <= last; number++) {
       var change = VersionRecordCodec.decode(workspace.readRecord(number)).change();
       // A version that becomes the default through a removal or an undelete stays private.
-      boolean choosesDefault = change instanceof VersionAdded || (change instanceof DefaultSet set && !set.isFallback());
+      boolean choosesDefault =
+          change instanceof VersionAdded || (change instanceof DefaultSet set && !set.isFallback());
       for (Entry entry : all) {
         long previous = entry.defaultVersion();
         if (entry.apply(number, change)) {
           changed = true;
           long next = entry.defaultVersion();
           if (choosesDefault
-              && (next != previous || (next != Entry.NONE && change instanceof DefaultSet pin && pin.releasesVersion()))
+              && (next != previous
+                  || (next != Entry.NONE
+                      && change instanceof DefaultSet pin
+                      && pin.releasesVersion()))
               && (entry.backups || !isBackup(entry.image, next))) {
             entry.readable.add(next);
           }

@@ -7,6 +7,7 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** Changes the status of versions. Every reference has a version number. */
 @Internal
 public interface ReleaseService {
@@ -24,10 +25,16 @@ public interface ReleaseService {
    * @param base the default version of the image's base; null if it does not matter
    * @param unpins whether to end a user's pin too
    */
-  record Release(ImageReference version, ReleaseState state, int from, @Nullable ImageReference base, boolean unpins) {
+  record Release(
+      ImageReference version,
+      ReleaseState state,
+      int from,
+      @Nullable ImageReference base,
+      boolean unpins) {
     /** Explains that somebody else has released or withdrawn a version. */
     public String defaultChanged(long now) {
-      return "the default changed from %1$s@%2$d to %1$s@%3$d in the meantime".formatted(version.name(), from, now);
+      return "the default changed from %1$s@%2$d to %1$s@%3$d in the meantime"
+          .formatted(version.name(), from, now);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.intarsia.library.status;
 
-import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -10,6 +9,7 @@ import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NeededBases;
 import io.intarsia.library.record.VersionRecord;
@@ -25,20 +25,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+
 /** The {@link ReleaseService} of a store that this process accesses directly. */
 public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   @Override
   public List<String> changeable() throws IOException {
-    return workspaces.call(workspace -> workspace.read(catalog ->
-        VersionFinder.readable(workspace.readable(catalog), true).stream()
-            .filter(found -> mayAdd(found.image()) && !isBackup(found.version()))
-            .map(found -> found.image().name())
-            .toList()));
+    return workspaces.call(workspace ->
+        workspace.read(catalog ->
+            VersionFinder.readable(workspace.readable(catalog), true).stream()
+                .filter(found -> mayAdd(found.image()) && !isBackup(found.version()))
+                .map(found -> found.image().name())
+                .toList()));
   }
 
   private boolean mayAdd(Image image) {
     ImagePermissions permissions = workspaces.permissions();
-    return permissions.maySee(image) && permissions.mayAdd(image.name(), image.owner(), image.details());
+    return permissions.maySee(image)
+        && permissions.mayAdd(image.name(), image.owner(), image.details());
   }
 
   private static boolean isBackup(Version version) {
@@ -49,7 +52,8 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   public void requireRelease(String name) throws IOException {
     workspaces.run(workspace -> {
       workspace.requireWritable();
-      Image image = workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, name));
+      Image image =
+          workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, name));
       workspace.permissions().requireCheckIn(name, image);
       workspace.permissions().requireRelease(image);
     });
@@ -58,13 +62,18 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   @Override
   public boolean holdDefault(String name) throws IOException {
     return workspaces.call(workspace -> {
-      workspace.commitAll(null, catalog -> {
-        Image image = VersionFinder.image(workspace.permissions(), catalog, name);
-        workspace.permissions().requireCheckIn(name, image);
-        return image.chosenDefault() == null ? records(ReleaseRules.automaticPin(image)) : List.of();
-      });
+      workspace.commitAll(
+          null,
+          catalog -> {
+            Image image = VersionFinder.image(workspace.permissions(), catalog, name);
+            workspace.permissions().requireCheckIn(name, image);
+            return image.chosenDefault() == null
+                ? records(ReleaseRules.automaticPin(image))
+                : List.of();
+          });
       return workspace.read(catalog ->
-          !new ReleaseStates(catalog).isPinnedByUser(VersionFinder.image(workspace.permissions(), catalog, name)));
+          !new ReleaseStates(catalog)
+              .isPinnedByUser(VersionFinder.image(workspace.permissions(), catalog, name)));
     });
   }
 
@@ -74,18 +83,22 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
       throw new LibraryException("protocol error: too many results were sent at once");
     }
     workspaces.run(workspace -> {
-      if (workspace.isWritable() && !workspace.read(catalog -> accepted(catalog, reports)).isEmpty()) {
-        workspace.commitAll(null, catalog -> records(new CatalogChange.StatusChanged(accepted(catalog, reports))));
+      if (workspace.isWritable()
+          && !workspace.read(catalog -> accepted(catalog, reports)).isEmpty()) {
+        workspace.commitAll(
+            null, catalog -> records(new CatalogChange.StatusChanged(accepted(catalog, reports))));
       }
     });
   }
 
-  private List<VersionStatus.Entry> accepted(Catalog catalog, List<Report> reports) throws IOException {
+  private List<VersionStatus.Entry> accepted(Catalog catalog, List<Report> reports)
+      throws IOException {
     List<VersionStatus.Entry> entries = new ArrayList<>();
     ReleaseStates states = new ReleaseStates(catalog);
     for (Report report : reports) {
       Image image = catalog.image(report.version().name());
-      Version version = image == null || !mayAdd(image) ? null : present(catalog, image, report.version());
+      Version version =
+          image == null || !mayAdd(image) ? null : present(catalog, image, report.version());
       if (image == null || version == null || isBackup(version)) {
         continue;
       }
@@ -93,13 +106,17 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
       if (change.patchStep() != null || change.patchProblem() != null) {
         workspaces.permissions().requireRelease(image); // a later run acts on them
       }
-      boolean rejects = change.state() == ReleaseState.REJECTED && states.status(image, version).state().wasNeverReleased();
-      entries.add(new VersionStatus.Entry(version.id(), rejects ? change : change.withDecision(null)));
+      boolean rejects =
+          change.state() == ReleaseState.REJECTED
+              && states.status(image, version).state().wasNeverReleased();
+      entries.add(
+          new VersionStatus.Entry(version.id(), rejects ? change : change.withDecision(null)));
     }
     return entries;
   }
 
-  private static @Nullable Version present(Catalog catalog, Image image, ImageReference reference) throws IOException {
+  private static @Nullable Version present(Catalog catalog, Image image, ImageReference reference)
+      throws IOException {
     Integer number = reference.version();
     Version version = number == null ? null : catalog.version(new VersionId(image.id(), number));
     return version != null && version.present() ? version : null;
@@ -108,24 +125,32 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
   @Override
   public @Nullable String release(Release release) throws IOException {
     AtomicReference<@Nullable String> obstacle = new AtomicReference<>();
-    workspaces.run(workspace -> workspace.commitAll(null, catalog -> {
-      VersionFinder.Found found = VersionFinder.version(workspace, catalog, release.version());
-      workspace.permissions().requireRelease(found.image());
-      ReleaseStates states = new ReleaseStates(catalog);
-      ReleaseState state = states.status(found.image(), found.version()).state();
-      if (state == ReleaseState.RELEASED && Objects.equals(found.image().defaultVersion(), (long) found.number())) {
-        return List.of(); // by another job, or by a request whose response was lost
-      }
-      obstacle.set(obstacle(catalog, found.image(), state, release));
-      boolean staysPinned = !release.unpins() && states.isPinnedByUser(found.image());
-      return obstacle.get() == null
-          ? records(ReleaseRules.release(found.image(), found.version().id(), VersionStatus.NONE, staysPinned))
-          : List.of();
-    }));
+    workspaces.run(workspace ->
+        workspace.commitAll(
+            null,
+            catalog -> {
+              VersionFinder.Found found =
+                  VersionFinder.version(workspace, catalog, release.version());
+              workspace.permissions().requireRelease(found.image());
+              ReleaseStates states = new ReleaseStates(catalog);
+              ReleaseState state = states.status(found.image(), found.version()).state();
+              if (state == ReleaseState.RELEASED
+                  && Objects.equals(found.image().defaultVersion(), (long) found.number())) {
+                return List.of(); // by another job, or by a request whose response was lost
+              }
+              obstacle.set(obstacle(catalog, found.image(), state, release));
+              boolean staysPinned = !release.unpins() && states.isPinnedByUser(found.image());
+              return obstacle.get() == null
+                  ? records(
+                      ReleaseRules.release(
+                          found.image(), found.version().id(), VersionStatus.NONE, staysPinned))
+                  : List.of();
+            }));
     return obstacle.get();
   }
 
-  private @Nullable String obstacle(Catalog catalog, Image image, ReleaseState state, Release release) throws IOException {
+  private @Nullable String obstacle(
+      Catalog catalog, Image image, ReleaseState state, Release release) throws IOException {
     if (!Objects.equals(image.defaultVersion(), (long) release.from())) {
       return release.defaultChanged(Objects.requireNonNull(image.defaultVersion()));
     }
@@ -136,7 +161,8 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
     if (base == null) {
       return null;
     }
-    Long current = VersionFinder.image(workspaces.permissions(), catalog, base.name()).defaultVersion();
+    Long current =
+        VersionFinder.image(workspaces.permissions(), catalog, base.name()).defaultVersion();
     return Objects.equals(base.version(), Objects.requireNonNull(current).intValue())
         ? null
         : "its base " + base + " is no longer the default version";
@@ -144,14 +170,17 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
 
   @Override
   public void discard(ImageReference reference) throws IOException {
-    workspaces.run(workspace -> workspace.commitAll(null, catalog -> {
-      Image image = VersionFinder.image(workspace.permissions(), catalog, reference.name());
-      workspace.permissions().requireRelease(image);
-      Version version = present(catalog, image, reference);
-      return version != null && isDisposable(catalog, image, version)
-          ? records(new CatalogChange.VersionRemoved(version.id(), workspace.now()))
-          : List.of();
-    }));
+    workspaces.run(workspace ->
+        workspace.commitAll(
+            null,
+            catalog -> {
+              Image image = VersionFinder.image(workspace.permissions(), catalog, reference.name());
+              workspace.permissions().requireRelease(image);
+              Version version = present(catalog, image, reference);
+              return version != null && isDisposable(catalog, image, version)
+                  ? records(new CatalogChange.VersionRemoved(version.id(), workspace.now()))
+                  : List.of();
+            }));
   }
 
   private boolean isDisposable(Catalog catalog, Image image, Version version) throws IOException {
@@ -164,7 +193,8 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
         && !Objects.equals(image.defaultVersion(), number)
         && !image.locked()
         && !image.details().isProtected(number)
-        && (permissions.has(AccessRight.ADMIN, image) || (author != null && author.name().equals(permissions.principal().name())))
+        && (permissions.has(AccessRight.ADMIN, image)
+            || (author != null && author.name().equals(permissions.principal().name())))
         && new NeededBases(permissions, catalog).among(image, List.of((int) number)).isEmpty();
   }
 

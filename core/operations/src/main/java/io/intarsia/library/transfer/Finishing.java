@@ -1,7 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.catalog.VersionStatus;
-import java.util.ArrayList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -11,6 +9,7 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ImageManifest;
@@ -27,6 +26,7 @@ import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -54,10 +54,10 @@ record Finishing(
     Version existing =
         workspace.read(catalog -> Optional.ofNullable(find(catalog, manifest))).orElse(null);
     ReceivedStatus status = ReceivedStatus.of(workspace, sent, keepsDefault);
-if (existing != null) {
-if (!status.sent().equals(VersionStatus.NONE)) {
-workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
-}
+    if (existing != null) {
+      if (!status.sent().equals(VersionStatus.NONE)) {
+        workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
+      }
       return new Received(name, (int) existing.id().number(), false);
     }
     if (quarantine.lost(manifest) > 0) {
@@ -82,7 +82,12 @@ workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
       boolean keepsFile = ImageManifest.get(workspace.objects(), manifest).file() != null;
       while (true) {
         VersionRecord entry =
-            workspace.commitAll(inserter, catalog -> withStatus(catalog, record(catalog, manifest, bytes, keepsFile), status)).getFirst();
+            workspace
+                .commitAll(
+                    inserter,
+                    catalog ->
+                        withStatus(catalog, record(catalog, manifest, bytes, keepsFile), status))
+                .getFirst();
         if (entry.change() instanceof CatalogChange.VersionAdded added) {
           ManifestCopies.save(workspace, manifest);
           if (!sent.isCheckIn()) {
@@ -99,7 +104,8 @@ workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
     }
   }
 
-  private static List<VersionRecord> withStatus(Catalog catalog, VersionRecord entry, ReceivedStatus status) throws IOException {
+  private static List<VersionRecord> withStatus(
+      Catalog catalog, VersionRecord entry, ReceivedStatus status) throws IOException {
     List<VersionRecord> records = new ArrayList<>(List.of(entry));
     if (entry.change() instanceof CatalogChange.VersionAdded added) {
       records.addAll(status.ofNew(catalog, added.id()));
@@ -154,7 +160,9 @@ workspace.commitAll(null, catalog -> status.ofExisting(catalog, existing));
     }
     quarantine.requireCurrent();
     Image image = catalog.image(name);
-    if (keepsDefault && !sent.isHeldBack() && image != null
+    if (keepsDefault
+        && !sent.isHeldBack()
+        && image != null
         && image.chosenDefault() == null
         && image.versionCount() > 0) {
       return VersionRecord.of(new CatalogChange.DefaultSet(image.id(), image.defaultVersion()));

@@ -1,10 +1,10 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.Internal;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.OrderLabels;
+import io.intarsia.catalog.VersionStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +46,18 @@ public record MirroredImage(
    * @param damaged whether it is known to have lost data
    * @param status null if the store records none
    */
-  public record Entry(int number, Instant created, long order, boolean damaged, @Internal @Nullable VersionStatus status) {
+  public record Entry(
+      int number,
+      Instant created,
+      long order,
+      boolean damaged,
+      @Internal @Nullable VersionStatus status) {
     @Internal
     public Entry {}
 
     public Entry(int number, Instant created, long order, boolean damaged) {
       this(number, created, order, damaged, null);
     }
-
 
     public Entry(int number, Instant created, long order) {
       this(number, created, order, false);

@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -14,6 +13,7 @@ import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.Parents;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -94,7 +94,8 @@ final class Offering {
             entry.notes(),
             entry.droppedBytes(),
             entry.dropped(),
-            neighbors(order), ReceivedStatus.toSend(new ReleaseStates(catalog), image, version));
+            neighbors(order),
+            ReceivedStatus.toSend(new ReleaseStates(catalog), image, version));
     return new Offer(sent, similar(nearest, ancestors, fileSystems), true);
   }
 

@@ -1,7 +1,7 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.bytes.work.RateLimit;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
@@ -64,7 +64,9 @@ public record PushAll(
         }
       }
       if (other != null && image.chosenDefault() == null && other.chosenDefault() != null) {
-        adopt(image.unlocked().withoutVersions(), false); // or new releases would arrive as candidates
+        adopt(
+            image.unlocked().withoutVersions(),
+            false); // or new releases would arrive as candidates
       } else if (other != null && other.locked() && !isComplete) {
         adopt(other.unlocked().withoutVersions(), false);
       }
@@ -84,7 +86,9 @@ public record PushAll(
     return kept;
   }
 
-  /** Sends the versions again whose status has changed since they arrived. No data is transferred. */
+  /**
+   * Sends the versions again whose status has changed since they arrived. No data is transferred.
+   */
   private void sendStatuses(List<MirroredImage> images) throws IOException {
     Map<String, MirroredImage> copies = atDestination();
     for (MirroredImage image : images) {
@@ -98,7 +102,8 @@ public record PushAll(
         VersionStatus own = version.status();
         VersionStatus other = known.get(version.created());
         if (own != null && other != null && !own.newerThan(other).equals(VersionStatus.NONE)) {
-          new PushVersion(from, to, progress, limit).run(new ImageReference(image.name(), version.number()), null);
+          new PushVersion(from, to, progress, limit)
+              .run(new ImageReference(image.name(), version.number()), null);
         }
       }
     }

@@ -72,7 +72,7 @@ public final class PushVersion {
         isSent = true;
         Received received =
             keepsDefault || sent.isHeldBack() // an older receiver ignores the status
-? to.finishKeepingDefault(sent, common, destinationName, progress)
+                ? to.finishKeepingDefault(sent, common, destinationName, progress)
                 : to.finish(sent, common, destinationName, progress);
         return new PushResult(received, sentChunks, sentBytes, knownChunks);
       } catch (IOException e) {

@@ -17,26 +17,36 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+
 /**
  * Decides what a store takes over from the status that a version has at its sender. A pin that a
  * user has set in this store takes precedence over the sender's release.
  */
 record ReceivedStatus(VersionStatus sent, boolean keepsDefault) {
   /** Omits what has a meaning only in this store, and a release that nobody has recorded. */
-  static VersionStatus toSend(ReleaseStates states, Image image, Version version) throws IOException {
+  static VersionStatus toSend(ReleaseStates states, Image image, Version version)
+      throws IOException {
     VersionStatus status = states.status(image, version).newerThan(VersionStatus.NONE);
-    boolean isImplied = status.state() == ReleaseState.RELEASED && Objects.requireNonNull(status.decision()).by() == null;
+    boolean isImplied =
+        status.state() == ReleaseState.RELEASED
+            && Objects.requireNonNull(status.decision()).by() == null;
     return isImplied ? status.withDecision(null) : status;
   }
 
   /** Only an administrator can speak for other users, and nobody for the future. */
-  static ReceivedStatus of(Workspace workspace, SentVersion version, boolean keepsDefault) throws IOException {
+  static ReceivedStatus of(Workspace workspace, SentVersion version, boolean keepsDefault)
+      throws IOException {
     Principal user = workspace.permissions().principal();
     Instant now = workspace.now();
     VersionStatus sent =
         Objects.requireNonNullElse(version.status(), VersionStatus.NONE)
             .newerThan(VersionStatus.NONE)
-            .signed(by -> by == null ? null : new RecordAuthor(user.administrator() ? by.name() : user.name(), by.at().isAfter(now) ? now : by.at()));
+            .signed(by ->
+                by == null
+                    ? null
+                    : new RecordAuthor(
+                        user.administrator() ? by.name() : user.name(),
+                        by.at().isAfter(now) ? now : by.at()));
     return new ReceivedStatus(sent, keepsDefault);
   }
 
@@ -64,7 +74,11 @@ record ReceivedStatus(VersionStatus sent, boolean keepsDefault) {
     }
     long current = Objects.requireNonNullElse(image.defaultVersion(), 0L);
     long number = version.id().number();
-    if (news.state() == ReleaseState.RELEASED && own.state() != ReleaseState.RELEASED && number >= current && !keepsDefault && !states.isPinnedByUser(image)) {
+    if (news.state() == ReleaseState.RELEASED
+        && own.state() != ReleaseState.RELEASED
+        && number >= current
+        && !keepsDefault
+        && !states.isPinnedByUser(image)) {
       return List.of(VersionRecord.of(ReleaseRules.release(image, version.id(), news, false)));
     }
     boolean isAccepted =
@@ -72,12 +86,16 @@ record ReceivedStatus(VersionStatus sent, boolean keepsDefault) {
           case CANDIDATE -> own.state() == ReleaseState.CANDIDATE;
           case REJECTED -> own.state().wasNeverReleased();
           case WITHDRAWN -> number != current;
-          case RELEASED -> own.state() == ReleaseState.RELEASED || (number < current && own.state() == ReleaseState.CANDIDATE);
+          case RELEASED ->
+              own.state() == ReleaseState.RELEASED
+                  || (number < current && own.state() == ReleaseState.CANDIDATE);
         };
     return records(version.id(), isAccepted ? news : news.withDecision(null));
   }
 
   private static List<VersionRecord> records(VersionId id, VersionStatus change) {
-    return change.equals(VersionStatus.NONE) ? List.of() : List.of(VersionRecord.of(new CatalogChange.StatusChanged(id, change)));
+    return change.equals(VersionStatus.NONE)
+        ? List.of()
+        : List.of(VersionRecord.of(new CatalogChange.StatusChanged(id, change)));
   }
 }

@@ -1,21 +1,21 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.release.ReleaseRules;
-import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.release.ReleaseRules;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -52,18 +52,24 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       throws IOException {
     ImageDetails details = image.details();
     ReleaseStates states = new ReleaseStates(readable.catalog());
-List<MirroredImage.Entry> versions = new ArrayList<>();
-for (Version version : readable.of(image, false)) {
-versions.add(new MirroredImage.Entry((int) version.id().number(), version.created(), version.recordNumber(), marks.lost(version.id()) > 0, ReceivedStatus.toSend(states, image, version)));
-}
-Long chosen = states.isPinnedByUser(image) ? image.chosenDefault() : null;
+    List<MirroredImage.Entry> versions = new ArrayList<>();
+    for (Version version : readable.of(image, false)) {
+      versions.add(
+          new MirroredImage.Entry(
+              (int) version.id().number(),
+              version.created(),
+              version.recordNumber(),
+              marks.lost(version.id()) > 0,
+              ReceivedStatus.toSend(states, image, version)));
+    }
+    Long chosen = states.isPinnedByUser(image) ? image.chosenDefault() : null;
     Version byDefault =
         chosen == null ? null : readable.catalog().version(new VersionId(image.id(), chosen));
     return new MirroredImage(
         image.name(),
         image.owner(),
         versions,
-byDefault == null ? null : byDefault.created(),
+        byDefault == null ? null : byDefault.created(),
         image.locked(),
         details.lock(),
         details.description(),
@@ -122,7 +128,12 @@ byDefault == null ? null : byDefault.created(),
             .findFirst()
             .orElse(null);
     if ((chosen == null || number != null) && !Objects.equals(now.chosenDefault(), chosen)) {
-      commit(name, image -> number == null ? unpin(image, now) : new CatalogChange.DefaultSet(image.id(), number));
+      commit(
+          name,
+          image ->
+              number == null
+                  ? unpin(image, now)
+                  : new CatalogChange.DefaultSet(image.id(), number));
     }
     if (now.locked() != wanted.locked() || !Objects.equals(now.lock(), wanted.lock())) {
       commit(

@@ -1,11 +1,11 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.bytes.Internal;
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.Neighbors;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.Dropped;
 import java.time.Instant;
 import java.util.List;
@@ -45,10 +45,11 @@ public record SentVersion(
     List<String> notes,
     long droppedBytes,
     List<Dropped> dropped,
-    @Nullable Neighbors neighbors, @Internal @Nullable VersionStatus status) {
+    @Nullable Neighbors neighbors,
+    @Internal @Nullable VersionStatus status) {
 
   @Internal
-public SentVersion {
+  public SentVersion {
     siblings = List.copyOf(siblings);
     ancestors = List.copyOf(ancestors);
     fileSystems = List.copyOf(fileSystems);
@@ -58,9 +59,41 @@ public SentVersion {
   }
 
   /** A version without a status. */
-  public SentVersion(String id, String image, long number, Instant created, List<Instant> siblings, @Nullable String author, @Nullable String message,
-      List<Ancestor> ancestors, VersionSizes sizes, String sourceFormat, List<VersionFileSystem> fileSystems, List<String> leftOut, List<String> notes, long droppedBytes, List<Dropped> dropped, @Nullable Neighbors neighbors) {
-    this(id, image, number, created, siblings, author, message, ancestors, sizes, sourceFormat, fileSystems, leftOut, notes, droppedBytes, dropped, neighbors, null);
+  public SentVersion(
+      String id,
+      String image,
+      long number,
+      Instant created,
+      List<Instant> siblings,
+      @Nullable String author,
+      @Nullable String message,
+      List<Ancestor> ancestors,
+      VersionSizes sizes,
+      String sourceFormat,
+      List<VersionFileSystem> fileSystems,
+      List<String> leftOut,
+      List<String> notes,
+      long droppedBytes,
+      List<Dropped> dropped,
+      @Nullable Neighbors neighbors) {
+    this(
+        id,
+        image,
+        number,
+        created,
+        siblings,
+        author,
+        message,
+        ancestors,
+        sizes,
+        sourceFormat,
+        fileSystems,
+        leftOut,
+        notes,
+        droppedBytes,
+        dropped,
+        neighbors,
+        null);
   }
 
   /** A version whose place in the sender's order is unknown. */

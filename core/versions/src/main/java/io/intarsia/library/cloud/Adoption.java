@@ -102,7 +102,8 @@ final class Adoption {
       long number = version.id().number();
       state.present.add(number);
       if (!state.ids.containsKey(number)
-          && formerDefaults.contains(version.id()) && !catalog.status(version.id()).state().wasNeverReleased()
+          && formerDefaults.contains(version.id())
+          && !catalog.status(version.id()).state().wasNeverReleased()
           && !uploads.contains(version.id())) {
         state.ids.put(number, NewImages.save(files, describe(state, image, version, hasOwnAccess)));
       }

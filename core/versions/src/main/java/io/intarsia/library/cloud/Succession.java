@@ -36,8 +36,9 @@ record Succession(
           changeAccess(isByCloud ? List.of() : access.grants());
       case CatalogChange.ImageRenamed _ -> rename(oldName);
       case CatalogChange.DefaultSet set when set.isFallback() -> {}
-// After a removal, this offers the version that the default has fallen back to.
-      case CatalogChange.DefaultSet set when set.number() == null || set.releasesVersion() -> offerDefault(oldDefault);
+      // After a removal, this offers the version that the default has fallen back to.
+      case CatalogChange.DefaultSet set when set.number() == null || set.releasesVersion() ->
+          offerDefault(oldDefault);
       default -> {
         if (state.defaultVersion != oldDefault && !CloudNotes.isUpload(entry, files)) {
           offerDefault(oldDefault);
@@ -92,7 +93,7 @@ record Succession(
   private void offerDefault(long oldDefault) throws IOException {
     long number = state.defaultVersion;
     Version version = version(number);
-if (version == null || catalog.status(version.id()).state().wasNeverReleased()) {
+    if (version == null || catalog.status(version.id()).state().wasNeverReleased()) {
       return;
     }
     if (image(number) != null) {

@@ -1,7 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
@@ -12,7 +10,9 @@ import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.OrderLabels;
 import io.intarsia.catalog.RecordAuthor;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImagePermissions;
@@ -268,8 +268,10 @@ public final class ChangeLog {
         yield of("rename", renamed.imageId(), from + "to " + renamed.newName());
       }
       case CatalogChange.StatusChanged changed -> rejection(changed.statuses());
-case CatalogChange.DefaultSet set when set.isAutomatic() && !set.isFallback() && !set.releasesVersion() -> null;
-case CatalogChange.DefaultSet set ->
+      case CatalogChange.DefaultSet set
+          when set.isAutomatic() && !set.isFallback() && !set.releasesVersion() ->
+          null;
+      case CatalogChange.DefaultSet set ->
           of("default", set.imageId(), set.number() == null ? "the newest" : "@" + set.number());
       case CatalogChange.ImageLocked locked ->
           of(locked.locked() ? "lock" : "unlock", locked.imageId(), reason(locked.lock()));

@@ -1,19 +1,15 @@
 package io.intarsia.library.history;
 
-import io.intarsia.catalog.ReleaseState;
-import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.release.ReleaseStates;
-import java.util.Comparator;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.cloud.CloudWarnings;
@@ -22,14 +18,18 @@ import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.error.StoreFullException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes names and defaults, and protects and removes versions. Each change is one record; data is
@@ -63,12 +63,16 @@ public final class HistoryChanges {
   }
 
   /**
-   * A user's choice also releases a version that is already the default: a first candidate, or
-   * the one that a removal has fallen back to.
+   * A user's choice also releases a version that is already the default: a first candidate, or the
+   * one that a removal has fallen back to.
    */
-  private static CatalogChange choice(Catalog catalog, Image image, @Nullable Long pin) throws IOException {
-    VersionId id = new VersionId(image.id(), pin != null ? pin : Objects.requireNonNull(image.newestVersion()));
-    if (catalog.status(id).state() == ReleaseState.RELEASED && !catalog.isPinAutomatic(image.id())) {
+  private static CatalogChange choice(Catalog catalog, Image image, @Nullable Long pin)
+      throws IOException {
+    VersionId id =
+        new VersionId(
+            image.id(), pin != null ? pin : Objects.requireNonNull(image.newestVersion()));
+    if (catalog.status(id).state() == ReleaseState.RELEASED
+        && !catalog.isPinAutomatic(image.id())) {
       return new CatalogChange.DefaultSet(image.id(), pin);
     }
     var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, ""));
@@ -123,16 +127,16 @@ public final class HistoryChanges {
     permissions.requireRemoval(found.image());
     int number = found.number();
     requireUnprotected(found.image(), number);
-requireOtherRelease(catalog, found.version().id());
+    requireOtherRelease(catalog, found.version().id());
     List<NeededBase> needed =
         new NeededBases(permissions, catalog).among(found.image(), List.of(number));
     List<String> warnings =
         CloudWarnings.ofRemoval(workspace.cloud(catalog), found.image(), List.of(number));
     if (!dryRun) {
       commit(current -> {
-requireOtherRelease(current, found.version().id());
-return removal(current, found.version().id());
-});
+        requireOtherRelease(current, found.version().id());
+        return removal(current, found.version().id());
+      });
     }
     return new RemoveResult(name, List.of(number), dryRun, warnings).withNeededBases(needed);
   }
@@ -196,12 +200,12 @@ return removal(current, found.version().id());
     List<String> warnings = new ArrayList<>(plan.warnings(name));
     CloudCatalog cloud = workspace.cloud(catalog);
     Set<Integer> downloads = downloadsInUse(catalog, image);
-for (int number : plan.expired()) {
+    for (int number : plan.expired()) {
       String id = cloud.usedAs(image, number);
       if (id != null) {
         warnings.add(CloudWarnings.spared(name, number, id));
       } else if (!downloads.contains(number)) {
-expired.add(number);
+        expired.add(number);
       }
     }
     List<NeededBase> needed = new NeededBases(permissions, catalog).among(image, expired);
@@ -224,7 +228,9 @@ expired.add(number);
     return new RemoveResult(name, expired, dryRun, warnings).withNeededBases(needed);
   }
 
-  /** The downloads by which {@code patch} follows an upstream: the newest, and the default's own. */
+  /**
+   * The downloads by which {@code patch} follows an upstream: the newest, and the default's own.
+   */
   private static Set<Integer> downloadsInUse(Catalog catalog, Image image) throws IOException {
     int newest = 0;
     int own = 0;
@@ -247,8 +253,9 @@ expired.add(number);
     List<NeededBase> needed = new NeededBases(permissions, catalog).among(image, numbers);
     List<String> warnings = CloudWarnings.ofRemoval(workspace.cloud(catalog), image, numbers);
     List<VersionId> defaultLast = new ArrayList<>(all);
-defaultLast.sort(Comparator.comparing(id -> Objects.equals(image.defaultVersion(), id.number())));
-for (VersionId id : dryRun ? List.<VersionId>of() : defaultLast) {
+    defaultLast.sort(
+        Comparator.comparing(id -> Objects.equals(image.defaultVersion(), id.number())));
+    for (VersionId id : dryRun ? List.<VersionId>of() : defaultLast) {
       commit(current -> removal(current, id));
     }
     return new RemoveResult(image.name(), numbers, dryRun, warnings).withNeededBases(needed);
@@ -257,7 +264,7 @@ for (VersionId id : dryRun ? List.<VersionId>of() : defaultLast) {
   /** A removal by retention. The cloud may have begun to use the version since that was planned. */
   private CatalogChange expiry(Catalog catalog, VersionId id) throws IOException {
     CatalogChange removal = removal(catalog, id);
-requireOtherRelease(catalog, id);
+    requireOtherRelease(catalog, id);
     Image image = Objects.requireNonNull(catalog.image(id.imageId()));
     String used = workspace.cloud(catalog).usedAs(image, id.number());
     if (used != null) {

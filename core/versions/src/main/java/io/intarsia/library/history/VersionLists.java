@@ -1,6 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -10,6 +9,7 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -26,11 +26,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the lists of images and versions that a user may see. */
 public record VersionLists(
-    ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known, ReleaseStates states) {
+    ReadableVersions readable,
+    Catalog catalog,
+    DamageMarks marks,
+    ImagesById known,
+    ReleaseStates states) {
 
-  public VersionLists(ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known) {
+  public VersionLists(
+      ReadableVersions readable, Catalog catalog, DamageMarks marks, ImagesById known) {
     this(readable, catalog, marks, known, new ReleaseStates(catalog));
   }
+
   @FunctionalInterface
   public interface Query<T> {
     T of(VersionLists lists) throws IOException;
@@ -179,7 +185,8 @@ public record VersionLists(
         marks.lost(version.id()),
         author(image, version),
         version.removedAt() == null ? null : time(version.removedAt()),
-        image.details().isProtected(version.id().number()), states.status(image, version));
+        image.details().isProtected(version.id().number()),
+        states.status(image, version));
   }
 
   /**

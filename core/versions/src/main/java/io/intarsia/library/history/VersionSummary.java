@@ -32,15 +32,46 @@ public record VersionSummary(
     long lost,
     @Nullable String author,
     @Nullable String removed,
-    boolean isProtected, @Internal @Nullable VersionStatus status) {
+    boolean isProtected,
+    @Internal @Nullable VersionStatus status) {
 
   @Internal
   public VersionSummary {}
 
   /** Creates a summary without a status. */
-  public VersionSummary(String image, int version, String id, String created, @Nullable String derivedFrom, @Nullable String message,
-      long virtualBytes, long dataBytes, long newBytes, long storedBytes, boolean isDefault, long lost, @Nullable String author, @Nullable String removed, boolean isProtected) {
-    this(image, version, id, created, derivedFrom, message, virtualBytes, dataBytes, newBytes, storedBytes, isDefault, lost, author, removed, isProtected, null);
+  public VersionSummary(
+      String image,
+      int version,
+      String id,
+      String created,
+      @Nullable String derivedFrom,
+      @Nullable String message,
+      long virtualBytes,
+      long dataBytes,
+      long newBytes,
+      long storedBytes,
+      boolean isDefault,
+      long lost,
+      @Nullable String author,
+      @Nullable String removed,
+      boolean isProtected) {
+    this(
+        image,
+        version,
+        id,
+        created,
+        derivedFrom,
+        message,
+        virtualBytes,
+        dataBytes,
+        newBytes,
+        storedBytes,
+        isDefault,
+        lost,
+        author,
+        removed,
+        isProtected,
+        null);
   }
 
   /** Creates a summary of a version that is not protected. */

@@ -8,6 +8,7 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.util.List;
+
 /** Encodes the fields of records that change the status of versions. */
 final class StatusChangeCodec {
   private StatusChangeCodec() {}
@@ -35,11 +36,17 @@ final class StatusChangeCodec {
   static CatalogChange.DefaultSet readDefault(BodyReader body) throws InvalidObjectException {
     long image = body.varint(Long.MAX_VALUE);
     long number = body.varint(Long.MAX_VALUE);
-    return new CatalogChange.DefaultSet(image, number == 0 ? null : number, body.u8() != 0, body.u8() != 0, readStatuses(body));
+    return new CatalogChange.DefaultSet(
+        image, number == 0 ? null : number, body.u8() != 0, body.u8() != 0, readStatuses(body));
   }
 
   static List<VersionStatus.Entry> readStatuses(BodyReader body) throws InvalidObjectException {
-    return body.list(RecordLog.MAX_PAYLOAD, 3, () ->
-        new VersionStatus.Entry(VersionRecordCodec.readId(body), VersionStatusCodec.decode(body.bytes(RecordLog.MAX_PAYLOAD))));
+    return body.list(
+        RecordLog.MAX_PAYLOAD,
+        3,
+        () ->
+            new VersionStatus.Entry(
+                VersionRecordCodec.readId(body),
+                VersionStatusCodec.decode(body.bytes(RecordLog.MAX_PAYLOAD))));
   }
 }

@@ -36,8 +36,8 @@ public final class VersionRecordCodec {
   /** First byte: the record stands in for a lost one, or accepts such losses. */
   private static final int LOSS_PREFIX = 24;
 
-/** First byte: the record has statuses of versions, or an automatic pin. */
-private static final int STATUS_PREFIX = 27;
+  /** First byte: the record has statuses of versions, or an automatic pin. */
+  private static final int STATUS_PREFIX = 27;
 
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
@@ -60,8 +60,8 @@ private static final int STATUS_PREFIX = 27;
   private static final int PROTECTED = 23;
   private static final int LOST = 25;
   private static final int LOSS_ACCEPTED = 26;
-private static final int STATUS_CHANGED = 28;
-private static final int DEFAULT_SET_WITH_STATUS = 29;
+  private static final int STATUS_CHANGED = 28;
+  private static final int DEFAULT_SET_WITH_STATUS = 29;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -85,8 +85,8 @@ private static final int DEFAULT_SET_WITH_STATUS = 29;
         || entry.change() instanceof CatalogChange.LossAccepted) {
       body.u8(LOSS_PREFIX);
     } else if (StatusChangeCodec.isNeededFor(entry.change())) {
-body.u8(STATUS_PREFIX);
-}
+      body.u8(STATUS_PREFIX);
+    }
     RecordAuthor author = entry.author();
     if (author != null) {
       Texts.write(body.u8(AUTHORED), author.name());
@@ -119,9 +119,11 @@ body.u8(STATUS_PREFIX);
         body.u8(RENAMED).varint(renamed.imageId());
         Texts.write(body, renamed.newName());
       }
-      case CatalogChange.StatusChanged changed -> StatusChangeCodec.write(body.u8(STATUS_CHANGED), changed.statuses());
-case CatalogChange.DefaultSet set when StatusChangeCodec.isNeededFor(set) -> StatusChangeCodec.write(body.u8(DEFAULT_SET_WITH_STATUS), set);
-case CatalogChange.DefaultSet set ->
+      case CatalogChange.StatusChanged changed ->
+          StatusChangeCodec.write(body.u8(STATUS_CHANGED), changed.statuses());
+      case CatalogChange.DefaultSet set when StatusChangeCodec.isNeededFor(set) ->
+          StatusChangeCodec.write(body.u8(DEFAULT_SET_WITH_STATUS), set);
+      case CatalogChange.DefaultSet set ->
           body.u8(DEFAULT_SET)
               .varint(set.imageId())
               .varint(set.number() == null ? 0 : set.number());
@@ -172,9 +174,9 @@ case CatalogChange.DefaultSet set ->
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
     if (first == STATUS_PREFIX) {
-return RecordLog.STATUS_VERSION;
-}
-if (first == LOSS_PREFIX) {
+      return RecordLog.STATUS_VERSION;
+    }
+    if (first == LOSS_PREFIX) {
       return RecordLog.LOSS_VERSION;
     }
     if (first == PROTECTION_PREFIX) {
@@ -206,7 +208,8 @@ if (first == LOSS_PREFIX) {
               || prefix == HOST_PREFIX
               || prefix == UNDELETE_PREFIX
               || prefix == PROTECTION_PREFIX
-              || prefix == LOSS_PREFIX || prefix == STATUS_PREFIX;
+              || prefix == LOSS_PREFIX
+              || prefix == STATUS_PREFIX;
       int first = hasPrefix ? body.u8() : prefix;
       RecordAuthor author =
           first == AUTHORED ? new RecordAuthor(Texts.read(body), readTime(body)) : null;
@@ -232,8 +235,9 @@ if (first == LOSS_PREFIX) {
               yield new CatalogChange.DefaultSet(image, number == 0 ? null : number);
             }
             case DEFAULT_SET_WITH_STATUS -> StatusChangeCodec.readDefault(body);
-case STATUS_CHANGED -> new CatalogChange.StatusChanged(StatusChangeCodec.readStatuses(body));
-case LOCKED ->
+            case STATUS_CHANGED ->
+                new CatalogChange.StatusChanged(StatusChangeCodec.readStatuses(body));
+            case LOCKED ->
                 new CatalogChange.ImageLocked(body.varint(Long.MAX_VALUE), body.u8() != 0);
             case LIVE_CREATED -> LiveChangeCodec.readCreated(body, false);
             case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true);

@@ -2,6 +2,9 @@ package io.intarsia.library.release;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.CatalogChange.DefaultSet;
+import io.intarsia.catalog.CatalogChange.StatusChanged;
+import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
@@ -16,9 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.intarsia.catalog.CatalogChange.DefaultSet;
-import io.intarsia.catalog.CatalogChange.StatusChanged;
-import io.intarsia.catalog.CatalogChange.VersionAdded;
 
 /**
  * Completes each commit, so that states follow the default version, and no version that was held
@@ -47,10 +47,17 @@ public final class ReleaseRules {
    * @param status is recorded with it
    * @param staysPinned whether the pin is a user's; otherwise later versions replace this one
    */
-  public static DefaultSet release(Image image, VersionId id, VersionStatus status, boolean staysPinned) {
+  public static DefaultSet release(
+      Image image, VersionId id, VersionStatus status, boolean staysPinned) {
     boolean needsPin = staysPinned || !Objects.equals(image.newestVersion(), id.number());
-    var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, "").with(status));
-    return new DefaultSet(image.id(), needsPin ? id.number() : null, needsPin && !staysPinned, false, List.of(released));
+    var released =
+        new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, "").with(status));
+    return new DefaultSet(
+        image.id(),
+        needsPin ? id.number() : null,
+        needsPin && !staysPinned,
+        false,
+        List.of(released));
   }
 
   /**
@@ -67,12 +74,12 @@ public final class ReleaseRules {
     return records;
   }
 
-  private List<CatalogChange> complete(CatalogChange change, List<VersionRecord> commit) throws IOException {
+  private List<CatalogChange> complete(CatalogChange change, List<VersionRecord> commit)
+      throws IOException {
     return switch (change) {
       case VersionAdded added -> add(added, stateIn(commit, added.id()));
       case CatalogChange.VersionRemoved removed -> after(fallback(removed.id()), change);
-      case CatalogChange.VersionUndeleted(VersionId id) ->
-          undelete(id, change);
+      case CatalogChange.VersionUndeleted(VersionId id) -> undelete(id, change);
       case DefaultSet set -> List.of(withStates(set));
       case StatusChanged changed -> List.of(new StatusChanged(signed(changed.statuses())));
       default -> List.of(change);
@@ -85,7 +92,10 @@ public final class ReleaseRules {
 
   private static ReleaseState stateIn(List<VersionRecord> commit, VersionId id) {
     return commit.stream()
-        .flatMap(each -> each.change() instanceof StatusChanged changed ? changed.statuses().stream() : Stream.empty())
+        .flatMap(each ->
+            each.change() instanceof StatusChanged changed
+                ? changed.statuses().stream()
+                : Stream.empty())
         .filter(each -> each.id().equals(id))
         .map(each -> each.status().state())
         .findAny()
@@ -101,7 +111,8 @@ public final class ReleaseRules {
       return List.of(added);
     }
     if (states.isPinnedByUser(image)) {
-      return List.of(added, new StatusChanged(List.of(decision(added.id(), ReleaseState.CANDIDATE))));
+      return List.of(
+          added, new StatusChanged(List.of(decision(added.id(), ReleaseState.CANDIDATE))));
     }
     boolean isNewest = follows(added, Objects.requireNonNull(image.newestVersion()));
     return List.of(added, automatic(added.id(), isNewest, false));
@@ -109,7 +120,8 @@ public final class ReleaseRules {
 
   /** A version from another store may be older than one with a lower number. */
   private boolean follows(VersionAdded added, long number) throws IOException {
-    Version other = Objects.requireNonNull(catalog.version(new VersionId(added.id().imageId(), number)));
+    Version other =
+        Objects.requireNonNull(catalog.version(new VersionId(added.id().imageId(), number)));
     return added.id().number() > number
         && !(added.created().isBefore(other.created()) && added.created().isBefore(author.at()));
   }
@@ -124,11 +136,14 @@ public final class ReleaseRules {
     if (!states.wasReleased(version)) {
       return after(guard(id), change);
     }
-    return catalog.isPinAutomatic(image.id()) ? List.of(change, automatic(id, false, true)) : List.of(change);
+    return catalog.isPinAutomatic(image.id())
+        ? List.of(change, automatic(id, false, true))
+        : List.of(change);
   }
 
   private static DefaultSet automatic(VersionId id, boolean isNewest, boolean isFallback) {
-    return new DefaultSet(id.imageId(), isNewest ? null : id.number(), !isNewest, isFallback, List.of());
+    return new DefaultSet(
+        id.imageId(), isNewest ? null : id.number(), !isNewest, isFallback, List.of());
   }
 
   /** The pin that keeps a version from becoming the default when it appears. */
@@ -148,7 +163,11 @@ public final class ReleaseRules {
       return null;
     }
     VersionId newest =
-        catalog.newestVersions(image.id(), 2).stream().map(Version::id).filter(id -> !id.equals(removed)).findFirst().orElseThrow();
+        catalog.newestVersions(image.id(), 2).stream()
+            .map(Version::id)
+            .filter(id -> !id.equals(removed))
+            .findFirst()
+            .orElseThrow();
     return newest.equals(previous.id()) ? null : automatic(previous.id(), false, true);
   }
 
@@ -161,7 +180,8 @@ public final class ReleaseRules {
       boolean isNewer = false;
       for (Version version : catalog.versions(image.id(), false)) {
         boolean isChosen = Objects.equals(chosen, version.id().number());
-        ReleaseState state = isChosen ? ReleaseState.RELEASED : states.status(image, version).state();
+        ReleaseState state =
+            isChosen ? ReleaseState.RELEASED : states.status(image, version).state();
         if (isNewer && state == ReleaseState.RELEASED) {
           state = ReleaseState.WITHDRAWN;
         }
@@ -171,7 +191,8 @@ public final class ReleaseRules {
         isNewer |= isChosen;
       }
     }
-    return new DefaultSet(set.imageId(), set.number(), set.isAutomatic(), set.isFallback(), changes);
+    return new DefaultSet(
+        set.imageId(), set.number(), set.isAutomatic(), set.isFallback(), changes);
   }
 
   private VersionStatus.Entry decision(VersionId id, ReleaseState state) {
@@ -180,13 +201,19 @@ public final class ReleaseRules {
 
   private List<VersionStatus.Entry> signed(List<VersionStatus.Entry> entries) {
     return entries.stream()
-        .map(each -> new VersionStatus.Entry(each.id(), each.status().signed(by -> by == null ? author : by)))
+        .map(each ->
+            new VersionStatus.Entry(
+                each.id(), each.status().signed(by -> by == null ? author : by)))
         .toList();
   }
 
   /** Null unless it is a user's image that has a version. */
   private @Nullable Image image(long id) throws IOException {
     Image image = catalog.image(id);
-    return image == null || image.versionCount() == 0 || ImagePermissions.isServiceImage(image.name()) ? null : image;
+    return image == null
+            || image.versionCount() == 0
+            || ImagePermissions.isServiceImage(image.name())
+        ? null
+        : image;
   }
 }

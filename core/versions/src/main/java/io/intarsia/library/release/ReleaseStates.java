@@ -1,6 +1,5 @@
 package io.intarsia.library.release;
 
-import java.util.List;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
@@ -12,12 +11,16 @@ import io.intarsia.library.record.VersionRecordCodec;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-/** Finds the states of versions, including those for which none is recorded. Serves one operation. */
+
+/**
+ * Finds the states of versions, including those for which none is recorded. Serves one operation.
+ */
 public final class ReleaseStates {
   private final Catalog catalog;
   private final Map<Long, Set<Long>> neverDefault = new HashMap<>();
@@ -31,8 +34,10 @@ public final class ReleaseStates {
     VersionStatus recorded = catalog.status(version.id());
     ReleaseState state = recorded.state();
     if (state == ReleaseState.RELEASED && isPassedOver(image, version)) {
-      boolean isCandidate = recorded.decision() == null && version.present() && wasNeverDefault(version);
-      return recorded.with(VersionStatus.of(isCandidate ? ReleaseState.CANDIDATE : ReleaseState.WITHDRAWN, ""));
+      boolean isCandidate =
+          recorded.decision() == null && version.present() && wasNeverDefault(version);
+      return recorded.with(
+          VersionStatus.of(isCandidate ? ReleaseState.CANDIDATE : ReleaseState.WITHDRAWN, ""));
     }
     return VersionStatus.of(state, "").with(recorded);
   }
@@ -40,7 +45,9 @@ public final class ReleaseStates {
   /** Whether a version is newer than the default. After a merge, its number alone does not tell. */
   boolean isPassedOver(Image image, Version version) throws IOException {
     Long number = image.defaultVersion();
-    if (number == null || version.id().number() <= number || (version.present() && image.chosenDefault() == null)) {
+    if (number == null
+        || version.id().number() <= number
+        || (version.present() && image.chosenDefault() == null)) {
       return false;
     }
     Version current = catalog.version(new VersionId(image.id(), number));
@@ -87,7 +94,8 @@ public final class ReleaseStates {
     Set<Long> held = new HashSet<>();
     TreeSet<Long> present = new TreeSet<>(Set.of(0L));
     long pinned = Long.MAX_VALUE;
-    long first = catalog.versions(image, true).stream().mapToLong(Version::recordNumber).min().orElse(1);
+    long first =
+        catalog.versions(image, true).stream().mapToLong(Version::recordNumber).min().orElse(1);
     for (long number = first, last = catalog.lastRecord(); number <= last; number++) {
       byte[] payload = catalog.record(number);
       switch (payload == null ? null : VersionRecordCodec.decode(payload).change()) {
@@ -97,7 +105,8 @@ public final class ReleaseStates {
             held.add(added.id().number());
           }
         }
-        case CatalogChange.VersionUndeleted(VersionId id) when id.imageId() == image -> present.add(id.number());
+        case CatalogChange.VersionUndeleted(VersionId id) when id.imageId() == image ->
+            present.add(id.number());
         case CatalogChange.VersionRemoved(VersionId id, _) when id.imageId() == image -> {
           present.remove(id.number());
           pinned = pinned == id.number() ? Long.MAX_VALUE : pinned;

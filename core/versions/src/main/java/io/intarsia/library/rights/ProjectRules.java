@@ -34,7 +34,9 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
       }
       case CatalogChange.DefaultSet set -> {
         Image image = cloud.catalog().image(set.imageId());
-        if (image != null && !set.isFallback() && (set.releasesVersion() || !Objects.equals(set.number(), image.defaultVersion()))) {
+        if (image != null
+            && !set.isFallback()
+            && (set.releasesVersion() || !Objects.equals(set.number(), image.defaultVersion()))) {
           checkNewDefault(image);
         }
       }

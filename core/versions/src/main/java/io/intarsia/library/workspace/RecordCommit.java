@@ -1,6 +1,5 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
@@ -10,6 +9,7 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.library.cloud.CloudCatalog;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.rights.ProjectRules;
@@ -36,13 +36,14 @@ record RecordCommit(RecoveringCatalog catalog, Principal user, Clock clock) {
     Catalog current = catalog.caughtUp(records);
     CloudCatalog cloud = clouds.apply(current);
     RecordAuthor author = new RecordAuthor(user.name(), clock.now());
-    List<VersionRecord> drafts = maker.apply(current).stream()
+    List<VersionRecord> drafts =
+        maker.apply(current).stream()
             .map(draft -> draft.author() == null ? draft.by(author) : draft)
             .toList();
     if (drafts.isEmpty()) {
-return drafts;
-}
-List<VersionRecord> entries = new ReleaseRules(current, author).complete(drafts);
+      return drafts;
+    }
+    List<VersionRecord> entries = new ReleaseRules(current, author).complete(drafts);
     for (VersionRecord entry : entries) {
       new ProjectRules(new ImagePermissions(user), cloud).check(entry.change());
       Hold.check(current, entry.change());
@@ -71,8 +72,8 @@ List<VersionRecord> entries = new ReleaseRules(current, author).complete(drafts)
     } catch (CatalogFullException e) {
       DebugLog.ignored("the catalog is full, so it is rebuilt in memory", e);
       catalog.rebuildInMemory(records); // the change is committed, since its record is durable
-}
-return drafts;
+    }
+    return drafts;
   }
 
   private static boolean prepare(CloudCatalog cloud, CatalogChange change) throws IOException {

@@ -34,6 +34,7 @@ public record BootResult(
           case FAILED -> VersionStatus.Boot.Result.FAILED;
           case UNKNOWN -> VersionStatus.Boot.Result.UNKNOWN;
         };
-    return new VersionStatus.Boot(result, reason, failedServices.complete(), failedServices.names(), null);
+    return new VersionStatus.Boot(
+        result, reason, failedServices.complete(), failedServices.names(), null);
   }
 }

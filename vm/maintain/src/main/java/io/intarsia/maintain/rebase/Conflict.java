@@ -26,7 +26,10 @@ public record Conflict(
 
   /** The paths of the unresolved conflicts, for display. */
   public static List<String> openPaths(List<Conflict> conflicts) {
-    return conflicts.stream().filter(each -> each.resolution == null).map(each -> new String(each.path, StandardCharsets.UTF_8)).toList();
+    return conflicts.stream()
+        .filter(each -> each.resolution == null)
+        .map(each -> new String(each.path, StandardCharsets.UTF_8))
+        .toList();
   }
 
   public enum Resolution {

@@ -10,6 +10,7 @@ import io.intarsia.maintain.edit.NextVersion;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps a version with unresolved file conflicts from becoming the default. A conflict disappears
  * if a package generates the file again, which only the stored version shows. So the version is
@@ -19,25 +20,35 @@ import org.jspecify.annotations.Nullable;
  */
 record ConflictHold(NextVersion next, boolean releases) {
   /** Returns null if no conflict can remain. */
-  static @Nullable ConflictHold begin(NextVersion next, MergePlan plan, RebaseRequest request) throws IOException {
-    if (request.resolution() == Conflict.Resolution.OURS || plan.conflicts().stream().allMatch(each -> each.winner() != null)) {
+  static @Nullable ConflictHold begin(NextVersion next, MergePlan plan, RebaseRequest request)
+      throws IOException {
+    if (request.resolution() == Conflict.Resolution.OURS
+        || plan.conflicts().stream().allMatch(each -> each.winner() != null)) {
       return null;
     }
-    return new ConflictHold(next, !request.keepDefault() && next.library().releases().holdDefault(next.image()));
+    return new ConflictHold(
+        next, !request.keepDefault() && next.library().releases().holdDefault(next.image()));
   }
 
-  /** Records the open conflicts, or ends the hold. Takes and returns {@link RebaseResult#overtaken}. */
-  @Nullable String settle(CheckInResult created, List<Conflict> conflicts, @Nullable String overtaken) throws IOException {
+  /**
+   * Records the open conflicts, or ends the hold. Takes and returns {@link RebaseResult#overtaken}.
+   */
+  @Nullable String settle(
+      CheckInResult created, List<Conflict> conflicts, @Nullable String overtaken)
+      throws IOException {
     ReleaseService service = next.library().releases();
     ImageReference version = new ImageReference(created.image(), created.version());
     List<String> open = Conflict.openPaths(conflicts);
     Integer from = next.concurrent().defaultSeen();
     if (!open.isEmpty()) {
-      service.record(version, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
+      service.record(
+          version, VersionStatus.of(new VersionStatus.Conflicts(open.size(), open, null)));
     } else if (releases && overtaken == null && from != null) {
       String obstacle;
       try {
-        obstacle = service.release(new ReleaseService.Release(version, ReleaseState.CANDIDATE, from, null, false));
+        obstacle =
+            service.release(
+                new ReleaseService.Release(version, ReleaseState.CANDIDATE, from, null, false));
       } catch (NotAllowedException e) {
         obstacle = e.getMessage();
       }

@@ -1,11 +1,10 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
-import io.intarsia.library.checkin.CheckInResult;
-import java.util.HashMap;
-import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.OutdatedImage;
@@ -13,6 +12,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class DerivedImages {
   private final LibraryServices library;
   private final Rebase rebase;
-private final boolean buildsOnCandidates;
+  private final boolean buildsOnCandidates;
   private final Set<String> tried = new HashSet<>();
 
-/** The new versions that the user wants to test first. Their descendants are built on them. */
-private final Map<String, ImageReference> candidates = new HashMap<>();
+  /** The new versions that the user wants to test first. Their descendants are built on them. */
+  private final Map<String, ImageReference> candidates = new HashMap<>();
 
   public DerivedImages(LibraryServices library, LiveImages images, boolean buildsOnCandidates) {
-this.buildsOnCandidates = buildsOnCandidates;
+    this.buildsOnCandidates = buildsOnCandidates;
     this.library = library;
     this.rebase = new Rebase(library, images);
   }
@@ -62,11 +62,11 @@ this.buildsOnCandidates = buildsOnCandidates;
       }
       tried.add(next.image());
       Outcome outcome = run(next, request, progress);
-visitor.accept(outcome);
-CheckInResult created = outcome.result == null ? null : outcome.result.version();
-if (created != null && buildsOnCandidates) {
-addCandidate(new ImageReference(created.image(), created.version()));
-}
+      visitor.accept(outcome);
+      CheckInResult created = outcome.result == null ? null : outcome.result.version();
+      if (created != null && buildsOnCandidates) {
+        addCandidate(new ImageReference(created.image(), created.version()));
+      }
     }
   }
 
@@ -88,10 +88,10 @@ addCandidate(new ImageReference(created.image(), created.version()));
     }
     try {
       ImageReference newest = ImageReference.parse(image.newest());
-if (library.show(newest).summary().knownStatus().state() != ReleaseState.RELEASED) {
-return new Outcome(version.toString(), null, newest + " has not been released");
-}
-newest = candidates.getOrDefault(newest.name(), newest);
+      if (library.show(newest).summary().knownStatus().state() != ReleaseState.RELEASED) {
+        return new Outcome(version.toString(), null, newest + " has not been released");
+      }
+      newest = candidates.getOrDefault(newest.name(), newest);
       return new Outcome(version.toString(), rebase.run(version, newest, request, progress), null);
     } catch (IOException | RuntimeException e) {
       if (Thread.currentThread().isInterrupted()) {
@@ -149,7 +149,9 @@ newest = candidates.getOrDefault(newest.name(), newest);
   private @Nullable String waitsFor(OutdatedImage image, Map<String, OutdatedImage> outdated)
       throws IOException {
     for (String ancestor : ancestors(image)) {
-      if (!ancestor.equals(image.image()) && outdated.containsKey(ancestor) && !candidates.containsKey(ancestor)) {
+      if (!ancestor.equals(image.image())
+          && outdated.containsKey(ancestor)
+          && !candidates.containsKey(ancestor)) {
         return ancestor;
       }
     }

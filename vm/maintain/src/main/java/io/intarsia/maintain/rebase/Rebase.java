@@ -38,7 +38,13 @@ public record Rebase(LibraryServices library, LiveImages images) {
    *
    * @param oldBase null for the version of the base from which the image is derived
    */
-  public RebaseResult run(ImageReference image, @Nullable ImageReference oldBase, ImageReference base, RebaseRequest request, Progress progress) throws IOException {
+  public RebaseResult run(
+      ImageReference image,
+      @Nullable ImageReference oldBase,
+      ImageReference base,
+      RebaseRequest request,
+      Progress progress)
+      throws IOException {
     NextVersion next =
         request.dryRun() ? null : NextVersion.begin(library, images, resolve(image).name());
     ImageReference ours = resolve(image);
@@ -81,11 +87,12 @@ public record Rebase(LibraryServices library, LiveImages images) {
       }
       Conflict.Resolution kept =
           request.resolution() == Conflict.Resolution.OURS ? Conflict.Resolution.OURS : null;
-List<Conflict> conflicts = trees.conflicts(plan.conflicts(), files, kept);
-String overtaken = next == null || version == null ? null : next.concurrent().conflict(version);
-if (version != null && outcome.hold != null) {
-overtaken = outcome.hold.settle(version, conflicts, overtaken);
-}
+      List<Conflict> conflicts = trees.conflicts(plan.conflicts(), files, kept);
+      String overtaken =
+          next == null || version == null ? null : next.concurrent().conflict(version);
+      if (version != null && outcome.hold != null) {
+        overtaken = outcome.hold.settle(version, conflicts, overtaken);
+      }
       return new RebaseResult(
           ours.toString(),
           mergeBase.toString(),
@@ -94,12 +101,14 @@ overtaken = outcome.hold.settle(version, conflicts, overtaken);
           (long) plan.removals().size() + plan.changes().size(),
           texts.merged(),
           outcome.packages,
-          conflicts, packages.merges().conflicts(outcome.packages),
+          conflicts,
+          packages.merges().conflicts(outcome.packages),
           overtaken);
     }
   }
 
-  private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages, @Nullable ConflictHold hold) {}
+  private record Outcome(
+      @Nullable CheckInResult version, List<PackageChange> packages, @Nullable ConflictHold hold) {}
 
   private static MergePlan plan(
       ThreeTrees trees,
@@ -177,7 +186,7 @@ overtaken = outcome.hold.settle(version, conflicts, overtaken);
         return new Outcome(null, packages, null);
       }
       ConflictHold hold = ConflictHold.begin(next, plan, request);
-String message = request.message();
+      String message = request.message();
       CommitRequest commit =
           new CommitRequest(
               null,

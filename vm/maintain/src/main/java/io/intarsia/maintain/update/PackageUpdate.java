@@ -107,7 +107,7 @@ public record PackageUpdate(LibraryServices library, LiveImages images) {
     progress.begin("checking " + version + " for updates", -1);
     script.plan();
     progress.end();
-    if (script.pending().isEmpty() || !request.proceeds().test(script.pending())) {
+    if (script.pending().isEmpty() || !request.proceeds().apply(script.pending())) {
       return false;
     }
     progress.begin("installing updates in " + version, -1);

@@ -1,12 +1,12 @@
 package io.intarsia.maintain.update;
 
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.maintain.mount.ScriptDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The options of an update. Both functions get the {@linkplain UpdateResult#pending pending
@@ -17,12 +17,12 @@ import java.util.function.Predicate;
  * @param timeout for finding the updates, and again for installing them; at least a second
  */
 public record UpdateRequest(
-    Predicate<List<String>> proceeds,
+    IoFunction<List<String>, Boolean> proceeds,
     Function<List<String>, CommitRequest> commit,
     Path temporary,
     Duration timeout) {
   public UpdateRequest(
-      Predicate<List<String>> proceeds,
+      IoFunction<List<String>, Boolean> proceeds,
       Function<List<String>, CommitRequest> commit,
       Path temporary) {
     this(proceeds, commit, temporary, ScriptDirectory.TIMEOUT);

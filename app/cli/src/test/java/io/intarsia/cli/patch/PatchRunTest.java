@@ -1,0 +1,316 @@
+package io.intarsia.cli.patch;
+
+import static io.intarsia.cli.patch.SimulatedOperations.BASE;
+import static io.intarsia.cli.patch.SimulatedOperations.BUILD;
+import static io.intarsia.cli.patch.SimulatedOperations.CLASH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.patch.PatchOutcome.Result;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The decisions of {@code patch}. Each image has a package of its own name. */
+class PatchRunTest {
+  private static final List<String> IMAGES = List.of(BASE, "web", "shop", "db");
+  private static final PatchOptions DEFAULTS =
+      new PatchOptions(false, false, false, true, null, null);
+
+  private final LibraryServices library;
+  private final SimulatedOperations world;
+
+  /** The default versions that a user has chosen, or that have been checked. */
+  private final Map<String, ImageReference> accepted = new HashMap<>();
+
+  private final Set<Map<String, Integer>> withdrawn = new HashSet<>();
+  private final Set<ImageReference> rejected = new HashSet<>();
+  private final Set<Result> seen = EnumSet.noneOf(Result.class);
+
+  /** Passes through every handler, as the death of the process would. */
+  private static final class Killed extends Error {
+    private static final long serialVersionUID = 1;
+  }
+
+  PatchRunTest(@TempDir Path directory) throws IOException {
+    library = LocalServices.of(Libraries.create(directory.resolve("store"), 64 << 10));
+    world = new SimulatedOperations(library, directory.resolve("disk"));
+    world.download(false);
+    accepted.put(BASE, defaultOf(BASE));
+    edit(BASE, "web", packages -> packages.put("web", 1));
+    edit("web", "shop", packages -> packages.put("shop", 1));
+    edit(BASE, "db", packages -> packages.put("db", 1));
+    IMAGES.forEach(name -> world.repository.put(name, 1));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    library.close();
+  }
+
+  private ImageReference defaultOf(String image) throws IOException {
+    return new ImageReference(image, library.image(image).defaultVersion());
+  }
+
+  private void edit(String from, String image, Consumer<Map<String, Integer>> change)
+      throws IOException {
+    Map<String, Integer> packages = world.read(defaultOf(from));
+    change.accept(packages);
+    packages.put(image + "-edit", versionCount());
+    ImageReference created =
+        world.store(CheckInRequest.builder(image).derivedFrom(defaultOf(from)), packages);
+    if (!defaultOf(image).equals(created)) {
+      library.setDefault(image, created.version());
+    }
+    accepted.put(image, created);
+  }
+
+  private int versionCount() throws IOException {
+    return library.removed(null).size()
+        + library.list().stream().mapToInt(ImageSummary::versions).sum();
+  }
+
+  private String publish(String name) {
+    return name + " " + world.repository.merge(name, 1, Integer::sum);
+  }
+
+  /** Returns the results in the order of the names. */
+  private String patch(PatchOptions options, List<String> images) throws IOException {
+    List<PatchOutcome> outcomes =
+        new PatchRun(library, new Family(library), world, options, _ -> {}).run(images.reversed());
+    for (PatchOutcome outcome : outcomes) {
+      seen.add(outcome.result());
+      assertThat(String.valueOf(outcome.reason())).doesNotContain("java.");
+      if (outcome.after().state() == ReleaseState.REJECTED) {
+        rejected.add(outcome.to().reference());
+      }
+    }
+    return outcomes.stream()
+        .sorted(Comparator.comparing(each -> images.indexOf(each.from().name())))
+        .map(each -> each.result().word())
+        .collect(Collectors.joining(" "));
+  }
+
+  private String patch() throws IOException {
+    return patch(DEFAULTS, IMAGES);
+  }
+
+  private String patchWithoutWork() throws IOException {
+    int versions = versionCount();
+    int boots = world.booted.size();
+    String results = patch();
+    assertThat(versionCount()).as(results).isEqualTo(versions);
+    assertThat(world.booted).hasSize(boots);
+    return results;
+  }
+
+  private VersionStatus status(String version) throws IOException {
+    return library.show(ImageReference.parse(version)).summary().knownStatus();
+  }
+
+  @Test
+  void aRejectionBlocksOnlyDescendantsAndDoesNotPileUp() throws IOException {
+    for (int night = 0; night < 3; night++) {
+      publish(BASE);
+      world.broken.add(publish("web"));
+      assertThat(patch()).isEqualTo("released rejected blocked released");
+    }
+    assertThat(library.versions("web")).as("the release, a rebase and its upgrade").hasSize(3);
+    assertThat(status("shop").scan().findings()).isEqualTo(2);
+    assertThat(status("web").problem()).contains("web@7 was rejected");
+    assertThat(patchWithoutWork()).isEqualTo("current rejected blocked current");
+    assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
+
+    world.broken.clear();
+    assertThat(patch(new PatchOptions(false, false, true, true, null, null), IMAGES))
+        .isEqualTo("current released released current");
+    assertThat(status("web@1").problem()).isEmpty();
+  }
+
+  @Test
+  void rejectsOnlyAServiceThatDidNotFailBefore() throws IOException {
+    world.failing.addAll(List.of("db 1", publish("db"), publish("shop")));
+    assertThat(patch()).isEqualTo("current current rejected released");
+    assertThat(status("shop@2").reason()).isEqualTo("shop failed to start, unlike in shop@1");
+  }
+
+  @Test
+  void aRollbackDuringTheTestStands() throws IOException {
+    edit("db", "db", packages -> packages.put("mistake", 1));
+    publish("db");
+    world.meanwhile = _ -> library.setDefault("db", 1);
+    assertThat(patch()).endsWith("failed");
+    assertThat(defaultOf("db")).hasToString("db@1");
+  }
+
+  @Test
+  void doesNotRepeatSeveralWithdrawnReleasesEvenIfTheyWereRemoved() throws IOException {
+    for (String name : List.of(BASE, "db")) {
+      publish(name);
+      assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("released");
+    }
+    library.remove(defaultOf("db"), false);
+    library.remove(defaultOf("db"), false);
+    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("withdrawn");
+    assertThat(library.versions("db")).hasSize(1);
+  }
+
+  @Test
+  void releasesAFamilyOfTestedCandidatesLater() throws IOException {
+    publish(BASE);
+    publish("web");
+    long records = library.log(null, null).getLast().record();
+    assertThat(patch(new PatchOptions(true, false, false, true, null, null), IMAGES))
+        .isEqualTo("pending pending pending pending");
+    library.describe("db", "next record");
+    assertThat(library.log(null, null).getLast().record()).isEqualTo(records + 1);
+
+    assertThat(patch(new PatchOptions(false, true, false, true, null, null), IMAGES))
+        .isEqualTo("candidate candidate candidate candidate");
+    assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
+    assertThat(patchWithoutWork()).isEqualTo("released released released released");
+  }
+
+  @Test
+  void carriesTheUsersChangesOverToEachNewDownload() throws IOException {
+    edit(BASE, BASE, packages -> packages.put("mine", 1));
+    for (world.upstream = 2; world.upstream <= 3; world.upstream++) {
+      publish(BASE);
+      patch();
+      library.removeAllButLast(BASE, 1, false);
+      assertThat(world.read(defaultOf(BASE)))
+          .containsEntry(BUILD, world.upstream)
+          .containsKey("mine");
+    }
+  }
+
+  @Test
+  void survivesNinetyNights() throws IOException {
+    long seed =
+        Long.getLong(
+            "intarsia.seed",
+            Boolean.getBoolean("intarsia.long") ? Long.getLong("intarsia.sourceSeed", 1) : 1);
+    Random random = new Random(seed);
+    for (int night = 1; night <= 90; night++) {
+      try {
+        day(random);
+        day(random);
+        night(random);
+        if (night % 6 == 0) {
+          removeObstaclesAndCatchUp();
+        }
+      } catch (AssertionError e) {
+        throw new AssertionError(
+            "night " + night + " of -Dintarsia.seed=" + seed + ": " + e.getMessage(), e);
+      }
+    }
+    assertThat(seen).contains(Result.REJECTED, Result.WITHDRAWN, Result.BLOCKED);
+  }
+
+  private void day(Random random) throws IOException {
+    String image = IMAGES.get(random.nextInt(IMAGES.size()));
+    switch (random.nextInt(11)) {
+      case 0 -> world.upstream++;
+      case 1 -> world.broken.add(publish(image));
+      case 2 -> world.failing.add(publish(image));
+      case 3 -> edit("web", "web", packages -> packages.put(CLASH, 1));
+      case 4, 5 -> goBack(image, random.nextBoolean());
+      case 6 -> library.removeAllButLast(image, 1 + random.nextInt(4), false);
+      case 7 -> library.gc(false, Progress.none());
+      default -> publish(image);
+    }
+  }
+
+  private void goBack(String image, boolean removes) throws IOException {
+    checkReleases();
+    List<VersionSummary> releases =
+        library.versions(image).stream()
+            .filter(each -> each.knownStatus().state() == ReleaseState.RELEASED)
+            .toList();
+    if (releases.size() > 1) {
+      withdrawn.add(world.read(defaultOf(image)));
+      VersionSummary previous = releases.get(releases.size() - 2);
+      if (removes) {
+        library.remove(defaultOf(image), false);
+      } else {
+        library.setDefault(image, previous.version());
+      }
+      assertThat(defaultOf(image)).isEqualTo(previous.reference());
+      accepted.put(image, previous.reference());
+    }
+  }
+
+  private void night(Random random) throws IOException {
+    world.meanwhile =
+        image -> {
+          int event = random.nextInt(25);
+          if (event < 3) {
+            world.meanwhile = _ -> {};
+          }
+          switch (event) {
+            case 0 -> throw new Killed();
+            case 1 -> patch();
+            case 2 -> goBack(image, random.nextBoolean());
+            default -> checkReleases();
+          }
+        };
+    try {
+      patch();
+    } catch (Killed _) {
+      // The next night takes up the work.
+    }
+    world.meanwhile = _ -> {};
+    checkReleases();
+  }
+
+  private void checkReleases() throws IOException {
+    for (String image : IMAGES) {
+      ImageReference version = defaultOf(image);
+      if (!version.equals(accepted.put(image, version))) {
+        Map<String, Integer> packages = world.read(version);
+        assertThat(version).isIn(world.booted);
+        assertThat(rejected).doesNotContain(version);
+        assertThat(withdrawn).as("withdrawn before %s", version).doesNotContain(packages);
+        assertThat(SimulatedOperations.lines(packages))
+            .noneMatch(world.broken::contains)
+            .noneMatch(world.failing::contains);
+        assertThat(status(version.toString()).conflicts()).isNull();
+        assertThat(status(version.toString()).scan()).isNotNull();
+      }
+    }
+  }
+
+  private void removeObstaclesAndCatchUp() throws IOException {
+    IMAGES.forEach(name -> world.repository.merge(name, 1, Integer::sum));
+    edit("web", "web", packages -> packages.remove(CLASH));
+    assertThat(patch()).isEqualTo("released released released released");
+    checkReleases();
+    for (String image : IMAGES) {
+      Map<String, Integer> packages = world.read(defaultOf(image));
+      assertThat(world.pending(packages)).isEmpty();
+      assertThat(packages).containsEntry(BUILD, world.upstream);
+    }
+    assertThat(patchWithoutWork()).isEqualTo("current current current current");
+  }
+}

@@ -1,0 +1,199 @@
+package io.intarsia.cli.patch;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoConsumer;
+import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.scan.VersionScanner;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanOutcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Operations on a real store, for disks that are only a list of packages. The upstream's build
+ * number and an image's settings count as packages too.
+ */
+final class SimulatedOperations implements PatchOperations {
+  static final String BASE = "base";
+  static final String BUILD = "build";
+
+  /** An image with this package conflicts with every new base. */
+  static final String CLASH = "clash";
+
+  private static final String DOWNLOAD = "download";
+  private static final int DISK_BYTES = 4096;
+
+  final Map<String, Integer> repository = new TreeMap<>();
+
+  /** Packages, as {@code NAME VERSION}, with which a system does not boot. */
+  final Set<String> broken = new HashSet<>();
+
+  /** Packages whose service fails. */
+  final Set<String> failing = new HashSet<>();
+
+  final List<ImageReference> booted = new ArrayList<>();
+  int upstream = 1;
+
+  /** Runs before and after each operation that takes long. */
+  IoConsumer<String> meanwhile = _ -> {};
+
+  private final LibraryServices library;
+  private final Path file;
+
+  SimulatedOperations(LibraryServices library, Path file) {
+    this.library = library;
+    this.file = file;
+  }
+
+  Map<String, Integer> read(ImageReference version) throws IOException {
+    byte[] bytes = new byte[DISK_BYTES];
+    try (ByteSource disk = library.openDisk(version, 0)) {
+      disk.read(0, bytes, 0, bytes.length);
+    }
+    Map<String, Integer> packages = new TreeMap<>();
+    new String(bytes, StandardCharsets.UTF_8)
+        .trim()
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .forEach(fields -> packages.put(fields[0], Integer.valueOf(fields[1])));
+    return packages;
+  }
+
+  static List<String> lines(Map<String, Integer> packages) {
+    return packages.entrySet().stream()
+        .map(each -> each.getKey() + " " + each.getValue())
+        .sorted()
+        .toList();
+  }
+
+  ImageReference store(CheckInRequest.Builder request, Map<String, Integer> packages)
+      throws IOException {
+    Files.write(
+        file,
+        Arrays.copyOf(
+            String.join("\n", lines(packages)).getBytes(StandardCharsets.UTF_8), DISK_BYTES));
+    CheckInResult result =
+        library.checkIn(request.file(file).format("raw").build(), Progress.none());
+    return new ImageReference(result.image(), result.version());
+  }
+
+  private ImageReference candidate(
+      String image, ImageReference parent, Map<String, Integer> packages) throws IOException {
+    meanwhile.accept(image);
+    ImageReference created =
+        store(CheckInRequest.builder(image).derivedFrom(parent).keepDefault(true), packages);
+    meanwhile.accept(image);
+    return created;
+  }
+
+  @Override
+  public @Nullable ImageReference lastDownload(String image) throws IOException {
+    return library.versions(image).reversed().stream()
+        .filter(each -> DOWNLOAD.equals(each.message()))
+        .map(VersionSummary::reference)
+        .findFirst()
+        .orElse(null);
+  }
+
+  void download(boolean isCandidate) throws IOException {
+    store(
+        CheckInRequest.builder(BASE).message(DOWNLOAD).keepDefault(isCandidate),
+        Map.of(BUILD, upstream, BASE, 1));
+  }
+
+  @Override
+  public void refresh(String image) throws IOException {
+    if (!Objects.equals(read(lastDownload(image)).get(BUILD), upstream)) {
+      download(true);
+      meanwhile.accept(image);
+    }
+  }
+
+  @Override
+  public boolean isDownload(ImageReference version) throws IOException {
+    return DOWNLOAD.equals(library.show(version).summary().message());
+  }
+
+  @Override
+  public Rebased rebase(
+      ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      throws IOException {
+    Map<String, Integer> packages = read(version);
+    List<String> conflicts = packages.containsKey(CLASH) ? List.of("/etc/clash") : List.of();
+    Map<String, Integer> theirs = read(newBase);
+    theirs.remove(CLASH);
+    packages.putAll(theirs);
+    return new Rebased(candidate(version.name(), newBase, packages), conflicts);
+  }
+
+  @Override
+  public Optional<String> unsupported(ImageReference version) {
+    return Optional.empty();
+  }
+
+  Map<String, Integer> pending(Map<String, Integer> installed) {
+    Map<String, Integer> pending = new TreeMap<>(repository);
+    pending
+        .entrySet()
+        .removeIf(
+            each -> installed.getOrDefault(each.getKey(), Integer.MAX_VALUE) >= each.getValue());
+    return pending;
+  }
+
+  @Override
+  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+      throws IOException {
+    Map<String, Integer> packages = read(version);
+    List<String> changes = lines(pending(packages));
+    packages.putAll(pending(packages));
+    return new Upgraded(
+        changes,
+        changes.isEmpty() || !proceeds.apply(changes)
+            ? null
+            : candidate(version.name(), version, packages));
+  }
+
+  @Override
+  public VersionScanner.Result scan(ImageReference version) throws IOException {
+    List<String> found = lines(pending(read(version)));
+    var counts =
+        new VersionStatus.Scan(
+            true, found.size(), new VersionStatus.Fixable(0, found.size(), 0, 0, 0), null);
+    return new VersionScanner.Result(
+        List.of(), List.of(), List.of(), ScanOutcome.of(version, true, found), counts);
+  }
+
+  @Override
+  public VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException {
+    List<String> packages = lines(read(version));
+    meanwhile.accept(version.name());
+    booted.add(version);
+    return new VersionStatus.Boot(
+        Collections.disjoint(packages, broken)
+            ? VersionStatus.Boot.Result.PASSED
+            : VersionStatus.Boot.Result.FAILED,
+        "simulated",
+        true,
+        packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
+        null);
+  }
+}
