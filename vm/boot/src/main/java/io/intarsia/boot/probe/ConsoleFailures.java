@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 final class ConsoleFailures {
   private static final int MAX_FAILURES = 1000;
   private static final String UNIT = "[\\w:.@\\\\-]{1,255}";
+  private static final List<String> TYPES =
+      List.of("service", "mount", "socket", "swap", "automount");
   private static final Pattern FAILED =
       Pattern.compile(
           "\\[FAILED] Failed to (?:start|mount|listen on|activate swap|set up automount) (.{1,255}?)\\.? *$");
@@ -23,7 +25,13 @@ final class ConsoleFailures {
 
   /** Depending on StatusUnitFormat, a message has the name, the description, or both. */
   private static final Pattern NAMED =
-      Pattern.compile("(" + UNIT + "\\.(?:service|mount|socket|swap|automount))(?: - .*)?");
+      Pattern.compile("(" + UNIT + "\\.(?:" + String.join("|", TYPES) + "))(?: .*)?");
+
+  /** With {@code quiet}, no hint follows, and the ellipsis may leave ten characters of the name. */
+  private static final Pattern CUT_NAME = Pattern.compile("(" + UNIT + "?)\\.{3}(?!\\.).*");
+
+  /** systemd 252 also cuts through its own colour codes. */
+  private static final Pattern GAP = Pattern.compile("(?:…|\\.{3})(?:\\[?0m)?");
 
   private record Failure(String subject, String name) {}
 
@@ -33,7 +41,7 @@ final class ConsoleFailures {
   static FailedServices in(String log) {
     List<Failure> failures = new ArrayList<>();
     boolean awaitsHint = false;
-    for (String line : log.replace("…", FailedServices.ELLIPSIS).lines().toList()) {
+    for (String line : GAP.matcher(log).replaceAll(FailedServices.ELLIPSIS).lines().toList()) {
       Matcher failed = FAILED.matcher(line);
       Matcher hint = HINT.matcher(line);
       Matcher started = STARTED.matcher(line);
@@ -49,8 +57,9 @@ final class ConsoleFailures {
       } else if (started.find()) {
         String subject = started.group(1);
         String name = name(subject);
-        failures.removeIf(
-            each -> each.name().equals(name) || FailedServices.standsFor(each.subject(), subject));
+        failures.removeIf(each ->
+            (each.name().equals(name) && !name.contains(FailedServices.ELLIPSIS))
+                || FailedServices.standsFor(each.subject(), subject));
         awaitsHint = false;
       }
     }
@@ -59,6 +68,19 @@ final class ConsoleFailures {
 
   private static String name(String subject) {
     Matcher named = NAMED.matcher(subject);
-    return named.matches() ? named.group(1) : subject;
+    Matcher cut = CUT_NAME.matcher(subject);
+    if (named.matches()) {
+      return named.group(1);
+    }
+    return cut.matches() ? complete(cut.group(1)) : subject;
+  }
+
+  private static String complete(String start) {
+    int type = start.lastIndexOf('.') + 1;
+    List<String> types =
+        TYPES.stream().filter(each -> type > 0 && each.startsWith(start.substring(type))).toList();
+    return types.size() == 1
+        ? start.substring(0, type) + types.getFirst()
+        : start + FailedServices.ELLIPSIS;
   }
 }

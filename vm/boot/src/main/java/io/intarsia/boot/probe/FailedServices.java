@@ -6,7 +6,7 @@ import java.util.List;
  * The systemd units that failed in one boot.
  *
  * @param names sorted, and safe to print. One from the console may be the unit's description, or
- *     have {@code ...} in place of its middle
+ *     have {@code ...} in place of a part
  * @param complete whether systemd listed them after the boot had finished; otherwise others may
  *     have failed too
  */

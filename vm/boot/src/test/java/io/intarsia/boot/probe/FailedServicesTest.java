@@ -65,6 +65,21 @@ class FailedServicesTest {
   }
 
   @Test
+  void recoversTheNamesThatAQuietSystemd252Cuts() {
+    String console =
+        """
+        [FAILED] Failed to start early.serv…server and a reverse proxy server.
+        [FAILED] Failed to start ssh.servic…[0m - OpenBSD Secure Shell server.
+        [FAILED] Failed to start systemd-ne…Wait for Network to be Configured.
+        [  OK  ] Started systemd-ne…ice - Network Configuration.
+        """;
+    FailedServices failed = ConsoleFailures.in(console);
+    assertThat(failed.names()).containsExactly("early.service", "ssh.service", "systemd-ne...");
+    assertThat(failed.newSince(List.of("early.service", "systemd-networkd-wait-online.service")))
+        .containsExactly("ssh.service");
+  }
+
+  @Test
   void waitsForTheBootAndLeavesOutIncidentalUnits() throws IOException {
     program(
         "systemctl",
