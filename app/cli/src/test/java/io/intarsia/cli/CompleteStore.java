@@ -188,6 +188,7 @@ final class CompleteStore implements AutoCloseable {
     }
     good("user", "remove", "bert.test");
     good("unpublish", "secret");
+    good("config", "gc.slack", "2%");
     good("publish", "--disable");
     good("gc"); // only a mirrored store has a budget
   }
@@ -224,7 +225,7 @@ final class CompleteStore implements AutoCloseable {
   }
 
   /**
-   * What users see, apart from temporary and unprotected state, and from measurements such as sizes
+   * What users see, apart from temporary state and live images, and from measurements such as sizes
    * and ages.
    */
   Map<String, Object> view() throws Exception {
@@ -290,8 +291,12 @@ final class CompleteStore implements AutoCloseable {
 
   /** Returns the store and its mirror to their first state. */
   void reset() throws IOException {
-    copy(saved(store), store);
+    resetStore();
     copy(saved(mirror), mirror);
+  }
+
+  void resetStore() throws IOException {
+    copy(saved(store), store);
   }
 
   /** The first state of the store or its mirror. */

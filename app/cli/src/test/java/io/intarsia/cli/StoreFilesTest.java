@@ -14,6 +14,7 @@ import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.session.LocalCoordination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,8 @@ class StoreFilesTest {
   private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final String REPAIRED = "all damage was repaired";
   private static final String TOKENS = "service/tokens.json";
+  private static final String PUBLICATIONS = "service/publications.json";
+  private static final String DISABLED = "service/publishing-disabled.json";
   private static final String IMAGE = ServicePaths.of("glance/" + CompleteStore.SHARED);
 
   @TempDir static Path home = Path.of("");
@@ -101,7 +104,26 @@ class StoreFilesTest {
     assertThat(missing).isEqualTo(isEncrypted ? Set.of() : Set.of(StoreFile.KEYS));
   }
 
-  /** By default, the first file stands for its kind, and the harms take turns. */
+  @ParameterizedTest
+  @EnumSource
+  void restoresEveryEssentialServiceFileFromItsSpareCopy(Harm harm) throws Exception {
+    String[] files =
+        CompleteStore.files(complete.store).stream()
+            .filter(ServiceStore::isEssential)
+            .toArray(String[]::new);
+    harm(harm, files);
+
+    assertThat(assertDamaged(TOKENS, "verify", "--quick", "--json")).contains(files);
+    assertUpdateKeepsEssentialFiles();
+    assertThat(complete.good("repair", "--from", complete.staleMirror.toString()).text())
+        .contains(REPAIRED);
+    assertUnchanged();
+  }
+
+  /**
+   * By default, the first file stands for its kind, the harms take turns, and the essential service
+   * files are left to the previous test.
+   */
   @Test
   void survivesTheLossOfAnyOneFile() throws Exception {
     boolean isLong = Boolean.getBoolean("intarsia.long");
@@ -109,7 +131,7 @@ class StoreFilesTest {
     List<String> failures = new ArrayList<>();
     for (String file : CompleteStore.files(complete.store)) {
       StoreFile kind = StoreFile.require(file);
-      if (!seen.add(kind) && !isLong) {
+      if (!isLong && (!seen.add(kind) || kind.isEssentialService())) {
         continue;
       }
       List<Harm> harms = new ArrayList<>(List.of(Harm.values()));
@@ -120,6 +142,9 @@ class StoreFilesTest {
         } catch (AssertionError | IOException e) {
           failures.add(harm + " " + file + ": " + e);
         }
+        if (isLong) {
+          System.err.println(harm + " " + file + "; failures so far: " + failures.size());
+        }
       }
     }
     assertThat(failures).as("seed " + SEED).isEmpty();
@@ -128,7 +153,14 @@ class StoreFilesTest {
   private void assertSurvives(String file, StoreFile kind, Harm harm) throws Exception {
     complete.reset();
     harm(harm, file);
-    if (kind.role() == FileRole.ESSENTIAL) {
+    if (kind == StoreFile.LIVE_LAYER && harm != Harm.DAMAGE) {
+      assertDamaged(file, "verify", "--quick");
+      assertUpdateKeepsEssentialFiles();
+      assertDamaged("live image 'vm'", "repair");
+      assertUnchanged();
+      return;
+    }
+    if (kind.role() == FileRole.ESSENTIAL && !kind.is(FileTrait.SINGLE_COPY)) {
       // A full verification would change the status of the backups.
       boolean isNoticed =
           complete.run("verify", "--sample", "99.9%").status() == ExitStatus.DAMAGE_FOUND;
@@ -221,20 +253,147 @@ class StoreFilesTest {
   void keepsWhatAnEarlierReleaseHasRemoved() throws Exception {
     String deleted = ServicePaths.of("glance/" + CompleteStore.DELETED);
     for (String file : List.of(IMAGE, deleted)) {
-      String copy = ServicePaths.copyOf(file);
-      Files.copy(
-          complete.staleMirror.resolve(copy),
-          complete.store.resolve(copy),
-          StandardCopyOption.REPLACE_EXISTING);
+      putBack(complete.staleMirror, ServicePaths.copyOf(file));
     }
     writePositionOfEarlierRelease();
-    String publications = "service/publications.json";
-    harm(Harm.DELETE, IMAGE, publications, ServicePaths.copyOf(publications));
+    harm(Harm.DELETE, IMAGE);
+    loseBothCopies(PUBLICATIONS);
 
     complete.good("repair", "--from", complete.staleMirror.toString(), complete.mirror.toString());
 
-    assertThat(complete.view()).doesNotContainKeys(deleted, publications);
+    assertThat(complete.view()).doesNotContainKeys(deleted, PUBLICATIONS);
     assertImageIsPrivate();
+  }
+
+  @Test
+  void oldFilesThatArePutBackAreNeitherUsedNorMirrored() throws Exception {
+    putBack(
+        complete.staleMirror,
+        TOKENS,
+        PUBLICATIONS,
+        IMAGE,
+        ServicePaths.of("glance/" + CompleteStore.DELETED));
+    assertThat(complete.json("token")).isEqualTo(before.get("token"));
+    assertDamaged(TOKENS, "verify", "--quick");
+    assertUpdateKeepsEssentialFiles();
+    putBack(complete.staleMirror, "settings");
+    assertDamaged("settings", "verify", "--quick");
+
+    assertThat(complete.good("repair").text()).contains(REPAIRED);
+    assertUnchanged();
+  }
+
+  @Test
+  void anOldSpareCopyIsNotUsed() throws Exception {
+    putBack(complete.staleMirror, ServicePaths.copyOf(TOKENS), "settings.copy");
+    harm(Harm.DAMAGE, TOKENS, "settings");
+
+    assertRepairedFromMirrors();
+  }
+
+  @Test
+  void doesNotUndoARevocationByAnEarlierRelease() throws IOException {
+    openAsEarlierRelease().write(TOKENS, "{}");
+    loseBothCopies(TOKENS, PUBLICATIONS);
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(
+              assertDamaged(
+                  TOKENS + " was not restored", "repair", "--from", complete.mirror.toString()))
+          .contains(PUBLICATIONS + " was not restored", "--from " + complete.staleMirror)
+          .doesNotContain("--from " + complete.mirror);
+    }
+  }
+
+  @Test
+  void anOlderCopyOfTheStoreDoesNotOverwriteTheMirror() throws IOException {
+    complete.good("publish", "--enable");
+    complete.good("mirror", complete.mirror.toString());
+    complete.resetStore();
+
+    for (int changes = 0; changes < 3; changes++) {
+      assertThat(complete.run("mirror", complete.mirror.toString()).err())
+          .contains("is ahead of this store");
+      complete.good("token", "create", "--user", "anna.test");
+    }
+    assertThat(complete.mirror.resolve(DISABLED)).doesNotExist();
+  }
+
+  @Test
+  void noticesTheLossOfBothCopies() throws Exception {
+    loseBothCopies(PUBLICATIONS, DISABLED, "service/notify.json");
+    assertThat(assertDamaged(PUBLICATIONS, "verify", "--quick")).contains(DISABLED, "notify");
+    assertUpdateKeepsEssentialFiles();
+    harm(Harm.DELETE, "settings", "settings.copy");
+    assertDamaged("settings", "verify", "--quick");
+    assertThat(complete.run("gc").status()).isNotZero();
+
+    assertRepairedFromMirrors();
+  }
+
+  @Test
+  void noticesTheLossOfAllServiceFilesWithTheInventory() throws IOException {
+    FileTrees.delete(complete.store.resolve("service"));
+    FileTrees.delete(complete.store.resolve("inventory"));
+    complete.good("publish", "disk");
+
+    assertDamaged("service/", "verify", "--quick");
+    assertUpdateKeepsEssentialFiles();
+    assertDamaged(TOKENS + " was not restored", "repair", "--from", complete.mirror.toString());
+    assertUpdateKeepsEssentialFiles();
+    complete.good("repair", "--accept-lost-records");
+    complete.good("verify", "--quick");
+  }
+
+  @Test
+  void aCurrentMirrorCompletesARepairFromAStaleOne() throws Exception {
+    loseBothCopies(IMAGE);
+    complete.good("repair", "--from", complete.staleMirror.toString());
+    assertImageIsPrivate();
+
+    assertRepairedFromMirrors();
+  }
+
+  @Test
+  void survivesFoldersThatHaveBecomeFiles() throws Exception {
+    for (String folder : List.of("service/copies-glance", "service/backups")) {
+      FileTrees.delete(complete.store.resolve(folder));
+      Files.createFile(complete.store.resolve(folder));
+    }
+
+    assertThat(complete.run("verify", "--quick").err()).contains(ServicePaths.copyOf(IMAGE));
+    assertThat(complete.good("repair").text()).contains(REPAIRED);
+    assertUnchanged();
+  }
+
+  private static String assertDamaged(String mention, String... command) {
+    Run run = complete.run(command);
+    assertThat(run.status()).as(run.text() + run.err()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    assertThat(run.text()).contains(mention).doesNotContain(REPAIRED);
+    return run.text();
+  }
+
+  private static void assertRepairedFromMirrors() throws Exception {
+    assertThat(
+            complete
+                .good(
+                    "repair", "--from", complete.staleMirror.toString(), complete.mirror.toString())
+                .text())
+        .contains(REPAIRED);
+    assertUnchanged();
+  }
+
+  private static void putBack(Path mirror, String... files) throws IOException {
+    for (String file : files) {
+      Files.copy(
+          mirror.resolve(file), complete.store.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private void loseBothCopies(String... files) throws IOException {
+    for (String file : files) {
+      harm(Harm.DELETE, file, ServicePaths.copyOf(file));
+    }
   }
 
   private static void removeProtection() throws IOException {
@@ -247,12 +406,16 @@ class StoreFilesTest {
   }
 
   private static void writePositionOfEarlierRelease() throws IOException {
-    BlobStore raw = StoreLocation.of(complete.store).blobs();
-    ServiceStore files =
-        new ServiceStore(
-            StoreKeys.open(raw, CompleteStore::key).blobs(raw), ServiceStore.Copies.NONE);
+    ServiceStore files = openAsEarlierRelease();
     files.write(
         CloudPosition.FILE, String.valueOf(files.read(CloudPosition.FILE)).replaceAll("\\D", ""));
+  }
+
+  private static ServiceStore openAsEarlierRelease() throws IOException {
+    Files.delete(complete.store.resolve(LocalCoordination.INVENTORY_MARKER));
+    BlobStore raw = StoreLocation.of(complete.store).blobs();
+    return new ServiceStore(
+        StoreKeys.open(raw, CompleteStore::key).blobs(raw), ServiceStore.Copies.NONE);
   }
 
   private static void assertImageIsPrivate() throws Exception {

@@ -10,6 +10,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.maintenance.DamagedLayers;
 import io.intarsia.library.maintenance.OutdatedLiveImages;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.repair.RepairResult;
@@ -173,6 +174,9 @@ final class RepairCommand extends LibraryCommand {
     }
     if (result.damaged().stream().anyMatch(OutdatedLiveImages::includes)) {
       text.line(VerifyReport.LIVE_ADVICE);
+    }
+    if (result.damaged().stream().anyMatch(DamagedLayers::includes)) {
+      text.line(DamagedLayers.ADVICE);
     }
     if (result.damaged().stream().anyMatch(VerifyReport::isHold)) {
       text.line("a record that has been discarded cannot be restored, even with --from");

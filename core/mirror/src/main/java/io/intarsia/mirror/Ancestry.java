@@ -3,6 +3,8 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.HousekeepingFiles;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.spare.MirrorHistory;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
@@ -71,6 +73,12 @@ final class Ancestry {
     }
     if (!hasEarlierRecords() && !isIdentified) {
       throw notAMirror();
+    }
+    if (MirrorHistory.isAhead(store.parts().keys().blobs(theirs), store)) {
+      throw new LibraryException(
+          "%s is ahead of this store: it has changes to the settings, accounts or other service files that this store lacks; it was left unchanged. Restore it with 'intarsia --store NEW mirror --restore %1$s'. To overwrite those changes instead, delete its files %s and %s"
+              .formatted(
+                  mirror.remote(), MirrorHistory.FILE, ServicePaths.copyOf(MirrorHistory.FILE)));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.intarsia.mirror;
 
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.spare.MirrorHistory;
+import io.intarsia.store.ServicePaths;
 import io.intarsia.store.record.Checkpoint;
 import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
@@ -83,6 +85,7 @@ final class MirrorState {
     return Layout.HEADERS.contains(file)
         || (isBrief ? Layout.KEYS.contains(file) : Layout.isMutable(file))
         || (!isBrief && file.equals(Checkpoint.HEAD))
+        || ServicePaths.originalOf(file).equals(MirrorHistory.FILE)
         || file.equals(Layout.LAST_RECORD);
   }
 

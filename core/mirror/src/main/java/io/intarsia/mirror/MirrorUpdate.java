@@ -9,7 +9,6 @@ import io.intarsia.library.maintenance.VerifyResult.Kind;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.SmallFiles;
 import io.intarsia.library.spare.ServiceStore;
-import io.intarsia.library.spare.StoredText;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.mirror.RemoteWriter.Mode;
 import io.intarsia.store.PackId;
@@ -20,6 +19,7 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.heal.PackParity;
 import io.intarsia.store.heal.StoreParity;
+import io.intarsia.store.inventory.StoredText;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
 import java.io.IOException;
@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class MirrorUpdate {
   private List<String> missingMetadata = List.of();
   private Set<PackId> damagedInStore = Set.of();
   private Set<String> sampledPacks = Set.of();
+  private final Map<String, DamagedException> damagedFiles = new HashMap<>();
   private long deletedFiles;
 
   /** Re-encryption has given a pack of the snapshot a new name. */
@@ -256,6 +258,9 @@ final class MirrorUpdate {
         if (!DATA.contains(each.kind())) {
           throw needsRepair(each.file(), each.file() + ": " + each.what());
         }
+        if (Layout.isService(each.file())) {
+          damagedFiles.put(each.file(), new DamagedException(each.file(), each.what()));
+        }
       }
       return found;
     }
@@ -270,7 +275,7 @@ final class MirrorUpdate {
 
   static LibraryException needsRepair(String file, String damage) {
     String advice =
-        file.startsWith(RecordFile.PREFIX)
+        file.startsWith(RecordFile.PREFIX) || Layout.isService(file) || Layout.isSettings(file)
             ? "if you have a mirror, run 'intarsia repair --from REMOTE'; otherwise run 'intarsia repair'"
             : "run 'intarsia repair'";
     return new LibraryException(
@@ -390,6 +395,9 @@ final class MirrorUpdate {
     for (String file : changed) {
       DamagedException found =
           Layout.isService(file) ? StoredText.read(plain, file).damage() : null;
+      if (found == null) {
+        found = damagedFiles.get(file); // an outdated file has a valid checksum
+      }
       if (found == null) {
         intact.add(file);
       } else {

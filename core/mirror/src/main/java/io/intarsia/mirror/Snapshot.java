@@ -3,6 +3,7 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.library.service.SmallFiles;
+import io.intarsia.library.spare.MirrorHistory;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
@@ -55,6 +56,7 @@ record Snapshot(
   /** Holds up commits only while it creates the links. */
   static Snapshot take(Store store, Path directory) throws IOException {
     SmallFiles.completeCopies(store, /* includesRecords= */ false);
+    MirrorHistory.extend(store);
     Snapshot snapshot = linkFiles(store, directory);
     if (RecordCopies.missing(snapshot.metadata.keySet()).isEmpty()) {
       return snapshot;

@@ -6,6 +6,8 @@ public enum FileTrait {
   IMMUTABLE,
   /** Not mirrored. */
   LOCAL,
+  /** Essential, but changed in place like a raw disk, so it has no spare copy. */
+  SINGLE_COPY,
   /** Not encrypted, or encrypted by its own code. Re-encryption skips it. */
   UNSEALED,
   /** Once it has existed, its absence is a loss unless the store has recorded its deletion. */

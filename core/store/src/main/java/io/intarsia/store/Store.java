@@ -140,7 +140,7 @@ public final class Store implements AutoCloseable {
 
   private StoreSettings readSettings(BlobStore blobs) throws IOException {
     try {
-      return StoreSettings.read(blobs, header);
+      return new SettingsFiles(location, blobs, header).read();
     } catch (DamagedException e) {
       tolerate(e);
       return StoreSettings.first(header);
@@ -282,16 +282,11 @@ public final class Store implements AutoCloseable {
     requireWritable();
     try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(parts.blobs(), StoreSettingsFile.KEY);
-      StoreSettings changed = change.apply(StoreSettings.read(parts.blobs(), header));
+      StoreSettings changed = change.apply(SettingsFiles.of(this).read());
       if (changed.options().chunkSize() != header.chunkSize()) {
         throw new IllegalArgumentException("the chunk size of a store cannot be changed");
       }
-      byte[] bytes = StoreSettingsFile.encode(changed);
-      if (location.keepsCopies()) {
-        StoreSettingsFile.files(parts.blobs(), header).replace(replacement, bytes);
-      } else {
-        replacement.with(bytes);
-      }
+      SettingsFiles.of(this).replace(replacement, StoreSettingsFile.encode(changed));
       location.keepDeleted(changed.gc().keepDays());
       return changed;
     }

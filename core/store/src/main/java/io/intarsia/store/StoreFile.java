@@ -6,20 +6,22 @@ import static io.intarsia.store.FilePaths.service;
 import static io.intarsia.store.FileRole.ESSENTIAL;
 import static io.intarsia.store.FileRole.REBUILDABLE;
 import static io.intarsia.store.FileRole.TEMPORARY;
-import static io.intarsia.store.FileRole.UNPROTECTED;
 import static io.intarsia.store.FileTrait.DELETED_UNRECORDED;
 import static io.intarsia.store.FileTrait.IMMUTABLE;
 import static io.intarsia.store.FileTrait.LOCAL;
 import static io.intarsia.store.FileTrait.LOGGED_IF_POSSIBLE;
 import static io.intarsia.store.FileTrait.LOGGED_LATER;
 import static io.intarsia.store.FileTrait.PERMANENT;
+import static io.intarsia.store.FileTrait.SINGLE_COPY;
 import static io.intarsia.store.FileTrait.UNSEALED;
 
 import io.intarsia.store.crypt.EncryptedFiles;
 import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
+import io.intarsia.store.session.LocalCoordination;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +66,20 @@ public enum StoreFile {
   REPLICATED_DETAILS(ESSENTIAL, service("mirrored"), PERMANENT),
   REPLICATED_ACCOUNTS(ESSENTIAL, service("mirrored-accounts"), PERMANENT),
   MISSING_ANCESTORS(ESSENTIAL, service("missing-ancestors")),
+  MIRROR_HISTORY(ESSENTIAL, service("mirror-history"), PERMANENT),
   /** Any other service file: a later release's, or that of a program that uses the Java API. */
   FOREIGN(ESSENTIAL, below(ServicePaths.FOLDER)),
+
+  /** The writes to a live image since its last commit. Verification notices their loss. */
+  LIVE_LAYER(
+      ESSENTIAL,
+      below("live/", "\\d+/layers/\\d+/(blocks|data-\\d+)"),
+      SINGLE_COPY,
+      LOCAL,
+      UNSEALED),
+  /** A live image's other files, such as the options of its VM. */
+  LIVE_IMAGE(ESSENTIAL, below("live/"), SINGLE_COPY, LOCAL, UNSEALED),
+  LIVE_DIRECTORY(ESSENTIAL, below("directory/"), SINGLE_COPY, LOCAL, UNSEALED),
 
   CONDEMNED(REBUILDABLE, named(Condemned.KEY)),
   PARITY(
@@ -78,8 +92,9 @@ public enum StoreFile {
   RECORD_COPY(REBUILDABLE, below(RecordFile.PREFIX), IMMUTABLE),
   /** The spare copy of an essential service file. */
   SERVICE_COPY(REBUILDABLE, below(ServicePaths.FOLDER)),
-  /** The names and digests of the essential service files. */
-  INVENTORY(REBUILDABLE, below("inventory/", "[0-9a-f]{2}\\.list|complete"), LOCAL),
+  /** The names and digests of the settings and the essential service files. */
+  INVENTORY(REBUILDABLE, below(Inventory.FOLDER, "[0-9a-f]{2}\\.list|complete"), LOCAL),
+  INVENTORY_MARKER(REBUILDABLE, named(LocalCoordination.INVENTORY_MARKER), LOCAL, UNSEALED),
   MANIFEST_COPY(REBUILDABLE, service("manifests/"), IMMUTABLE, LOGGED_LATER),
   BOOT_TRACE(REBUILDABLE, service("boot/"), LOGGED_LATER),
   STABLE_VALUE(REBUILDABLE, service("stable/"), LOGGED_LATER),
@@ -89,6 +104,8 @@ public enum StoreFile {
   SUSPECT_PACK(REBUILDABLE, below("suspects/"), LOCAL, UNSEALED, LOGGED_LATER),
   SEARCH(REBUILDABLE, below("search/"), LOCAL, LOGGED_LATER),
   READ_CACHE(REBUILDABLE, below("read-cache/"), LOCAL, UNSEALED),
+  /** Without it, the size is computed from the free space. */
+  READ_CACHE_SIZE(REBUILDABLE, below("", "read-cache-size(\\.new)?"), LOCAL, UNSEALED),
   KNOWN_MIRROR(REBUILDABLE, below("mirrors/", "[0-9a-f-]{36}"), LOCAL, UNSEALED),
   MIRROR_STATUS(REBUILDABLE, below("mirrors/", "NAME\\.status"), LOCAL),
   GC_BUDGET(REBUILDABLE, named("mirrors/gc-budget"), LOCAL),
@@ -102,12 +119,7 @@ public enum StoreFile {
   NIGHTLY_PROGRESS(TEMPORARY, service("nightly-partial/"), LOGGED_LATER),
   USAGE(TEMPORARY, service("usage"), LOGGED_LATER),
   /** Locks, sessions, unfinished files and the reserve. */
-  WORKING(TEMPORARY, below("", "reserve|(locks|sessions|tmp|restoring)/.+"), LOCAL, UNSEALED),
-
-  /** The writes to live images since their last commits. */
-  LIVE_IMAGE(UNPROTECTED, below("live/"), LOCAL, UNSEALED),
-  LIVE_DIRECTORY(UNPROTECTED, below("directory/"), LOCAL, UNSEALED),
-  READ_CACHE_SIZE(UNPROTECTED, below("", "read-cache-size(\\.new)?"), LOCAL, UNSEALED);
+  WORKING(TEMPORARY, below("", "reserve|(locks|sessions|tmp|restoring)/.+"), LOCAL, UNSEALED);
 
   /** The directories that every store has, even if they are empty. */
   public static final List<String> REQUIRED_DIRECTORIES =

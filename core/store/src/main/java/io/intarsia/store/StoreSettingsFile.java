@@ -68,8 +68,7 @@ final class StoreSettingsFile {
     return bytes;
   }
 
-  private static StoreSettings decode(String file, byte[] bytes, StoreHeader header)
-      throws StoreException {
+  static StoreSettings decode(String file, byte[] bytes, StoreHeader header) throws StoreException {
     if (bytes.length != LENGTH) {
       throw new DamagedException(file, "expected " + LENGTH + " bytes, found " + bytes.length);
     }

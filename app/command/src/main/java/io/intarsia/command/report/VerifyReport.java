@@ -4,12 +4,14 @@ import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.maintenance.DamagedLayers;
 import io.intarsia.library.maintenance.OutdatedLiveImages;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.maintenance.VerifyResult.Kind;
 import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.workspace.Hold;
+import io.intarsia.store.ServicePaths;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -86,7 +88,9 @@ public final class VerifyReport {
 
   /** Whether another copy of the store could repair the damage. */
   public static boolean isInFiles(Damage damage) {
-    return !isHold(damage) && !OutdatedLiveImages.includes(damage);
+    return !isHold(damage)
+        && !OutdatedLiveImages.includes(damage)
+        && !DamagedLayers.includes(damage);
   }
 
   /** Suggests how to repair the damage. */
@@ -101,7 +105,9 @@ public final class VerifyReport {
       advice.add(
           "run 'intarsia repair --from STORE|FILE' to restore the lost data from another copy");
     } else if (kinds.contains(Kind.RECORD)
-        || damaged.stream().anyMatch(each -> ServiceStore.isEssential(each.file()))
+        || damaged.stream()
+            .anyMatch(each ->
+                ServiceStore.isEssential(each.file()) || each.file().equals(ServicePaths.FOLDER))
         || damaged.stream().filter(each -> each.kind() == Kind.SETTINGS).count() > 1) {
       advice.add(
           "run 'intarsia repair' to rebuild the damaged files, with '--from BACKUP' if you have a backup of this store");
@@ -114,6 +120,9 @@ public final class VerifyReport {
     }
     if (damaged.stream().anyMatch(OutdatedLiveImages::includes)) {
       advice.add(LIVE_ADVICE);
+    }
+    if (damaged.stream().anyMatch(DamagedLayers::includes)) {
+      advice.add(DamagedLayers.ADVICE);
     }
     if (damaged.stream().anyMatch(VerifyReport::isHold)) {
       advice.add(Hold.ADVICE);

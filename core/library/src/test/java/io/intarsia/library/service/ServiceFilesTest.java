@@ -17,6 +17,8 @@ import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.MemoryBlobs;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.Inventory;
+import io.intarsia.store.session.LocalCoordination;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -79,6 +81,8 @@ class ServiceFilesTest {
     for (int writes = 0; !isDone; writes++) {
       BlobStore blobs = new MemoryBlobs();
       ServiceStore files = new ServiceStore(blobs, ServiceStore.Copies.MAINTAINED);
+      Blobs.write(blobs, Inventory.COMPLETE, new byte[0]);
+      Blobs.write(blobs, LocalCoordination.INVENTORY_MARKER, new byte[0]);
       files.write(file, before);
       try {
         new ServiceStore(crashingAfter(writes, blobs), files.copies()).write(file, after);

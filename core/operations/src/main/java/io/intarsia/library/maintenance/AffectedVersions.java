@@ -49,6 +49,7 @@ public final class AffectedVersions implements AutoCloseable {
 
   private final Workspace workspace;
   private final Catalog catalog;
+  private List<String> rewrittenCopies = List.of();
 
   /** Takes the names from the catalog, or from the records when that is damaged. */
   public AffectedVersions(Workspace opened) throws IOException {
@@ -86,11 +87,16 @@ public final class AffectedVersions implements AutoCloseable {
 
   /** Adds the missing spare copies, and returns the errors of damaged service files. */
   List<DamagedException> checkServiceFiles(boolean lacksRecordCopies) throws IOException {
-    SmallFiles.completeCopies(workspace.store(), lacksRecordCopies);
+    rewrittenCopies = SmallFiles.completeCopies(workspace.store(), lacksRecordCopies);
     ManifestCopies.addMissing(workspace, catalog.roots());
     List<DamagedException> damages = new ArrayList<>(ManifestCopies.findDamaged(workspace));
     damages.addAll(ServiceCheck.of(ServiceStore.of(workspace.store())).damages());
     return damages;
+  }
+
+  /** The lost spare copies that {@link #checkServiceFiles} has written again. */
+  List<String> rewrittenCopies() {
+    return rewrittenCopies;
   }
 
   /** The lost records that keep the store on hold. */

@@ -25,7 +25,7 @@ public final class OutdatedLiveImages {
 
   /** Whether the damage is such a live image, which only its own host can repair. */
   public static boolean includes(Damage damage) {
-    return damage.file().startsWith(FOLDER);
+    return damage.file().startsWith(FOLDER) && !DamagedLayers.includes(damage);
   }
 
   static List<Damage> find(Workspace opened) throws IOException {

@@ -25,7 +25,11 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
             checked,
             suspects,
             request.percent() < 100 && reference.confirms(workspace, firstRecord))
-        .with(OutdatedLiveImages.find(workspace), workspace.location().checkObjects());
+        .with(
+            workspace.location().host() == null
+                ? DamagedLayers.find(workspace)
+                : OutdatedLiveImages.find(workspace),
+            workspace.location().checkObjects());
   }
 
   /** A result, with the packs in which it found damage. */
@@ -66,6 +70,9 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         new DamageReport(checked, isCatalogIntact ? null : CatalogCheck.check(workspace));
     try (AffectedVersions touched = new AffectedVersions(workspace, isCatalogIntact)) {
       report.describe(touched);
+      touched
+          .rewrittenCopies()
+          .forEach(copy -> progress.note("recreated the missing spare copy " + copy));
     }
     KnownDamage.save(workspace, report.marks(), suspects);
     return new VerifyResult(

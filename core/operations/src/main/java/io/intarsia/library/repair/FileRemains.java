@@ -1,10 +1,10 @@
 package io.intarsia.library.repair;
 
-import io.intarsia.library.record.ServiceText;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.ServiceText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;

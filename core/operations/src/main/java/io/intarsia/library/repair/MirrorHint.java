@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,13 +22,17 @@ final class MirrorHint {
 
   private MirrorHint() {}
 
-  /** The lines to show if damage remains; none if the store was never mirrored. */
-  static List<String> lines(Workspace workspace) {
-    if (!hasMirror(workspace)) {
+  /** The lines to show if damage remains; none if the store has no mirror left to try. */
+  static List<String> lines(Workspace workspace, List<String> tried) {
+    List<MirrorStatus> all = mirrors(workspace);
+    List<MirrorStatus> untried =
+        all.stream().filter(mirror -> !tried.contains(mirror.destination())).toList();
+    if (!hasMirror(workspace) || (untried.isEmpty() && !all.isEmpty())) {
       return List.of();
     }
     return commands(
         workspace,
+        untried,
         "this store has a mirror, which may still have the lost data. Do not remove the damaged versions yet, or the"
             + " next update deletes that data.");
   }
@@ -36,6 +42,7 @@ final class MirrorHint {
     List<String> lines =
         commands(
             workspace,
+            mirrors(workspace),
             "the repair has stopped, and has discarded nothing: a record has no intact copy in this store, but the"
                 + " mirror may have one.");
     lines.add(
@@ -44,14 +51,14 @@ final class MirrorHint {
     return lines;
   }
 
-  private static List<String> commands(Workspace workspace, String reason) {
+  private static List<String> commands(
+      Workspace workspace, List<MirrorStatus> mirrors, String reason) {
     List<String> lines = new ArrayList<>();
     lines.add(reason + " Repair from the mirror:");
     String repair =
         "  intarsia --store "
             + ShellQuoting.of(workspace.directory().toAbsolutePath().toString())
             + " repair --from ";
-    List<MirrorStatus> mirrors = mirrors(workspace);
     for (MirrorStatus mirror : mirrors) {
       Instant updated = mirror.updated();
       lines.add(
@@ -87,9 +94,16 @@ final class MirrorHint {
     return files != null && Stream.of(files).anyMatch(DESTINATION.asPredicate());
   }
 
+  /** The most recently updated comes first. */
   private static List<MirrorStatus> mirrors(Workspace workspace) {
     try {
-      return new MirrorStatuses(workspace).list();
+      return new MirrorStatuses(workspace)
+          .list().stream()
+              .sorted(
+                  Comparator.comparing((MirrorStatus mirror) ->
+                          Objects.requireNonNullElse(mirror.updated(), Instant.MIN))
+                      .reversed())
+              .toList();
     } catch (IOException e) {
       return List.of(); // the keys may be what is damaged
     }

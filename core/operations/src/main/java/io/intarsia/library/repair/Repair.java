@@ -5,6 +5,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.library.maintenance.AffectedVersions;
 import io.intarsia.library.maintenance.CatalogCheck;
 import io.intarsia.library.maintenance.CatalogRebuild;
+import io.intarsia.library.maintenance.DamagedLayers;
 import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -16,12 +17,12 @@ import io.intarsia.library.workspace.CatchUp;
 import io.intarsia.library.workspace.Hold;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
+import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
-import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
@@ -33,6 +34,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.heal.PackParity.Outcome;
 import io.intarsia.store.heal.StoreParity;
 import io.intarsia.store.index.IndexLayout;
+import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.repair.CondemnedReset;
@@ -179,8 +181,10 @@ public final class Repair {
         }
       }
       VerifyResult after = verifyQuickly();
-      if (!after.damaged().stream().allMatch(Repair::isHold)) {
-        notes.addAll(MirrorHint.lines(workspace));
+      if (after.damaged().stream()
+          .anyMatch(each -> !isHold(each) && !DamagedLayers.includes(each))) {
+        notes.addAll(
+            MirrorHint.lines(workspace, mirrors.stream().map(StoreLocation::name).toList()));
       }
       return result(files, after);
     }
@@ -287,15 +291,14 @@ public final class Repair {
     try (Session session = coordination.begin();
         var _ = coordination.lock(Coordination.Lock.COMMIT)) {
       BlobStore blobs = workspace.keys().blobs(location.blobs(session.name()));
-      CopiedValue settings = StoreSettings.files(blobs, header);
-      String restored = settings.repair();
+      SettingsFiles settings = new SettingsFiles(location, blobs, header);
+      String restored = settings.value().repair();
       if (restored != null) {
         notes.add(restored + " was damaged or missing and has been restored from its copy");
       } else if (!settings.damages().isEmpty()
           && !restoreSettings(settings, sources.copiesOf(header))) {
-        lostFiles.add(settings.key());
-        blobs.delete(settings.copy());
-        blobs.delete(settings.key());
+        lostFiles.add(StoreFile.SETTINGS.names().getFirst());
+        settings.reset();
         notes.add(
             "the settings were damaged and have been reset to the defaults; if you had set"
                 + " undelete.days, set it again before gc runs");
@@ -303,15 +306,21 @@ public final class Repair {
     }
   }
 
-  /** Older settings could reopen new images to everybody, so the copy must match what is left. */
-  private boolean restoreSettings(CopiedValue settings, List<StoreRepairSource> copies)
+  /** Older settings could reopen new images to everybody, so the copy must be current. */
+  private boolean restoreSettings(SettingsFiles files, List<StoreRepairSource> copies)
       throws IOException {
+    CopiedValue settings = files.value();
+    String current = files.currentDigest();
     for (StoreRepairSource copy : copies) {
       Store other = copy.store();
       for (String file : StoreFile.SETTINGS.names()) {
-        if (SmallFiles.isIntact(other, other.location().blobs(), file)
-            && FileRemains.match(location, file, other.location(), file)) {
-          byte[] bytes = Blobs.readAll(other.parts().blobs(), file, settings.maxBytes());
+        if (!SmallFiles.isIntact(other, other.location().blobs(), file)) {
+          continue;
+        }
+        byte[] bytes = Blobs.readAll(other.parts().blobs(), file, settings.maxBytes());
+        if (current == null
+            ? FileRemains.match(location, file, other.location(), file)
+            : current.equals(Inventory.digest(bytes))) {
           settings.replace(Replacement.begin(settings.blobs(), settings.key()), bytes);
           notes.add("the settings were damaged and have been restored from " + copy.name());
           return true;

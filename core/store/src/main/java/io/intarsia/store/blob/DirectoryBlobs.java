@@ -78,6 +78,7 @@ public final class DirectoryBlobs implements BlobStore {
   }
 
   private BlobWriter begin(String key, boolean durable) throws IOException {
+    BlockedFolder.clear(root, key);
     Path temporary =
         root.resolve("tmp/" + temporaryPrefix + "-" + temporaryNumber.getAndIncrement());
     try {
@@ -93,14 +94,24 @@ public final class DirectoryBlobs implements BlobStore {
 
   @Override
   public Blob open(String key) throws IOException {
-    Path file = root.resolve(key);
-    return new FileBlob(key, file, FileChannel.open(file, StandardOpenOption.READ));
+    return BlockedFolder.access(
+        root,
+        key,
+        file -> new FileBlob(key, file, FileChannel.open(file, StandardOpenOption.READ)));
   }
 
   @Override
   public boolean exists(String key) throws IOException {
-    BasicFileAttributes attributes = attributes(root.resolve(key));
-    return attributes != null && attributes.isRegularFile();
+    try {
+      return requireAttributes(key).isRegularFile();
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  private BasicFileAttributes requireAttributes(String key) throws IOException {
+    return BlockedFolder.access(
+        root, key, file -> Files.readAttributes(file, BasicFileAttributes.class));
   }
 
   /**
@@ -123,8 +134,7 @@ public final class DirectoryBlobs implements BlobStore {
   /** Combines the modification time and the inode number. */
   @Override
   public long stamp(String key) throws IOException {
-    BasicFileAttributes attributes =
-        Files.readAttributes(root.resolve(key), BasicFileAttributes.class);
+    BasicFileAttributes attributes = requireAttributes(key);
     return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS)
         + 0x9E37_79B9_7F4A_7C15L * Objects.hashCode(attributes.fileKey());
   }
@@ -177,6 +187,7 @@ public final class DirectoryBlobs implements BlobStore {
 
   @Override
   public void delete(String key) throws IOException {
+    BlockedFolder.clear(root, key);
     Files.deleteIfExists(root.resolve(key));
     Activity.advance();
   }

@@ -56,6 +56,11 @@ public interface Coordination {
     return true;
   }
 
+  /** Whether a release that ignores the inventory has the store open; true if unknown. */
+  default boolean hasEarlierRelease() throws IOException {
+    return true;
+  }
+
   /** The time on a clock shared by all processes, regardless of host clock skew. */
   default Instant now() throws IOException {
     return Instant.now();

@@ -32,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * lock for it.
  */
 public final class LocalCoordination implements Coordination {
+  /**
+   * An empty file that exists while the inventory can be trusted. Releases up to 0.7.0 take it for
+   * a dead session, so they delete it when they open the store for writing.
+   */
+  public static final String INVENTORY_MARKER = "sessions/0000000000000000-inventory";
+
   private static final Map<Path, LocalSession> SESSIONS = new ConcurrentHashMap<>();
   private static final Map<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
@@ -174,7 +180,18 @@ public final class LocalCoordination implements Coordination {
   public boolean hasDeadSessions() throws IOException {
     for (Path file : list(root.resolve("sessions"))) {
       // a session that has just ended is not dead: it deletes its file before it unlocks it
-      if (sessionId(file) != null && epochIfAlive(file) == null && Files.exists(file)) {
+      if (sessionId(file) != null && readIfAlive(file) == null && Files.exists(file)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean hasEarlierRelease() throws IOException {
+    for (Path file : list(root.resolve("sessions"))) {
+      byte[] bytes = sessionId(file) == null ? null : readIfAlive(file);
+      if (bytes != null && !SessionFile.keepsInventory(bytes)) {
         return true;
       }
     }
@@ -186,20 +203,20 @@ public final class LocalCoordination implements Coordination {
     for (Path file : sessions) {
       Long id = sessionId(file);
       if (id != null) {
-        Long epoch = epochIfAlive(file);
-        if (epoch != null) {
-          live.put(id, epoch);
+        byte[] bytes = readIfAlive(file);
+        if (bytes != null) {
+          live.put(id, SessionFile.epoch(bytes));
         }
       }
     }
     return live;
   }
 
-  /** The epoch that a live session saw; null if the session is dead. */
-  private static @Nullable Long epochIfAlive(Path file) throws IOException {
+  /** The content of a session's file; null if the session is dead. */
+  private static byte @Nullable [] readIfAlive(Path file) throws IOException {
     LocalSession own = SESSIONS.get(file);
     if (own != null) {
-      return own.epoch();
+      return SessionFile.encode(own.id(), own.epoch());
     }
     // the JVM allows its threads one attempt at a time to lock a file
     synchronized (file.getFileSystem()) {
@@ -212,7 +229,7 @@ public final class LocalCoordination implements Coordination {
         }
         ByteBuffer bytes = ByteBuffer.allocate(SessionFile.LENGTH);
         int length = Math.max(0, channel.read(bytes, 0));
-        return SessionFile.epoch(Arrays.copyOf(bytes.array(), length));
+        return Arrays.copyOf(bytes.array(), length);
       } catch (NoSuchFileException e) {
         return null;
       }
@@ -239,7 +256,7 @@ public final class LocalCoordination implements Coordination {
 
   private static @Nullable Long sessionId(Path file) {
     String name = String.valueOf(file.getFileName());
-    if (name.length() < SESSION_NAME_LENGTH) {
+    if (name.length() < SESSION_NAME_LENGTH || INVENTORY_MARKER.equals("sessions/" + name)) {
       return null;
     }
     try {

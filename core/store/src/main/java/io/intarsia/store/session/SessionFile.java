@@ -14,6 +14,7 @@ final class SessionFile {
 
   private static final String MAGIC = "INTSESS\n";
   private static final int VERSION = 1;
+  private static final int KEEPS_INVENTORY = 10;
 
   private SessionFile() {}
 
@@ -24,6 +25,7 @@ final class SessionFile {
   static byte[] encode(long id, long epoch) {
     byte[] bytes = new byte[LENGTH];
     Magic.put(bytes, MAGIC, VERSION);
+    bytes[KEEPS_INVENTORY] = 1;
     LittleEndian.put64(bytes, 16, id);
     LittleEndian.put64(bytes, 24, epoch + 1);
     LittleEndian.put64(bytes, 32, TwinCrc.of(bytes, 0, 32));
@@ -36,5 +38,9 @@ final class SessionFile {
       return NONE_SEEN;
     }
     return LittleEndian.i64(bytes, 24) - 1;
+  }
+
+  static boolean keepsInventory(byte[] bytes) {
+    return bytes.length == LENGTH && bytes[KEEPS_INVENTORY] == 1;
   }
 }

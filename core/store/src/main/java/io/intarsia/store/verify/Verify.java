@@ -2,11 +2,11 @@ package io.intarsia.store.verify;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
+import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
-import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
@@ -205,7 +205,7 @@ public final class Verify {
 
   private void checkSettings(StoreHeader header) throws IOException {
     try {
-      for (DamagedException damaged : StoreSettings.files(blobs, header).damages()) {
+      for (DamagedException damaged : new SettingsFiles(location, blobs, header).damages()) {
         damages.add(damaged.file(), damaged.what());
       }
     } catch (StoreException e) {

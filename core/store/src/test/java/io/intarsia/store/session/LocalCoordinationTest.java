@@ -57,4 +57,15 @@ class LocalCoordinationTest {
       assertThat(done.get()).isTrue();
     }
   }
+
+  @Test
+  void theInventoryMarkerIsNotADeadSession() throws IOException {
+    foreignSession();
+    Path marker = Files.createFile(store.resolve(LocalCoordination.INVENTORY_MARKER));
+    LocalCoordination coordination = new LocalCoordination(store);
+
+    assertThat(coordination.sweep()).isEmpty();
+    assertThat(marker).exists();
+    assertThat(coordination.hasDeadSessions()).isFalse();
+  }
 }

@@ -11,6 +11,7 @@ import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
@@ -41,9 +42,7 @@ public record RemovedVersions(Workspace workspace) {
     Store store = workspace.store();
     // a server may have opened the store before the setting was changed
     StoreSettings settings =
-        store.damages().isEmpty()
-            ? StoreSettings.read(store.parts().blobs(), Store.header(store.location()))
-            : store.settings();
+        store.damages().isEmpty() ? SettingsFiles.of(store).read() : store.settings();
     int days = settings.gc().undeleteDays();
     if (days == 0) {
       return List.of();

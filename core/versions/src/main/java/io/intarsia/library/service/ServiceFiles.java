@@ -2,7 +2,6 @@ package io.intarsia.library.service;
 
 import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.record.ServiceText;
 import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.spare.SpareCopies;
 import io.intarsia.library.workspace.Workspace;
@@ -12,6 +11,7 @@ import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.ServiceText;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;

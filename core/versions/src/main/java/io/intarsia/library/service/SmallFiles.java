@@ -2,10 +2,10 @@ package io.intarsia.library.service;
 
 import io.intarsia.library.cloud.CloudRepair;
 import io.intarsia.library.spare.EssentialFile;
+import io.intarsia.library.spare.FolderLoss;
 import io.intarsia.library.spare.ServiceCheck;
 import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.spare.SpareCopies;
-import io.intarsia.library.spare.StoredText;
 import io.intarsia.store.FileTrait;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
@@ -20,6 +20,7 @@ import io.intarsia.store.error.ReadOnlyStoreException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.error.TooNewException;
+import io.intarsia.store.inventory.StoredText;
 import io.intarsia.store.record.RecordCopies;
 import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.Condemned;
@@ -40,10 +41,12 @@ public final class SmallFiles {
    * Adds the copies that earlier releases and interrupted commands have not written.
    *
    * @param includesRecords false saves a listing of the records
+   * @return the copies of the settings and of service files that had been lost
    */
-  public static void completeCopies(Store store, boolean includesRecords) throws IOException {
+  public static List<String> completeCopies(Store store, boolean includesRecords)
+      throws IOException {
     if (!store.location().keepsCopies()) {
-      return;
+      return List.of();
     }
     Coordination coordination = store.parts().coordination();
     try {
@@ -51,12 +54,9 @@ public final class SmallFiles {
       if (includesRecords) {
         new RecordCopies(store.parts().blobs()).addMissing(coordination);
       }
-      try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
-        StoreSettings.files(store.parts().blobs(), store.header()).updateCopy();
-      }
-      new SpareCopies(store).update();
+      return new SpareCopies(store).update();
     } catch (DamagedException | ReadOnlyStoreException | StoreFullException e) {
-      return; // the store is complete without them
+      return List.of(); // the store is complete without them
     }
   }
 
@@ -104,7 +104,11 @@ public final class SmallFiles {
     try (var _ = store.parts().coordination().lock(Coordination.Lock.COMMIT)) {
       for (DamagedException damage : ServiceCheck.of(files).damages()) {
         String file = damage.file();
-        if (ServiceStore.isEssential(file) && EssentialFile.examine(files, file).text() == null) {
+        if (file.equals(ServicePaths.FOLDER)) {
+          new FolderLoss(files).narrowTo(List.of());
+          discarded.add(file);
+        } else if (ServiceStore.isEssential(file)
+            && EssentialFile.examine(files, file).text() == null) {
           CloudRepair.discard(files, file);
           discarded.add(file);
         }

@@ -4,50 +4,69 @@ import io.intarsia.store.FileTrait;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.Inventory;
+import io.intarsia.store.inventory.InventoryEntry;
+import io.intarsia.store.inventory.StoredText;
 import java.io.IOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store has of one essential service file.
+ * What a store has of one essential service file. An outdated original or copy counts as damaged.
  *
- * @param entry its entry in the inventory
- * @param isDeleted whether the file is missing, and the store has recorded its deletion
- * @param isCopyTrusted false if the copy and the entry may lack the last change of a lost file
+ * @param isEntryTrusted false if an earlier release may have changed the file without its entry
+ * @param isDeleted whether the store has recorded the file's deletion
+ * @param isCopyTrusted false if the copy may lack the last change of a lost file
  */
 public record EssentialFile(
     String path,
     StoredText original,
     StoredText copy,
-    @Nullable String entry,
+    InventoryEntry entry,
+    boolean isEntryTrusted,
     boolean isDeleted,
     boolean isCopyTrusted) {
 
   /** Needs no lock. */
   public static EssentialFile examine(ServiceStore store, String path) throws IOException {
-    Inventory inventory = new Inventory(store.blobs());
-    boolean hasInventory = store.copies() == ServiceStore.Copies.MAINTAINED;
-    EssentialFile found = examine(store, path, hasInventory ? inventory.entry(path) : null);
-    // A concurrent deletion can look like a loss, but only once: it removes the original last.
-    return hasInventory && found.damage() != null
-        ? examine(store, path, inventory.entry(path))
-        : found;
+    while (true) {
+      long stamp = store.entryStamp(path);
+      EssentialFile found = examine(store, path, store.entry(path));
+      // A concurrent change can look like damage, but it replaces the entry first.
+      if (found.isIntact() || stamp == store.entryStamp(path)) {
+        return found;
+      }
+    }
   }
 
-  static EssentialFile examine(ServiceStore store, String path, @Nullable String entry)
+  static EssentialFile examine(ServiceStore store, String path, InventoryEntry entry)
       throws IOException {
+    String copyPath = ServicePaths.copyOf(path);
     StoredText copy =
         store.copies() == ServiceStore.Copies.NONE
             ? StoredText.MISSING
-            : StoredText.read(store.blobs(), ServicePaths.copyOf(path));
+            : StoredText.read(store.blobs(), copyPath);
     StoredText original = StoredText.read(store.blobs(), path);
+    boolean isTrusted = !entry.equals(InventoryEntry.NONE) && store.inventory().isTrusted();
+    if (isTrusted) {
+      String originalDigest = original.digest();
+      String copyDigest = copy.digest();
+      original = entry.rejects(originalDigest, copyDigest) ? outdated(path) : original;
+      copy = entry.rejects(copyDigest, originalDigest) ? outdated(copyPath) : copy;
+    }
+    boolean isAbsent = isTrusted ? original.text() == null : !original.exists() && !copy.exists();
     boolean isDeleted =
-        !original.exists()
-            && ((Inventory.DELETED.equals(entry) && !copy.exists()) || store.hasTombstone(path));
+        (isAbsent && entry.equals(InventoryEntry.DELETED))
+            || (!original.exists() && store.hasTombstone(path));
     boolean isCopyTrusted =
         original.text() != null
             || !CloudPosition.covers(path)
             || store.positionWithOutdatedCopies() == null;
-    return new EssentialFile(path, original, copy, entry, isDeleted, isCopyTrusted);
+    return new EssentialFile(path, original, copy, entry, isTrusted, isDeleted, isCopyTrusted);
+  }
+
+  private static StoredText outdated(String path) {
+    return new StoredText(null, new DamagedException(path, Inventory.OUTDATED));
   }
 
   public StoreFile kind() {
@@ -61,19 +80,29 @@ public record EssentialFile(
 
   /** The damage to the original, which includes its loss. */
   public @Nullable DamagedException damage() {
-    return !original.exists() && !isDeleted && (copy.exists() || Inventory.expects(entry))
+    return !original.exists() && !isDeleted && (copy.exists() || entry.expectsFile())
         ? new DamagedException(path, "the file is missing")
         : original.damage();
   }
 
+  boolean isIntact() {
+    return damage() == null && copy.damage() == null;
+  }
+
   /** Whether the store has lost the original, given that a copy of the store has this file. */
   public boolean isLostIfItExisted() {
-    return damage() != null || (!original.exists() && !isDeleted && kind().is(FileTrait.PERMANENT));
+    return !isDeleted
+        && (damage() != null || (!original.exists() && kind().is(FileTrait.PERMANENT)));
+  }
+
+  /** Whether the inventory can identify the current text. */
+  public boolean hasKnownDigest() {
+    return isEntryTrusted && isCopyTrusted && entry.hasDigest();
   }
 
   /** Whether the inventory shows that a text from elsewhere is the current one. */
   public boolean isCurrent(String text) {
-    return isCopyTrusted && Inventory.digest(text).equals(entry);
+    return hasKnownDigest() && Inventory.digest(text).equals(entry.digest());
   }
 
   /** Whether only the inventory knows of the file. */
@@ -81,20 +110,36 @@ public record EssentialFile(
     return !original.exists() && !copy.exists() && damage() != null;
   }
 
-  /** Whether a deletion by an earlier release would look the same. */
+  /** Whether an earlier release may have deleted the file. */
   boolean mayBeDeleted() {
-    return hasVanished() && kind().is(FileTrait.DELETED_UNRECORDED);
+    return hasVanished() && !isEntryTrusted && kind().is(FileTrait.DELETED_UNRECORDED);
   }
 
-  /** Whether the copy or the entry lags behind. A damaged copy is left for a repair to report. */
-  boolean needsUpdate() {
-    String text = original.text();
-    return text == null
-        ? isDeleted && (copy.exists() || Inventory.expects(entry))
-        : needsCopy() || !isCurrent(text);
+  /** The entry that the file should have. */
+  InventoryEntry currentEntry() {
+    String text = text();
+    if (text == null && !isDeleted) {
+      return isEntryTrusted || damage() == null ? entry : InventoryEntry.UNKNOWN;
+    }
+    InventoryEntry current = entryFor(path, text);
+    return current.digest().equals(entry.digest()) ? entry : current;
   }
 
+  /** The entry for a file with this text, or for its deletion. */
+  static InventoryEntry entryFor(String path, @Nullable String text) {
+    if (text != null) {
+      return InventoryEntry.of(Inventory.digest(text));
+    }
+    StoreFile kind = StoreFile.require(path);
+    return kind.is(FileTrait.PERMANENT) || kind.is(FileTrait.DELETED_UNRECORDED)
+        ? InventoryEntry.DELETED
+        : InventoryEntry.NONE;
+  }
+
+  /** Whether the copy lags behind. A damaged copy is left for a repair to report. */
   boolean needsCopy() {
-    return original.text() != null && copy.damage() == null && !original.text().equals(copy.text());
+    return (isDeleted || original.text() != null)
+        && copy.damage() == null
+        && !Objects.equals(original.text(), copy.text());
   }
 }

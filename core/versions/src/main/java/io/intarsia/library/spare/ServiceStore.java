@@ -1,6 +1,5 @@
 package io.intarsia.library.spare;
 
-import io.intarsia.library.record.ServiceText;
 import io.intarsia.store.ServicePaths;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
@@ -10,6 +9,10 @@ import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.CopiedValue;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.Inventory;
+import io.intarsia.store.inventory.InventoryEntry;
+import io.intarsia.store.inventory.ServiceText;
+import io.intarsia.store.inventory.StoredText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -50,12 +53,13 @@ public record ServiceStore(BlobStore blobs, Copies copies) {
    */
   public @Nullable String read(String file) throws IOException {
     StoredText original = StoredText.read(blobs, file);
-    if (original.text() != null || !hasCopy(file)) {
+    if (!hasCopy(file)
+        || (original.text() != null && !entry(file).rejects(original.digest(), null))) {
       return original.textOrThrow();
     }
     EssentialFile found = EssentialFile.examine(this, file);
     DamagedException damage = found.damage();
-    if (damage != null && found.text() == null && !found.mayBeDeleted()) {
+    if (damage != null && found.text() == null && !found.isDeleted() && !found.mayBeDeleted()) {
       throw damage;
     }
     return found.text();
@@ -101,23 +105,53 @@ public record ServiceStore(BlobStore blobs, Copies copies) {
   public void write(Replacement begun, @Nullable String text) throws IOException {
     String file = begun.key();
     byte[] bytes = text == null ? null : ServiceText.encode(file, text);
+    new FolderLoss(this).record();
     if (copies != Copies.MAINTAINED || !hasCopy(file)) {
       begun.with(bytes);
       return;
     }
-    Inventory inventory = new Inventory(blobs);
-    boolean isNew = text != null && !Inventory.expects(inventory.entry(file));
-    if (!isNew) {
-      inventory.record(file, text);
+    EssentialFile before = EssentialFile.examine(this, file);
+    if (!before.isIntact()
+        && before.isEntryTrusted()
+        && !before.entry().equals(InventoryEntry.UNKNOWN)) {
+      // Without the entry, an outdated file would pass for current.
+      deleteIfDamaged(ServicePaths.copyOf(file), before.copy());
+      deleteIfDamaged(file, before.original());
+      begun = Replacement.begin(blobs, file);
+    }
+    if (text == null || !before.isCurrent(text)) {
+      inventory().put(file, text == null ? InventoryEntry.NONE : before.entry().duringWrite());
     }
     new CopiedValue(
             blobs, file, ServicePaths.copyOf(file), ServiceText.MAX_FILE_BYTES, ServiceText::decode)
         .replace(begun, bytes);
-    if (isNew) {
-      inventory.record(file, text);
-    } else if (text == null) {
-      blobs.sync(file.substring(0, file.lastIndexOf('/') + 1));
+    if (text == null) {
+      syncFolderOf(file);
     }
+    inventory().put(file, EssentialFile.entryFor(file, text));
+  }
+
+  private void deleteIfDamaged(String file, StoredText found) throws IOException {
+    if (found.damage() != null) {
+      blobs.delete(file);
+      syncFolderOf(file);
+    }
+  }
+
+  private void syncFolderOf(String file) throws IOException {
+    blobs.sync(file.substring(0, file.lastIndexOf('/') + 1));
+  }
+
+  public Inventory inventory() {
+    return new Inventory(blobs);
+  }
+
+  InventoryEntry entry(String file) throws IOException {
+    return copies == Copies.MAINTAINED ? inventory().entry(file) : InventoryEntry.NONE;
+  }
+
+  long entryStamp(String file) throws IOException {
+    return copies == Copies.MAINTAINED ? Blobs.stampIfPresent(blobs, Inventory.shardOf(file)) : 0;
   }
 
   /** Whether a path is that of an essential service file. */

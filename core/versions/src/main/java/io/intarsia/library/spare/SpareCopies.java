@@ -1,12 +1,18 @@
 package io.intarsia.library.spare;
 
 import io.intarsia.store.ServicePaths;
+import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreFile;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.inventory.Inventory;
+import io.intarsia.store.inventory.InventoryEntry;
+import io.intarsia.store.inventory.StoredText;
 import io.intarsia.store.session.Coordination;
+import io.intarsia.store.session.LocalCoordination;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,58 +24,96 @@ import java.util.stream.Stream;
  * left missing or outdated. The caller must not hold the commit lock.
  */
 public final class SpareCopies {
-  /** An empty file, written after the first complete update. */
-  private static final String COMPLETE = StoreFile.INVENTORY.folder() + "complete";
-
   private final Store store;
   private final ServiceStore files;
+  private final Coordination coordination;
+  private final List<String> rewritten = new ArrayList<>();
 
   public SpareCopies(Store store) {
     this.store = store;
+    this.coordination = store.parts().coordination();
     this.files = ServiceStore.of(store);
   }
 
-  /** Updates a store that was never updated. For any other, this costs one lookup. */
+  /** Updates a store whose inventory is incomplete or untrusted. Otherwise costs two lookups. */
   public void updateOnce() throws IOException {
-    if (files.copies() == ServiceStore.Copies.MAINTAINED && !files.blobs().exists(COMPLETE)) {
+    if (files.copies() == ServiceStore.Copies.MAINTAINED
+        && (!files.blobs().exists(Inventory.COMPLETE) || canGainTrust())) {
       update();
     }
   }
 
-  public void update() throws IOException {
+  /** Returns the spare copies that had been lost. */
+  public List<String> update() throws IOException {
     if (files.copies() != ServiceStore.Copies.MAINTAINED) {
-      return;
+      return List.of();
     }
-    Coordination coordination = store.parts().coordination();
-    for (var shard : byShard(ServiceCheck.of(files)).entrySet()) {
+    ServiceCheck check = ServiceCheck.of(files);
+    for (var shard : byShard(check).entrySet()) {
       // One shard at a time, so that the first update of a large store does not block commits.
       try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
-        update(shard.getKey(), shard.getValue());
+        update(shard.getKey(), shard.getValue(), check);
       }
     }
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
+      new FolderLoss(files).record();
+      updateSettings();
       trustCloudCopies();
-      if (!files.blobs().exists(COMPLETE)) {
-        Blobs.writeLosable(
-            store.location().blobs(UUID.randomUUID().toString()), COMPLETE, new byte[0]);
-      }
+      createEmpty(Inventory.COMPLETE);
+      trustInventory();
     }
+    return rewritten;
   }
 
-  private void update(String shard, List<String> outdated) throws IOException {
+  private void update(String shard, List<String> outdated, ServiceCheck check) throws IOException {
     boolean awaitsRepair = StoredText.read(files.blobs(), shard).damage() != null;
-    new Inventory(files.blobs())
+    files
+        .inventory()
         .change(
             shard,
             entries -> {
               for (String path : outdated) {
-                EssentialFile file = EssentialFile.examine(files, path, entries.get(path));
+                EssentialFile file =
+                    EssentialFile.examine(
+                        files, path, entries.getOrDefault(path, InventoryEntry.NONE));
                 updateCopy(file);
-                if (!awaitsRepair && (file.needsUpdate() || file.mayBeDeleted())) {
-                  entries.compute(path, (_, _) -> Inventory.entryFor(path, file.text()));
+                if (!awaitsRepair) {
+                  boolean isDeleted = file.mayBeDeleted() && check.deleted().contains(path);
+                  entries.put(path, isDeleted ? InventoryEntry.DELETED : file.currentEntry());
                 }
               }
             });
+  }
+
+  private void updateSettings() throws IOException {
+    SettingsFiles settings = SettingsFiles.of(store);
+    String copy = StoreFile.SETTINGS.names().getLast();
+    if (settings.currentDigest() != null && !files.blobs().exists(copy)) {
+      rewritten.add(copy);
+    }
+    settings.update();
+  }
+
+  private boolean canGainTrust() throws IOException {
+    return !files.inventory().isTrusted() && !coordination.hasEarlierRelease();
+  }
+
+  /** Checks again under the lock, because an earlier release may have run meanwhile. */
+  private void trustInventory() throws IOException {
+    if (canGainTrust()
+        && !files.blobs().list(ServicePaths.FOLDER).isEmpty()
+        && ServiceCheck.of(files).outdated().isEmpty()) {
+      createEmpty(LocalCoordination.INVENTORY_MARKER);
+      if (coordination.hasEarlierRelease()) { // it started too early to see the marker
+        files.blobs().delete(LocalCoordination.INVENTORY_MARKER);
+      }
+    }
+  }
+
+  private void createEmpty(String file) throws IOException {
+    if (!files.blobs().exists(file)) {
+      Blobs.writeLosable(store.location().blobs(UUID.randomUUID().toString()), file, new byte[0]);
+    }
   }
 
   private static Map<String, List<String>> byShard(ServiceCheck check) {
@@ -78,9 +122,12 @@ public final class SpareCopies {
 
   private void updateCopy(EssentialFile file) throws IOException {
     String copy = ServicePaths.copyOf(file.path());
-    if (file.isDeleted() || file.needsCopy()) {
+    if (file.needsCopy()) {
       files.blobs().delete(copy); // on a full disk, no copy is better than an outdated one
       files.write(copy, file.text());
+      if (file.hasKnownDigest() && !file.isDeleted()) {
+        rewritten.add(copy);
+      }
     }
   }
 

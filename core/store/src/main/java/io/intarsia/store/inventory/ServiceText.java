@@ -1,4 +1,4 @@
-package io.intarsia.library.record;
+package io.intarsia.store.inventory;
 
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.frame.TwinCrc;

@@ -1,6 +1,5 @@
-package io.intarsia.library.spare;
+package io.intarsia.store.inventory;
 
-import io.intarsia.library.record.ServiceText;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.error.DamagedException;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The text of one checksummed file, or its damage; neither if the file does not exist. */
 public record StoredText(@Nullable String text, @Nullable DamagedException damage) {
-  static final StoredText MISSING = new StoredText(null, null);
+  public static final StoredText MISSING = new StoredText(null, null);
 
   public static StoredText read(BlobStore blobs, String file) throws IOException {
     try {
@@ -27,7 +26,11 @@ public record StoredText(@Nullable String text, @Nullable DamagedException damag
     return text != null || damage != null;
   }
 
-  @Nullable String textOrThrow() throws DamagedException {
+  public @Nullable String digest() {
+    return text == null ? null : Inventory.digest(text);
+  }
+
+  public @Nullable String textOrThrow() throws DamagedException {
     if (damage != null) {
       throw damage;
     }
