@@ -122,7 +122,8 @@ class PackageUpdateTest {
     }
     mirror.publishWith("mkdir -p etc/ssh usr/sbin; touch usr/sbin/sshd", "libdemo", "1");
     mirror.publishWith(
-        "mkdir etc/ssh; " + postinst("echo key >/etc/ssh/ssh_host_rsa_key"), "libdemo", "2");
+        "mkdir etc/ssh; " + postinst("echo key >/etc/ssh/ssh_host_rsa_key"), "libdemo", "2", "Recommends: extra");
+    mirror.publish("extra", "1");
     String common = "libdemo_1 linux-image-amd64_1 linux-image-6.1.0-1-amd64_1";
     checkIn("", common);
     cli.good("checkin", mirror.disk("web", "", common, "tools_1"), "web", "--derived-from", "base");

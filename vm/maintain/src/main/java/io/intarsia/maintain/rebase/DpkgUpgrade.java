@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs apt in a mounted system to upgrade it from an archive of the new base's packages. */
 final class DpkgUpgrade implements PackageUpgrade {
   private static final int STATUS_UNWANTED_REMOVALS = 3;
+  private static final int STATUS_NO_LISTS = 4;
 
   /** A line of apt's plan: what it does, the package, its old version, and the new one. */
   private static final Pattern STEP =
@@ -120,6 +121,10 @@ final class DpkgUpgrade implements PackageUpgrade {
     List<PackageChange> plan = plan(directory.output());
     if (status == STATUS_UNWANTED_REMOVALS) {
       throw unwantedRemovals(plan);
+    }
+    if (status == STATUS_NO_LISTS) {
+      throw new LibraryException(
+          "apt could not fetch the package lists (see its output above); the image was not changed");
     }
     if (status != 0) {
       throw new LibraryException(

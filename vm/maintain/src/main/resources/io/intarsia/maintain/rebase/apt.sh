@@ -14,7 +14,7 @@
 # /run/packages/defaults            sed script that edits dpkg's status file
 # /run/packages/unused              packages that may be removed if nothing depends on them
 # /run/packages/kept                packages that must not be removed
-# Exit status: 3 if a kept package would be removed, 1 for other failures
+# Exit status: 3 if a kept package would be removed, 4 if a source failed, 1 for other failures
 task=$1
 network=$2
 shift 2
@@ -120,6 +120,18 @@ pin_unneeded() {
   simulate $added
 }
 
+# Pins the new packages from the system's own sources that are merely recommended, and plans again.
+pin_recommended() {
+  sed 's/ .*//' $from/versions >/run/base
+  sed -n 's/^Inst \([^ ]*\) (.*/\1/p' /run/plan | grep -vxFf /run/base >/run/extra || return 0
+  apt --simulate --no-install-recommends dist-upgrade $added >/run/minimal || return 0
+  planned Inst /run/minimal >/run/needed
+  for package in $(grep -vxFf /run/needed /run/extra); do
+    pin "$package" '*' -1
+  done >>/run/preferencesparts/00-intarsia
+  simulate $added
+}
+
 prepare() {
   configure >/run/apt.conf
   copy_parts preferencesparts preferences.d
@@ -130,7 +142,7 @@ prepare() {
     pins >/run/pins &&
     cp /run/pins /run/preferencesparts/zzzz-intarsia &&
     { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
-    { { plan $(allowed "$@") && pin_unneeded; } || ! cat /run/plan; }
+    { { plan $(allowed "$@") && pin_unneeded && pin_recommended; } || ! cat /run/plan; }
 }
 
 # Each kernel is another package, so their remains would pile up in dpkg's database.
@@ -152,6 +164,7 @@ upgrade() {
 try() {
   "$@" >$log 2>&1 </dev/null || {
     tail -n 30 $log >&2
+    test "${refreshed-0}" = 0 || exit 4
     exit 1
   }
 }

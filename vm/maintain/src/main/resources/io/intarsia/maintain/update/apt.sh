@@ -22,8 +22,9 @@ simulate() {
     s/^(Remv|Purg) ([^ ]+).*/remove \2/p' simulation >"$file"
 }
 
-removals() { # PLAN
-  sed -n 's/^remove //p' "$1"
+removes_manual() {
+  sed -n 's/^remove //p' plan >removals
+  test -s removals && apt-mark -c /run/apt.conf showmanual | grep -xFf removals
 }
 
 # Prints the releases, such as 6.1.0-9-amd64, for which there will be a newer kernel of the same
@@ -57,6 +58,7 @@ plan_removal() { # PATTERN
 
 plan_kernels() {
   : >kernels
+  dpkg-query -Wf '${db:Status-Want} ${Package}\n' | sed -n 's/^hold //p' >held
   superseded_releases | sed 's/[.+]/[&]/g' | while read -r release number; do
     # The user has chosen to boot this one.
     ! grep -qsE "^(GRUB_DEFAULT|GRUB_TOP_LEVEL|saved_entry)=.*$release" \
@@ -69,8 +71,8 @@ plan_kernels() {
 
 # Prints the packages that have a newer candidate, which the plan does not install.
 kept_back() {
-  apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >policy || return
-  sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' policy | while read -r name old new; do
+  apt-cache -c /run/apt.conf policy $(dpkg-query -Wf '${binary:Package}\n') >candidates || return
+  sed -n '/^[^ ]/{s/:$//;N;N;s/\n *[A-Za-z]*://g;/(none)/!p;}' candidates | while read -r name old new; do
     test "$old" = "$new" || grep -qxF -e "install $name $new" -e "remove $name" plan || echo "keep $name"
   done
 }
@@ -79,10 +81,9 @@ plan() {
   refresh || return
   set -- /run/cache/lists/*Packages*
   test -e "$1" || { echo 'the image has no package sources' && return 1; }
-  apt-mark -c /run/apt.conf showhold >held && apt-mark -c /run/apt.conf showauto >automatic || return
   # An update that would remove a package that the user asked for is kept back.
   method=dist-upgrade
-  if ! simulate plan $method || removals plan | grep -vxFf automatic; then
+  if ! simulate plan $method || removes_manual; then
     method='upgrade --with-new-pkgs'
     simulate plan $method || return
   fi
