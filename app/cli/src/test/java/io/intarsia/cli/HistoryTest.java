@@ -84,7 +84,7 @@ class HistoryTest {
   }
 
   private static final String STALE_DEFAULT_WARNING =
-      "'disk' still refers to disk@%d, not to disk@%d; run 'intarsia default disk newest'";
+      "'disk' still refers to disk@%1$d, not to disk@%2$d; run 'intarsia default disk@%2$d'";
 
   @Test
   void warnsIfANewVersionDoesNotBecomeTheDefault() {

@@ -31,7 +31,7 @@ final class DefaultCommand extends LibraryCommand {
         "Set the default version of an image.",
         "The default version is used whenever NAME is given without @V. Until you set a default version, the"
             + " newest version is the default, unless it was held back.",
-        "The chosen version is released, and newer releases are withdrawn. If it was rejected or has failed a test, the command warns.");
+        "The chosen version is released, and newer releases are withdrawn. If it was rejected or withdrawn, or has failed a test, the command warns.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 

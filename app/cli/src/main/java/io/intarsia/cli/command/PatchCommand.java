@@ -42,7 +42,7 @@ final class PatchCommand extends DiskServingCommand {
   private final Argument<Boolean> keepDefault =
       flag(
           "--keep-default",
-          "Stop before the release. A later run without this option releases the tested candidates.");
+          "Stop before the release. Release the tested candidates with 'intarsia default'.");
   private final Argument<Boolean> retry =
       flag(
           "--retry",
@@ -52,7 +52,8 @@ final class PatchCommand extends DiskServingCommand {
           "--test",
           "COMMAND",
           "Run the shell command COMMAND as root in each booted version, and reject the version if it fails.");
-  private final Argument<Boolean> noBoot =
+  private final Argument<Boolean> noRefresh = flag("--no-refresh", "Ignore new releases of upstream images, and only install package updates in them.");
+private final Argument<Boolean> noBoot =
       flag("--no-boot", "Release versions without a boot test.");
   private final Argument<Duration> timeout =
       option(
@@ -112,7 +113,7 @@ final class PatchCommand extends DiskServingCommand {
         new PatchOptions(
             dryRun.get(),
             keepDefault.get(),
-            retry.get(),
+            retry.get(), !noRefresh.get(),
             !noBoot.get(),
             test.orNull(),
             rejectFindings.orNull());

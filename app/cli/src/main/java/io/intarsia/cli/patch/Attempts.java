@@ -111,12 +111,8 @@ final class Attempts {
       return rejected;
     }
     // A rollback can withdraw several releases, each with a part of the changes.
-    List<VersionSummary> withdrawn =
-        versions.values().stream()
-            .filter(
-                each -> each.version() > current.version() && state(each) == ReleaseState.WITHDRAWN)
-            .toList();
-    List<String> unseen = new ArrayList<>(changes);
+    List<VersionSummary> withdrawn = withdrawn(changes);
+List<String> unseen = new ArrayList<>(changes);
     for (VersionSummary each : withdrawn) {
       if (!unseen.isEmpty()) {
         unseen.removeIf(changesIn(each));
@@ -124,6 +120,31 @@ final class Attempts {
     }
     return withdrawn.stream()
         .filter(each -> unseen.isEmpty() && (source == null || contains(each, source)))
+        .findFirst();
+  }
+
+  /**
+   * The versions whose rollback still stands. A later edit ends it only by taking something out of
+   * the update, as a hold on a package does.
+   */
+  private List<VersionSummary> withdrawn(List<String> changes) {
+    List<VersionSummary> withdrawn =
+        versions.values().stream()
+            .takeWhile(each -> each.version() > current.version() || state(each) != ReleaseState.RELEASED || each.knownStatus().patchStep() == null)
+            .filter(each -> state(each) == ReleaseState.WITHDRAWN)
+            .toList();
+    boolean isUnchanged =
+        !withdrawn.isEmpty()
+            && withdrawn.getFirst().knownStatus().patchStep() instanceof PatchStep step
+            && Set.copyOf(hashes(changes)).containsAll(step.packages());
+    return withdrawn.stream().filter(each -> isUnchanged || each.version() > current.version()).toList();
+  }
+
+  /** The newest candidate that a user has added since the default version. */
+  Optional<VersionSummary> usersCandidate() {
+    return versions.values().stream()
+        .filter(each -> each.version() > current.version() && each.removed() == null)
+        .filter(each -> state(each) == ReleaseState.CANDIDATE && each.knownStatus().patchStep() == null)
         .findFirst();
   }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keepsDefault whether to stop before the release
  * @param retries whether to disregard the rejections, rollbacks and failures of earlier runs
+ * @param refreshes whether to follow upstream images
  * @param test a shell command to run in the guest, or null
  * @param rejectedSeverity the severity from which a fixable finding rejects a version, or null
  */
@@ -15,6 +16,6 @@ public record PatchOptions(
     boolean isDryRun,
     boolean keepsDefault,
     boolean retries,
-    boolean boots,
+    boolean refreshes, boolean boots,
     @Nullable String test,
     @Nullable Severity rejectedSeverity) {}

@@ -1,5 +1,7 @@
 package io.intarsia.cli.patch;
 
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
@@ -51,12 +53,25 @@ public final class PatchRun {
   public List<PatchOutcome> run(List<String> images) throws IOException {
     outdated = library.outdated();
     for (String image : family.parentsFirst(images)) {
-      outcomes.put(image, patch(image));
+      PatchOutcome outcome = patch(image);
+outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
     }
     if (!options.isDryRun()) {
       scans.report(library, "", notes);
     }
     return List.copyOf(outcomes.values());
+  }
+
+  /** Whether the image has got a newer release in the meantime, as from another job. */
+  private boolean wasOvertaken(PatchOutcome outcome) throws IOException {
+    try {
+      return outcome.result() == Result.FAILED
+          && outcome.from().version() instanceof Integer from
+          && defaultOf(outcome.from().name()).version() > from;
+    } catch (LibraryException e) {
+      DebugLog.ignored("cannot look up an image that was not patched", e);
+      return false;
+    }
   }
 
   private PatchOutcome patch(String image) throws IOException {
@@ -82,14 +97,16 @@ public final class PatchRun {
         finish(from, verdict);
       }
       packages = changedPackages(from, verdict.version());
-    } catch (IOException e) {
+    } catch (NotAllowedException e) {
+DebugLog.ignored("the user may not record the outcome", e);
+} catch (IOException e) {
       notes.accept(image + ": " + reason(image, e));
     }
     return new PatchOutcome(
         from, verdict.version(), verdict.result(), verdict.reason(), packages, before);
   }
 
-  /** The first line of an error. Any others are a program's output, and are shown at once. */
+  /** An error in one line. Its other lines are a program's output, and are shown at once. */
   private String reason(String image, Exception error) throws IOException {
     if (Thread.currentThread().isInterrupted()) {
       throw error instanceof IOException failure ? failure : new IOException(error);
@@ -97,9 +114,10 @@ public final class PatchRun {
     DebugLog.ignored("an image was not patched", error);
     String message =
         error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
-    message.lines().skip(1).forEach(line -> notes.accept(image + ": " + line));
-    return message.lines().findFirst().orElse(error.toString()).replaceFirst(":$", "");
-  }
+    List<String> lines = message.strip().lines().toList();
+    lines.stream().skip(1).forEach(line -> notes.accept(image + ": " + line));
+    return lines.size() < 2 ? message : lines.getFirst().replaceFirst(":?$", ": ") + lines.getLast().strip();
+}
 
   private Verdict decide(VersionSummary current) throws IOException {
     String image = current.image();
@@ -125,7 +143,7 @@ public final class PatchRun {
     return parent.to() == null
         ? Verdict.without(
             Result.PENDING, "it would be rebased onto the update of '" + parent.from().name() + "'")
-        : new ImagePatch(gate, current, parent.to().reference()).run();
+        : new ImageUpdate(gate, current, parent.to().reference()).run();
   }
 
   /** Whether an image failed in this run, or else in the latest run of another job. */
@@ -139,14 +157,14 @@ public final class PatchRun {
   private Verdict followParent(VersionSummary current, List<String> ancestors) throws IOException {
     OutdatedImage entry = outdatedEntry(current, ancestors);
     if (entry == null) {
-      return new ImagePatch(gate, current, null).run();
+      return new ImageUpdate(gate, current, null).run();
     }
     if (!entry.canRebase()) {
       return Verdict.without(Result.BLOCKED, obstacle(entry));
     }
     VersionSummary base = library.show(ImageReference.parse(entry.newest())).summary();
     return base.knownStatus().state() == ReleaseState.RELEASED
-        ? new ImagePatch(gate, current, base.reference()).run()
+        ? new ImageUpdate(gate, current, base.reference()).run()
         : Verdict.without(
             Result.BLOCKED, "its base " + base.reference() + " is not a released version");
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PatchRunTest {
   private static final List<String> IMAGES = List.of(BASE, "web", "shop", "db");
   private static final PatchOptions DEFAULTS =
-      new PatchOptions(false, false, false, true, null, null);
+      new PatchOptions(false, false, false, true, true, null, null);
 
   private final LibraryServices library;
   private final SimulatedOperations world;
@@ -143,7 +143,7 @@ class PatchRunTest {
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
     world.broken.clear();
-    assertThat(patch(new PatchOptions(false, false, true, true, null, null), IMAGES))
+    assertThat(patch(new PatchOptions(false, false, true, true, true, null, null), IMAGES))
         .isEqualTo("current released released current");
     assertThat(status("web@1").problem()).isEmpty();
   }
@@ -177,16 +177,48 @@ class PatchRunTest {
   }
 
   @Test
+  void anEditEndsARollbackOnlyIfItChangesTheUpdate() throws IOException {
+    publish(BASE);
+    publish("db");
+    patch(DEFAULTS, List.of("db"));
+    library.setDefault("db", 1);
+    edit("db", "db", packages -> packages.put("unrelated", 1));
+    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("withdrawn");
+    edit("db", "db", packages -> packages.remove("db"));
+    assertThat(patch(DEFAULTS, List.of("db"))).isEqualTo("released");
+  }
+
+  @Test
+  void retentionKeepsThePreviousReleaseDespiteIntermediateVersions() throws IOException {
+    publish(BASE);
+    publish("db");
+    patch();
+    assertThat(library.removeAllButLast("db", 2, false).versions()).isEmpty();
+    assertThat(library.removeAllButLast("db", 1, false).versions()).containsExactly(1);
+  }
+
+  @Test
+  void aJobThatAnotherHasOvertakenFindsTheImageCurrent() throws IOException {
+    publish("db");
+    world.meanwhile = _ -> {
+      world.meanwhile = _ -> {};
+      assertThat(patch()).endsWith("released");
+    };
+    assertThat(patch()).endsWith("current");
+    assertThat(library.versions("db")).hasSize(2);
+  }
+
+  @Test
   void releasesAFamilyOfTestedCandidatesLater() throws IOException {
     publish(BASE);
     publish("web");
     long records = library.log(null, null).getLast().record();
-    assertThat(patch(new PatchOptions(true, false, false, true, null, null), IMAGES))
+    assertThat(patch(new PatchOptions(true, false, false, true, true, null, null), IMAGES))
         .isEqualTo("pending pending pending pending");
     library.describe("db", "next record");
     assertThat(library.log(null, null).getLast().record()).isEqualTo(records + 1);
 
-    assertThat(patch(new PatchOptions(false, true, false, true, null, null), IMAGES))
+    assertThat(patch(new PatchOptions(false, true, false, true, true, null, null), IMAGES))
         .isEqualTo("candidate candidate candidate candidate");
     assertThat(library.list()).allMatch(image -> image.defaultVersion() == 1);
     assertThat(patchWithoutWork()).isEqualTo("released released released released");

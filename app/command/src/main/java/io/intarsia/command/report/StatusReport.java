@@ -163,7 +163,10 @@ public final class StatusReport {
     if (status.state() == ReleaseState.REJECTED) {
       return Optional.of("was rejected: " + status.reason());
     }
-    if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
+    if (status.state() == ReleaseState.WITHDRAWN) {
+return Optional.of("had been withdrawn");
+}
+if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
       return Optional.of("failed its boot test: " + boot.reason());
     }
     return Optional.ofNullable(conflicts)

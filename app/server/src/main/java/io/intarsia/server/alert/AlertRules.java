@@ -246,7 +246,7 @@ public final class AlertRules {
                 image.name(),
                 "was not patched: " + problem + ".",
                 List.of("images", image.name()),
-                "intarsia patch  " + image.name() + " --retry"));
+                "intarsia patch  " + image.name()));
       }
     }
     return alerts;

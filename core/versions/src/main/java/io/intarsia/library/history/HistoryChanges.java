@@ -187,12 +187,15 @@ public final class HistoryChanges {
     List<RetentionPlan.Entry> history = new ArrayList<>();
     for (Version version : catalog.versions(image.id(), true)) {
       long number = version.id().number();
-      RetentionPlan.State state =
+boolean isDefault = Objects.equals(number, image.defaultVersion());
+if (!isDefault && version.present() && isLeftToPatch(catalog.status(version.id()))) {
+continue;
+}
+RetentionPlan.State state =
           RetentionPlan.State.of(
               !version.present(),
               image.details().isProtected(number),
               marks.lost(version.id()) > 0);
-      boolean isDefault = Objects.equals(number, image.defaultVersion());
       history.add(new RetentionPlan.Entry((int) number, version.created(), state, isDefault));
     }
     RetentionPlan plan = new RetentionPlan(history, policy, workspace.now()).considering(disks);
@@ -242,6 +245,11 @@ public final class HistoryChanges {
       }
     }
     return Set.copyOf(List.of(newest, own));
+  }
+
+  /** {@code patch} removes its own candidates, which must not take the places of releases. */
+  private static boolean isLeftToPatch(VersionStatus status) {
+    return status.patchStep() != null && status.state().wasNeverReleased();
   }
 
   private RemoveResult removeAll(Catalog catalog, Image image, boolean dryRun) throws IOException {

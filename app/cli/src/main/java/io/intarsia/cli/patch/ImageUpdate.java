@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Updates, tests and releases one image. Each step stores its inputs with its version, so a later
  * run takes up the work where this one has stopped.
  */
-final class ImagePatch {
+final class ImageUpdate {
   private final Gate gate;
   private final LibraryServices library;
   private final PatchOperations operations;
@@ -32,7 +32,7 @@ final class ImagePatch {
   /**
    * @param newBase the version to rebase onto, or null
    */
-  ImagePatch(Gate gate, VersionSummary current, @Nullable ImageReference newBase)
+  ImageUpdate(Gate gate, VersionSummary current, @Nullable ImageReference newBase)
       throws IOException {
     this.gate = gate;
     this.library = gate.library();
@@ -44,7 +44,9 @@ final class ImagePatch {
   }
 
   Verdict run() throws IOException {
-    ImageReference source = newBase != null ? newBase : newDownload();
+    ImageReference source = newBase != null || !options.refreshes() ? newBase : newDownload();
+attempts.usersCandidate().ifPresent(candidate -> gate.notes().accept(
+  "updates start from %s, and will lack the changes in the candidate %s; release that with 'intarsia default', or remove it".formatted(current.reference(), candidate.reference())));
     if (source == null) {
       return upgrade(current, null);
     }
@@ -211,7 +213,7 @@ final class ImagePatch {
       return new Verdict(
           Result.CANDIDATE,
           summary(reference),
-          "to release " + reference + ", repeat the command without --keep-default");
+          "to release the candidate, run 'intarsia default " + reference + "'");
     }
     ReleaseState expected =
         options.retries() ? version.knownStatus().state() : ReleaseState.CANDIDATE;
