@@ -30,6 +30,11 @@ provide() {
       can_mount || skip 'needs loop devices and FUSE'
       ;;
     debian) reaches_debian || skip 'needs a Debian mirror' ;;
+    osv)
+      install_packages curl:curl
+      curl -fsSIL -m 60 "${INTARSIA_ADVISORY_MIRROR:-https://osv-vulnerabilities.storage.googleapis.com}/Debian/all.zip" ||
+        skip 'needs osv.dev, or INTARSIA_ADVISORY_MIRROR'
+      ;;
     github) has_test_suites || skip 'needs GitHub, to download the test suite' ;;
     libvirtd) timeout 60 virsh -q -c qemu:///system uri || skip 'needs libvirtd at qemu:///system' ;;
     virtiofsd) [ -x /usr/libexec/virtiofsd ] || [ -x /usr/lib/virtiofsd ] || [ -x /usr/lib/qemu/virtiofsd ] || skip 'needs virtiofsd' ;;

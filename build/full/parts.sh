@@ -6,6 +6,7 @@
 #   root                     root privileges
 #   mount                    root, loop devices and FUSE
 #   debian, github           a Debian mirror, or GitHub
+#   osv                      the advisories of osv.dev, or of INTARSIA_ADVISORY_MIRROR
 #   libvirtd, virtiofsd      the system's libvirt daemon, or the program for shared directories
 #   commit:ID                this commit in the Git history
 #   installed:COMMAND        a program that is too intrusive to install unasked
@@ -107,14 +108,25 @@ guestfs_luks() {
   LIBGUESTFS_PATH=$scratch/appliance interop/libguestfs/luks.sh
 }
 
+# point_release DIR
+point_release() {
+  interop/builders/tools.sh "$1/tools"
+  interop/builders/vmdb2.sh "$1/tools" 1 "$1/debian.raw"
+}
+
+teams_local() {
+  once point-release point_release
+  interop/teams/run.sh "$scratch/point-release/debian.raw" local
+}
+
 # The test also runs the program as 'nobody', who may be unable to read the source tree.
 teams_guide() {
   once appliance interop/libguestfs/appliance.sh
-  once disks interop/boot/disks.sh
+  once point-release point_release
   once package debian_package
   dpkg-deb -x "$scratch/package/intarsia.deb" "$scratch/unpacked"
   chmod a+x "$scratch" "$scratch/appliance"
-  INTARSIA_COMMAND=$scratch/unpacked/usr/bin/intarsia LIBGUESTFS_PATH=$scratch/appliance interop/teams/guide.sh "$scratch/disks/plain-bios.raw"
+  INTARSIA_COMMAND=$scratch/unpacked/usr/bin/intarsia LIBGUESTFS_PATH=$scratch/appliance interop/teams/run.sh "$scratch/point-release/debian.raw" guide
 }
 
 server_disk() {
@@ -312,8 +324,9 @@ part boot/virt-v2v "$bootstrap jq:jq virt-v2v:virt-v2v-in-place kmod:depmod" \
 part boot/arm64 "$bootstrap cpio:cpio qemu-system-arm:qemu-system-aarch64 qemu-efi-aarch64:/usr/share/AAVMF kmod:depmod" \
   'program interop/boot/arm64.sh' 'program interop/boot/arm64.sh'
 
-part teams "$bootstrap guestfs-tools:virt-customize jq:jq kmod:depmod systemd:systemctl" \
-  'program package app/cli/src/package interop/teams interop/boot/disks.sh interop/openstack/transcript.py docs/guides/teams.md' teams_guide
+part teams/local "$bootstrap osv" 'program interop/teams interop/builders' 'program teams_local'
+part teams/guide "$bootstrap osv guestfs-tools:virt-customize jq:jq kmod:depmod systemd:systemctl" \
+  'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
 
 part openstack "$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl" \
   'program interop/openstack app/cli/src/package/move-from-glance docs/guides/openstack.md' 'program openstack_guide'

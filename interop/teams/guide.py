@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""Follows the guide for teams, and checks what its transcripts cannot show. guide.sh prepares the current directory."""
+"""Follows the guide for teams, and checks what its transcripts cannot show. run.sh prepares the current directory."""
 import itertools
 import os
 import re
@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from family import OLD_APT, PAGE, Family
 from mail import MailServer
 from transcript import Transcript
 
@@ -14,7 +15,6 @@ GUIDE = Path(__file__).resolve().parents[2] / 'docs/guides/teams.md'
 IMAGES = {'os': 'debian', 'middleware': 'web', 'app': 'shop'}
 WORK = Path.cwd()
 SERVER = WORK / 'server'
-PAGE = '<h1>Shop</h1>\n'
 MAIL_SECONDS = 300
 
 
@@ -53,7 +53,7 @@ def await_mail(guide: Transcript, mail: MailServer, shown: str) -> None:
 
 
 def check_shop(guide: Transcript, version: str) -> None:
-    guide.check(f'intarsia cat {version}:/usr/bin/sudo | cmp - fixed-sudo', '', 'app$')
+    guide.check(f'intarsia cat {version}:/usr/bin/openssl | cmp - <(intarsia cat debian@3:/usr/bin/openssl)', '', 'app$')
     guide.check(f'intarsia cat {version}:/etc/motd', 'Maintained by the OS team', 'app$')
     guide.check(f'intarsia packages {version} | grep -cw "nginx "', '1', 'app$')
     guide.check(f'intarsia cat {version}:/var/www/html/index.html', PAGE, 'app$')
@@ -66,11 +66,9 @@ def check_isolation(guide: Transcript) -> None:
             guide.check('intarsia ' + command.format(IMAGES[owner]), refusal, team + '#', status=1)
 
 
-def check_gate(guide: Transcript) -> None:
-    """A version that still lacks a fix is stored, but not released."""
-    guide.check('cd && mkdir osv && sed s/deb12u2/deb12u999/ ../osv/*.json >osv/later.json && ../patch.sh shop',
-                '...\nshop@4\n...\n1 finding\n...', 'app#', status=4)
-    guide.check('intarsia cat shop:/usr/bin/sudo | tail -c 11', 'vulnerable', 'app$')
+def check_rollback(guide: Transcript) -> None:
+    guide.check('intarsia patch debian', '...\ndebian@3 was withdrawn, and there is no newer update\n...', 'os#', status=1)
+    guide.check("intarsia versions debian --json | jq -c 'map(.default)'", '[false,true,false]', 'os$')
 
 
 def follow(guide: Transcript, url: str, mail: MailServer) -> None:
@@ -83,40 +81,35 @@ def follow(guide: Transcript, url: str, mail: MailServer) -> None:
 
     Path('index.html').write_text(PAGE)
     guide.follow('Building the images')
-    guide.check('intarsia cat shop:/usr/bin/sudo | tail -c 11', 'vulnerable', 'app$')
     guide.follow('Who may change an image', status=1)
     check_isolation(guide)
 
-    [(_, script)] = guide.blocks(guide.sections.pop('The CI script'))
-    Path('patch.sh').write_text(script)
-    Path('patch.sh').chmod(0o755)
-    [shown_mail] = re.findall(r'(?ms)^```text\n(.*?)^```', guide.sections['Fixing the base image'])
-    guide.follow('Fixing the base image')
+    [shown_mail] = re.findall(r'(?ms)^```text\n(.*?)^```', guide.sections['Waiting for a base'])
+    guide.follow('Patching the base image')
+    guide.follow('Waiting for a base', status=1)
     await_mail(guide, mail, shown_mail)
-    guide.follow('Passing the fix on')
+    guide.follow('Passing the updates on')
     check_shop(guide, 'shop')
-    # With nothing to do, the script adds no version. Without advisories, it fails.
-    guide.check('./patch.sh shop', 'no known vulnerabilities found\n...', 'app#')
-    guide.check('cd && ../patch.sh shop', 'intarsia: osv: no such file or directory', 'app#', status=1)
-    guide.check('intarsia versions shop --json | jq length', '2', 'app$')
+    for team, image in IMAGES.items():
+        family = Family(guide.users[team + '#'])
+        family.check_release(image)
+        family.check_idle_night(image)
 
     guide.follow('Without root')
     check_shop(guide, 'shop@3')
     guide.follow('Going back')
-    check_gate(guide)
+    check_rollback(guide)
     assert not guide.remaining(), guide.remaining()
 
 
 def main() -> None:
-    for name in [name for name in os.environ if name.startswith(('XDG_', 'INTARSIA_')) or name == 'TMPDIR']:
-        del os.environ[name]
     mail = MailServer()
-    guide = Transcript(GUIDE, {'smtp://mail.example.org': mail.url})
+    guide = Transcript(GUIDE, {'smtp://mail.example.org': mail.url, 'apt-get': OLD_APT})
     guide.masks |= {
-        re.compile(r'1\.9\.13p3-1\+deb12u(?!1\b)\d+'): 'FIXED',
         re.compile(r'\d+ files'): 'FILES',
-        # Whichever sign of a complete boot comes first.
-        re.compile(r'(?m)(?<=passed after QUANTITY: ).*$'): 'REASON',
+        # These depend on the updates and advisories that Debian has published.
+        re.compile(r'(?m)(?<=  )\d[-\d>+ ]*(?= (passed +released|blocked)$)'): 'COUNTS',
+        re.compile(r'web@[23]'): 'web@PATCHED',
     }
     server, url = start_server()
     try:
