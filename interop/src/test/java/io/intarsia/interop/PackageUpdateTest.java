@@ -52,8 +52,7 @@ class PackageUpdateTest {
   @Test
   void installsUpdatesAndKeepsTheChoicesOfTheUser() throws IOException {
     for (String version : new String[] {"1", "2"}) {
-      mirror.publishWith(
-          "echo $version >etc/app; echo /etc/app >DEBIAN/conffiles", "app", version);
+      mirror.publishWith("echo $version >etc/app; echo /etc/app >DEBIAN/conffiles", "app", version);
       mirror.publish("held", version);
       mirror.publish("library", version);
       mirror.publishKernel(8 + Integer.parseInt(version));
@@ -122,7 +121,10 @@ class PackageUpdateTest {
     }
     mirror.publishWith("mkdir -p etc/ssh usr/sbin; touch usr/sbin/sshd", "libdemo", "1");
     mirror.publishWith(
-        "mkdir etc/ssh; " + postinst("echo key >/etc/ssh/ssh_host_rsa_key"), "libdemo", "2", "Recommends: extra");
+        "mkdir etc/ssh; " + postinst("echo key >/etc/ssh/ssh_host_rsa_key"),
+        "libdemo",
+        "2",
+        "Recommends: extra");
     mirror.publish("extra", "1");
     String common = "libdemo_1 linux-image-amd64_1 linux-image-6.1.0-1-amd64_1";
     checkIn("", common);

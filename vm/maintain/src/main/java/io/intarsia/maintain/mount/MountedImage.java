@@ -219,8 +219,7 @@ public final class MountedImage implements AutoCloseable {
     int run(GuestCommand command) throws IOException;
   }
 
-  int runInside(List<String> command, @Nullable Path scripts, Runner runner)
-      throws IOException {
+  int runInside(List<String> command, @Nullable Path scripts, Runner runner) throws IOException {
     requireCanRunInside();
     if (temporary.isEmpty()) {
       boolean wasChanged = isChanged();

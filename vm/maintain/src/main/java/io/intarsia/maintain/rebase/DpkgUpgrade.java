@@ -115,8 +115,8 @@ final class DpkgUpgrade implements PackageUpgrade {
         .anyMatch(written::contains);
   }
 
-  private List<PackageChange> upgrade(
-      PackageDirectory directory, Progress progress) throws IOException {
+  private List<PackageChange> upgrade(PackageDirectory directory, Progress progress)
+      throws IOException {
     int status = directory.run("apt.sh", choice.added(), progress);
     List<PackageChange> plan = plan(directory.output());
     if (status == STATUS_UNWANTED_REMOVALS) {

@@ -49,8 +49,7 @@ final class PackageDirectory implements AutoCloseable {
    * Runs a script from the resources inside the image, and returns its exit status. Its arguments
    * are {@code plan} or {@code upgrade}, {@code online} or {@code offline}, and the given ones.
    */
-  int run(String script, List<String> arguments, Progress progress)
-      throws IOException {
+  int run(String script, List<String> arguments, Progress progress) throws IOException {
     List<String> all = new ArrayList<>();
     all.add(request.dryRun() ? "plan" : "upgrade");
     all.add(request.online() ? "online" : "offline");
