@@ -133,6 +133,13 @@ class ReleaseStateTest {
   }
 
   @Test
+  void anOlderReleaseReplacesAWithdrawnVersionThatArrivedFirst() {
+    run("add web", "add web", "default web@1", "push web@2 ~/copy", "push web ~/copy");
+    assertThat(states("--store ~/copy ")).isEqualTo("released* withdrawn");
+    assertThat(Run.good(home, "default", "web", "newest").err()).contains("had been withdrawn");
+  }
+
+  @Test
   void aPinAtTheDestinationOutranksTheSendersRelease() throws IOException {
     run("add web", "push web ~/copy", "--store ~/copy default web@1");
     addHeldBack();

@@ -78,6 +78,11 @@ final class Attempts {
                 : each.id().equals(download.id()));
   }
 
+  /** Whether a release that was built on a download has been withdrawn. */
+  boolean wasWithdrawn(ImageReference download) {
+    return versions.values().stream().anyMatch(each -> state(each) == ReleaseState.WITHDRAWN && contains(each, download));
+  }
+
   /** An earlier rebase that still exists, or that was removed with its conflicts unresolved. */
   Optional<VersionSummary> rebase(ImageReference source) {
     return made(List.of())

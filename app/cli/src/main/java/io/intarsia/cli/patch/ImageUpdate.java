@@ -75,11 +75,16 @@ attempts.usersCandidate().ifPresent(candidate -> gate.notes().accept(
       last = lastDownload();
       attempts = new Attempts(library, current);
     }
-    return last != null
-            && (last.version() > current.version() || last.knownStatus().state().wasNeverReleased())
-            && !attempts.contains(current, last.reference())
-        ? last.reference()
-        : null;
+    if (last == null
+        || (last.version() <= current.version() && last.knownStatus().state() == ReleaseState.RELEASED)
+        || attempts.contains(current, last.reference())) {
+      return null;
+    }
+    if (attempts.wasWithdrawn(last.reference()) && !options.retries()) {
+      gate.notes().accept("the download " + last.reference() + " was withdrawn, so it is ignored until the upstream changes");
+      return null;
+    }
+    return last.reference();
   }
 
   /** Also marks it, so that retention spares it. */

@@ -201,7 +201,7 @@ DebugLog.ignored("the user may not record the outcome", e);
       library.releases().record(from, change);
     }
     if (verdict.result() == Result.CURRENT
-        || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
+        || verdict.version() != null) {
       for (ImageReference obsolete :
           new Attempts(library, current)
               .obsolete(Objects.requireNonNullElse(verdict.version(), current))) {

@@ -21,8 +21,7 @@ record Verdict(
             version,
             version.reference() + " was rejected, because " + status.reason())
         : new Verdict(
-            PatchOutcome.Result.WITHDRAWN,
-            version,
+            PatchOutcome.Result.WITHDRAWN, null,
             version.reference() + " was withdrawn, and there is no newer update");
   }
 }

@@ -1,5 +1,11 @@
 package io.intarsia.cli.patch;
 
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.command.notify.Alert;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.server.alert.HealthCheck;
+import java.time.Instant;
 import static io.intarsia.cli.patch.SimulatedOperations.BASE;
 import static io.intarsia.cli.patch.SimulatedOperations.BUILD;
 import static io.intarsia.cli.patch.SimulatedOperations.CLASH;
@@ -139,6 +145,7 @@ class PatchRunTest {
     assertThat(library.versions("web")).as("the release, a rebase and its upgrade").hasSize(3);
     assertThat(status("shop").scan().findings()).isEqualTo(2);
     assertThat(status("web").problem()).contains("web@7 was rejected");
+assertThat(HealthCheck.of(library.local(), null, Instant.now()).alerts()).filteredOn(alert -> alert.kind() == Alert.Kind.PATCH).extracting(Alert::subject).containsExactly("web");
     assertThat(patchWithoutWork()).isEqualTo("current rejected blocked current");
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
@@ -238,6 +245,35 @@ class PatchRunTest {
   }
 
   @Test
+  void ignoresAWithdrawnDownloadButStillInstallsUpdates() throws IOException {
+    world.upstream++;
+    patch(DEFAULTS, List.of(BASE));
+    library.setDefault(BASE, 1);
+    publish(BASE);
+    assertThat(patch(DEFAULTS, List.of(BASE))).isEqualTo("released");
+    assertThat(world.read(defaultOf(BASE))).containsEntry(BUILD, 1).containsEntry(BASE, 2);
+  }
+
+  @Test
+  void discardsOnlyTheUsersOwnUnusedCandidates() throws IOException {
+    publish("db");
+    publish("shop");
+    patch(new PatchOptions(false, true, false, true, true, null, null), IMAGES);
+    world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
+    world.store(CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")), Map.of("trial", 1));
+    library.changeAccess("db", List.of(new AccessGrant("other", AccessRight.WRITE)));
+    try (LocalServices other = library.local().forUser(new Principal("other", Set.of(), false))) {
+      other.releases().discard(ImageReference.parse("db@2"));
+    }
+    for (String version : List.of("db@1", "web@2", "shop@2")) {
+      library.releases().discard(ImageReference.parse(version));
+    }
+    assertThat(library.removed(null)).isEmpty();
+    library.releases().discard(ImageReference.parse("db@2"));
+    assertThat(library.removed(null)).hasSize(1);
+  }
+
+  @Test
   void survivesNinetyNights() throws IOException {
     long seed =
         Long.getLong(
@@ -334,7 +370,8 @@ class PatchRunTest {
   }
 
   private void removeObstaclesAndCatchUp() throws IOException {
-    IMAGES.forEach(name -> world.repository.merge(name, 1, Integer::sum));
+    world.upstream++;
+IMAGES.forEach(name -> world.repository.merge(name, 1, Integer::sum));
     edit("web", "web", packages -> packages.remove(CLASH));
     assertThat(patch()).isEqualTo("released released released released");
     checkReleases();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** The service file of all publications, brought up to date with the records on each access. */
-record PublicationFile(Workspace workspace) {
+public record PublicationFile(Workspace workspace) {
   private static final String NAME = "publications";
   private static final int MAX_UNSAVED_RECORDS = 20;
   private static final EntryList<Entry> LIST =
@@ -48,6 +48,11 @@ record PublicationFile(Workspace workspace) {
       }
     }
     return all;
+  }
+
+  /** Whether any publication gives access to a version. */
+  public boolean includes(long image, long version) throws IOException {
+    return read().stream().anyMatch(each -> each.image == image && each.readable.contains(version));
   }
 
   /** Brings the entries up to date, and returns whether that is worth saving. */

@@ -1,5 +1,7 @@
 package io.intarsia.library.status;
 
+import io.intarsia.library.publish.PublicationFile;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -170,6 +172,9 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
 
   @Override
   public void discard(ImageReference reference) throws IOException {
+if (workspaces.call(workspace -> isPublished(workspace, reference))) {
+return;
+}
     workspaces.run(workspace ->
         workspace.commitAll(
             null,
@@ -181,6 +186,12 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
                   ? records(new CatalogChange.VersionRemoved(version.id(), workspace.now()))
                   : List.of();
             }));
+  }
+
+  private static boolean isPublished(Workspace workspace, ImageReference version) throws IOException {
+    Image image = workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, version.name()));
+    workspace.permissions().requireRelease(image);
+    return version.version() instanceof Integer number && new PublicationFile(workspace).includes(image.id(), number);
   }
 
   private boolean isDisposable(Catalog catalog, Image image, Version version) throws IOException {

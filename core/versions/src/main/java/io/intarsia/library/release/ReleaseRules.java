@@ -107,7 +107,13 @@ public final class ReleaseRules {
       return after(guard(added.id()), added);
     }
     Image image = image(added.id().imageId());
-    if (image == null || image.chosenDefault() == null || !follows(added, image.chosenDefault())) {
+    if (image == null) {
+      return List.of(added);
+    }
+    VersionId current = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
+    // Even an older release from another store is better than a default that is not released.
+    boolean isDue = catalog.status(current).state() != ReleaseState.RELEASED || (image.chosenDefault() != null && follows(added, current.number()));
+    if (!isDue) {
       return List.of(added);
     }
     if (states.isPinnedByUser(image)) {
