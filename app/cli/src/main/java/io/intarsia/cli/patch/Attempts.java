@@ -54,8 +54,12 @@ final class Attempts {
   }
 
   static boolean isStep(VersionSummary version, PatchStep.Kind kind) {
-    PatchStep step = version.knownStatus().patchStep();
-    return step != null && step.kind() == kind;
+    return hasStep(version, step -> step.kind() == kind);
+}
+
+private static boolean hasStep(VersionSummary version, Predicate<PatchStep> condition) {
+PatchStep step = version.knownStatus().patchStep();
+return step != null && condition.test(step);
   }
 
   /** A version and its ancestors in this image, nearest first. A download starts afresh. */
@@ -140,8 +144,7 @@ List<String> unseen = new ArrayList<>(changes);
             .toList();
     boolean isUnchanged =
         !withdrawn.isEmpty()
-            && withdrawn.getFirst().knownStatus().patchStep() instanceof PatchStep step
-            && Set.copyOf(hashes(changes)).containsAll(step.packages());
+            && hasStep(withdrawn.getFirst(), step -> Set.copyOf(hashes(changes)).containsAll(step.packages()));
     return withdrawn.stream().filter(each -> isUnchanged || each.version() > current.version()).toList();
   }
 
@@ -176,9 +179,7 @@ List<String> unseen = new ArrayList<>(changes);
     List<Long> hashes = hashes(changes);
     return versions.values().stream()
         .filter(each ->
-            each.knownStatus().patchStep() instanceof PatchStep step
-                && step.from() == current.version()
-                && step.packages().equals(hashes));
+            hasStep(each, step -> step.from() == current.version() && step.packages().equals(hashes)));
   }
 
   /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
@@ -193,8 +194,7 @@ List<String> unseen = new ArrayList<>(changes);
         .filter(each ->
             each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
         .filter(each ->
-            each.knownStatus().patchStep() instanceof PatchStep step
-                && (each.version() < latest.version() || step.from() < current.version()))
+            hasStep(each, step -> each.version() < latest.version() || step.from() < current.version()))
         .map(VersionSummary::reference)
         .toList();
   }

@@ -29,9 +29,10 @@ record Gate(
     String objection = scan(version.reference());
     PatchStep step = Objects.requireNonNull(version.knownStatus().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
-    boolean hasPassed =
+    Boot boot = version.knownStatus().boot();
+boolean hasPassed =
         step.passed().equals(tests)
-            && version.knownStatus().boot() instanceof Boot boot
+            && boot != null
             && boot.result() == Boot.Result.PASSED;
     if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
       return objection;

@@ -1,5 +1,6 @@
 package io.intarsia.cli.patch;
 
+import java.util.Optional;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Columns;
@@ -58,9 +59,7 @@ public final class PatchReport {
         .left(
             "BOOT",
             each ->
-                each.after().boot() instanceof VersionStatus.Boot boot
-                    ? boot.result().word()
-                    : NONE)
+                Optional.ofNullable(each.after().boot()).map(boot -> boot.result().word()).orElse(NONE))
         .left("RESULT", each -> each.result().word())
         .print(text, outcomes);
   }

@@ -64,9 +64,10 @@ outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
 
   /** Whether the image has got a newer release in the meantime, as from another job. */
   private boolean wasOvertaken(PatchOutcome outcome) throws IOException {
-    try {
+    Integer from = outcome.from().version();
+try {
       return outcome.result() == Result.FAILED
-          && outcome.from().version() instanceof Integer from
+          && from != null
           && defaultOf(outcome.from().name()).version() > from;
     } catch (LibraryException e) {
       DebugLog.ignored("cannot look up an image that was not patched", e);
@@ -201,7 +202,7 @@ DebugLog.ignored("the user may not record the outcome", e);
       library.releases().record(from, change);
     }
     if (verdict.result() == Result.CURRENT
-        || verdict.version() != null) {
+        || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
       for (ImageReference obsolete :
           new Attempts(library, current)
               .obsolete(Objects.requireNonNullElse(verdict.version(), current))) {

@@ -1,5 +1,6 @@
 package io.intarsia.cli.patch;
 
+import java.util.Objects;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.command.notify.Alert;
@@ -87,7 +88,7 @@ class PatchRunTest {
     ImageReference created =
         world.store(CheckInRequest.builder(image).derivedFrom(defaultOf(from)), packages);
     if (!defaultOf(image).equals(created)) {
-      library.setDefault(image, created.version());
+      library.setDefault(image, Objects.requireNonNull(created.version()));
     }
     accepted.put(image, created);
   }
@@ -109,7 +110,7 @@ class PatchRunTest {
       seen.add(outcome.result());
       assertThat(String.valueOf(outcome.reason())).doesNotContain("java.");
       if (outcome.after().state() == ReleaseState.REJECTED) {
-        rejected.add(outcome.to().reference());
+        rejected.add(Objects.requireNonNull(outcome.to()).reference());
       }
     }
     return outcomes.stream()
@@ -143,9 +144,9 @@ class PatchRunTest {
       assertThat(patch()).isEqualTo("released rejected blocked released");
     }
     assertThat(library.versions("web")).as("the release, a rebase and its upgrade").hasSize(3);
-    assertThat(status("shop").scan().findings()).isEqualTo(2);
+    assertThat(Objects.requireNonNull(status("shop").scan()).findings()).isEqualTo(2);
     assertThat(status("web").problem()).contains("web@7 was rejected");
-assertThat(HealthCheck.of(library.local(), null, Instant.now()).alerts()).filteredOn(alert -> alert.kind() == Alert.Kind.PATCH).extracting(Alert::subject).containsExactly("web");
+assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts()).filteredOn(alert -> alert.kind() == Alert.Kind.PATCH).extracting(Alert::subject).containsExactly("web");
     assertThat(patchWithoutWork()).isEqualTo("current rejected blocked current");
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
@@ -262,7 +263,7 @@ assertThat(HealthCheck.of(library.local(), null, Instant.now()).alerts()).filter
     world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
     world.store(CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")), Map.of("trial", 1));
     library.changeAccess("db", List.of(new AccessGrant("other", AccessRight.WRITE)));
-    try (LocalServices other = library.local().forUser(new Principal("other", Set.of(), false))) {
+    try (LocalServices other = LocalServices.of(library).forUser(new Principal("other", Set.of(), false))) {
       other.releases().discard(ImageReference.parse("db@2"));
     }
     for (String version : List.of("db@1", "web@2", "shop@2")) {

@@ -122,7 +122,7 @@ final class SimulatedOperations implements PatchOperations {
 
   @Override
   public void refresh(String image) throws IOException {
-    if (!Objects.equals(read(lastDownload(image)).get(BUILD), upstream)) {
+    if (!Objects.equals(read(Objects.requireNonNull(lastDownload(image))).get(BUILD), upstream)) {
       download(true);
       meanwhile.accept(image);
     }

@@ -191,7 +191,8 @@ return;
   private static boolean isPublished(Workspace workspace, ImageReference version) throws IOException {
     Image image = workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, version.name()));
     workspace.permissions().requireRelease(image);
-    return version.version() instanceof Integer number && new PublicationFile(workspace).includes(image.id(), number);
+    Integer number = version.version();
+return number != null && new PublicationFile(workspace).includes(image.id(), number);
   }
 
   private boolean isDisposable(Catalog catalog, Image image, Version version) throws IOException {
