@@ -199,9 +199,10 @@ class RebaseTest {
     assertThat(conflict.get("theirs").asString()).isEqualTo("base@2");
 
     assertThat(cli.json("show", "web").get("version").asInt()).isEqualTo(1);
-assertThat(cli.json("show", "web@2").at("/status/conflicts/paths/0").asString()).isEqualTo("/etc/tool.conf");
-assertThat(cli.json("outdated", "web")).hasSize(1);
-cli.good("checkout", "web@2", directory.resolve("web.raw"));
+    assertThat(cli.json("show", "web@2").at("/status/conflicts/paths/0").asString())
+        .isEqualTo("/etc/tool.conf");
+    assertThat(cli.json("outdated", "web")).hasSize(1);
+    cli.good("checkout", "web@2", directory.resolve("web.raw"));
     Tool.script(directory, "e2fsck -fn web.raw");
     Kernel.mounted(directory.resolve("web.raw"), "loop", RebaseTest::assertPackagesMerged);
   }

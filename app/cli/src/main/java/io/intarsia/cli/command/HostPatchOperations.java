@@ -1,8 +1,5 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.maintain.update.PackageUpdate;
-import io.intarsia.maintain.update.UpdateRequest;
-import io.intarsia.maintain.update.UpdateResult;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.VmOptions;

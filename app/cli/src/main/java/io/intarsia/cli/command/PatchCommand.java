@@ -52,8 +52,11 @@ final class PatchCommand extends DiskServingCommand {
           "--test",
           "COMMAND",
           "Run the shell command COMMAND as root in each booted version, and reject the version if it fails.");
-  private final Argument<Boolean> noRefresh = flag("--no-refresh", "Ignore new releases of upstream images, and only install package updates in them.");
-private final Argument<Boolean> noBoot =
+  private final Argument<Boolean> noRefresh =
+      flag(
+          "--no-refresh",
+          "Ignore new releases of upstream images, and only install package updates in them.");
+  private final Argument<Boolean> noBoot =
       flag("--no-boot", "Release versions without a boot test.");
   private final Argument<Duration> timeout =
       option(
@@ -113,7 +116,8 @@ private final Argument<Boolean> noBoot =
         new PatchOptions(
             dryRun.get(),
             keepDefault.get(),
-            retry.get(), !noRefresh.get(),
+            retry.get(),
+            !noRefresh.get(),
             !noBoot.get(),
             test.orNull(),
             rejectFindings.orNull());

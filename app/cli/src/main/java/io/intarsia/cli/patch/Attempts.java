@@ -55,11 +55,11 @@ final class Attempts {
 
   static boolean isStep(VersionSummary version, PatchStep.Kind kind) {
     return hasStep(version, step -> step.kind() == kind);
-}
+  }
 
-private static boolean hasStep(VersionSummary version, Predicate<PatchStep> condition) {
-PatchStep step = version.knownStatus().patchStep();
-return step != null && condition.test(step);
+  private static boolean hasStep(VersionSummary version, Predicate<PatchStep> condition) {
+    PatchStep step = version.knownStatus().patchStep();
+    return step != null && condition.test(step);
   }
 
   /** A version and its ancestors in this image, nearest first. A download starts afresh. */
@@ -84,7 +84,8 @@ return step != null && condition.test(step);
 
   /** Whether a release that was built on a download has been withdrawn. */
   boolean wasWithdrawn(ImageReference download) {
-    return versions.values().stream().anyMatch(each -> state(each) == ReleaseState.WITHDRAWN && contains(each, download));
+    return versions.values().stream()
+        .anyMatch(each -> state(each) == ReleaseState.WITHDRAWN && contains(each, download));
   }
 
   /** An earlier rebase that still exists, or that was removed with its conflicts unresolved. */
@@ -121,7 +122,7 @@ return step != null && condition.test(step);
     }
     // A rollback can withdraw several releases, each with a part of the changes.
     List<VersionSummary> withdrawn = withdrawn(changes);
-List<String> unseen = new ArrayList<>(changes);
+    List<String> unseen = new ArrayList<>(changes);
     for (VersionSummary each : withdrawn) {
       if (!unseen.isEmpty()) {
         unseen.removeIf(changesIn(each));
@@ -139,20 +140,28 @@ List<String> unseen = new ArrayList<>(changes);
   private List<VersionSummary> withdrawn(List<String> changes) {
     List<VersionSummary> withdrawn =
         versions.values().stream()
-            .takeWhile(each -> each.version() > current.version() || state(each) != ReleaseState.RELEASED || each.knownStatus().patchStep() == null)
+            .takeWhile(each ->
+                each.version() > current.version()
+                    || state(each) != ReleaseState.RELEASED
+                    || each.knownStatus().patchStep() == null)
             .filter(each -> state(each) == ReleaseState.WITHDRAWN)
             .toList();
     boolean isUnchanged =
         !withdrawn.isEmpty()
-            && hasStep(withdrawn.getFirst(), step -> Set.copyOf(hashes(changes)).containsAll(step.packages()));
-    return withdrawn.stream().filter(each -> isUnchanged || each.version() > current.version()).toList();
+            && hasStep(
+                withdrawn.getFirst(),
+                step -> Set.copyOf(hashes(changes)).containsAll(step.packages()));
+    return withdrawn.stream()
+        .filter(each -> isUnchanged || each.version() > current.version())
+        .toList();
   }
 
   /** The newest candidate that a user has added since the default version. */
   Optional<VersionSummary> usersCandidate() {
     return versions.values().stream()
         .filter(each -> each.version() > current.version() && each.removed() == null)
-        .filter(each -> state(each) == ReleaseState.CANDIDATE && each.knownStatus().patchStep() == null)
+        .filter(
+            each -> state(each) == ReleaseState.CANDIDATE && each.knownStatus().patchStep() == null)
         .findFirst();
   }
 
@@ -179,7 +188,8 @@ List<String> unseen = new ArrayList<>(changes);
     List<Long> hashes = hashes(changes);
     return versions.values().stream()
         .filter(each ->
-            hasStep(each, step -> step.from() == current.version() && step.packages().equals(hashes)));
+            hasStep(
+                each, step -> step.from() == current.version() && step.packages().equals(hashes)));
   }
 
   /** What earlier runs have left, and what neither the default nor the latest attempt needs. */
@@ -194,7 +204,8 @@ List<String> unseen = new ArrayList<>(changes);
         .filter(each ->
             each.removed() == null && state(each).wasNeverReleased() && !needed.contains(each))
         .filter(each ->
-            hasStep(each, step -> each.version() < latest.version() || step.from() < current.version()))
+            hasStep(
+                each, step -> each.version() < latest.version() || step.from() < current.version()))
         .map(VersionSummary::reference)
         .toList();
   }

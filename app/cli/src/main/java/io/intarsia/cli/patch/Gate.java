@@ -30,10 +30,8 @@ record Gate(
     PatchStep step = Objects.requireNonNull(version.knownStatus().patchStep());
     String tests = Checksum.ofText(Objects.requireNonNullElse(options.test(), ""));
     Boot boot = version.knownStatus().boot();
-boolean hasPassed =
-        step.passed().equals(tests)
-            && boot != null
-            && boot.result() == Boot.Result.PASSED;
+    boolean hasPassed =
+        step.passed().equals(tests) && boot != null && boot.result() == Boot.Result.PASSED;
     if (objection != null || !options.boots() || (hasPassed && !options.retries())) {
       return objection;
     }

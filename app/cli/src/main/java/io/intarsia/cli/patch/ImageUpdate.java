@@ -45,8 +45,13 @@ final class ImageUpdate {
 
   Verdict run() throws IOException {
     ImageReference source = newBase != null || !options.refreshes() ? newBase : newDownload();
-attempts.usersCandidate().ifPresent(candidate -> gate.notes().accept(
-  "updates start from %s, and will lack the changes in the candidate %s; release that with 'intarsia default', or remove it".formatted(current.reference(), candidate.reference())));
+    attempts
+        .usersCandidate()
+        .ifPresent(candidate ->
+            gate.notes()
+                .accept(
+                    "updates start from %s, and will lack the changes in the candidate %s; release that with 'intarsia default', or remove it"
+                        .formatted(current.reference(), candidate.reference())));
     if (source == null) {
       return upgrade(current, null);
     }
@@ -76,12 +81,17 @@ attempts.usersCandidate().ifPresent(candidate -> gate.notes().accept(
       attempts = new Attempts(library, current);
     }
     if (last == null
-        || (last.version() <= current.version() && last.knownStatus().state() == ReleaseState.RELEASED)
+        || (last.version() <= current.version()
+            && last.knownStatus().state() == ReleaseState.RELEASED)
         || attempts.contains(current, last.reference())) {
       return null;
     }
     if (attempts.wasWithdrawn(last.reference()) && !options.retries()) {
-      gate.notes().accept("the download " + last.reference() + " was withdrawn, so it is ignored until the upstream changes");
+      gate.notes()
+          .accept(
+              "the download "
+                  + last.reference()
+                  + " was withdrawn, so it is ignored until the upstream changes");
       return null;
     }
     return last.reference();

@@ -16,6 +16,7 @@ public record PatchOptions(
     boolean isDryRun,
     boolean keepsDefault,
     boolean retries,
-    boolean refreshes, boolean boots,
+    boolean refreshes,
+    boolean boots,
     @Nullable String test,
     @Nullable Severity rejectedSeverity) {}

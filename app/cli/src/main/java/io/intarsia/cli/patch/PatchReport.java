@@ -1,6 +1,5 @@
 package io.intarsia.cli.patch;
 
-import java.util.Optional;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.report.StatusReport;
 import io.intarsia.command.terminal.Columns;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,9 @@ public final class PatchReport {
         .left(
             "BOOT",
             each ->
-                Optional.ofNullable(each.after().boot()).map(boot -> boot.result().word()).orElse(NONE))
+                Optional.ofNullable(each.after().boot())
+                    .map(boot -> boot.result().word())
+                    .orElse(NONE))
         .left("RESULT", each -> each.result().word())
         .print(text, outcomes);
   }

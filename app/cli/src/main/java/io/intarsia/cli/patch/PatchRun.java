@@ -1,7 +1,5 @@
 package io.intarsia.cli.patch;
 
-import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
@@ -11,6 +9,8 @@ import io.intarsia.cli.scan.VersionScanner;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.compare.PackageComparison;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -54,7 +54,7 @@ public final class PatchRun {
     outdated = library.outdated();
     for (String image : family.parentsFirst(images)) {
       PatchOutcome outcome = patch(image);
-outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
+      outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
     }
     if (!options.isDryRun()) {
       scans.report(library, "", notes);
@@ -65,7 +65,7 @@ outcomes.put(image, wasOvertaken(outcome) ? patch(image) : outcome);
   /** Whether the image has got a newer release in the meantime, as from another job. */
   private boolean wasOvertaken(PatchOutcome outcome) throws IOException {
     Integer from = outcome.from().version();
-try {
+    try {
       return outcome.result() == Result.FAILED
           && from != null
           && defaultOf(outcome.from().name()).version() > from;
@@ -99,8 +99,8 @@ try {
       }
       packages = changedPackages(from, verdict.version());
     } catch (NotAllowedException e) {
-DebugLog.ignored("the user may not record the outcome", e);
-} catch (IOException e) {
+      DebugLog.ignored("the user may not record the outcome", e);
+    } catch (IOException e) {
       notes.accept(image + ": " + reason(image, e));
     }
     return new PatchOutcome(
@@ -117,8 +117,10 @@ DebugLog.ignored("the user may not record the outcome", e);
         error instanceof IOException failure ? Failure.of(failure).message() : error.toString();
     List<String> lines = message.strip().lines().toList();
     lines.stream().skip(1).forEach(line -> notes.accept(image + ": " + line));
-    return lines.size() < 2 ? message : lines.getFirst().replaceFirst(":?$", ": ") + lines.getLast().strip();
-}
+    return lines.size() < 2
+        ? message
+        : lines.getFirst().replaceFirst(":?$", ": ") + lines.getLast().strip();
+  }
 
   private Verdict decide(VersionSummary current) throws IOException {
     String image = current.image();

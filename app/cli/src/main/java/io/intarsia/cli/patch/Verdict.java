@@ -21,7 +21,8 @@ record Verdict(
             version,
             version.reference() + " was rejected, because " + status.reason())
         : new Verdict(
-            PatchOutcome.Result.WITHDRAWN, version,
+            PatchOutcome.Result.WITHDRAWN,
+            version,
             version.reference() + " was withdrawn, and there is no newer update");
   }
 }

@@ -1,20 +1,16 @@
 package io.intarsia.cli.patch;
 
-import java.util.Objects;
-import io.intarsia.catalog.AccessGrant;
-import io.intarsia.catalog.AccessRight;
-import io.intarsia.command.notify.Alert;
-import io.intarsia.library.rights.Principal;
-import io.intarsia.server.alert.HealthCheck;
-import java.time.Instant;
 import static io.intarsia.cli.patch.SimulatedOperations.BASE;
 import static io.intarsia.cli.patch.SimulatedOperations.BUILD;
 import static io.intarsia.cli.patch.SimulatedOperations.CLASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.cli.patch.PatchOutcome.Result;
+import io.intarsia.command.notify.Alert;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
@@ -23,14 +19,18 @@ import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.server.alert.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -146,7 +146,10 @@ class PatchRunTest {
     assertThat(library.versions("web")).as("the release, a rebase and its upgrade").hasSize(3);
     assertThat(Objects.requireNonNull(status("shop").scan()).findings()).isEqualTo(2);
     assertThat(status("web").problem()).contains("web@7 was rejected");
-assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts()).filteredOn(alert -> alert.kind() == Alert.Kind.PATCH).extracting(Alert::subject).containsExactly("web");
+    assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts())
+        .filteredOn(alert -> alert.kind() == Alert.Kind.PATCH)
+        .extracting(Alert::subject)
+        .containsExactly("web");
     assertThat(patchWithoutWork()).isEqualTo("current rejected blocked current");
     assertThat(patch(DEFAULTS, List.of("shop"))).as("in a job of its own").isEqualTo("blocked");
 
@@ -208,10 +211,11 @@ assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts
   @Test
   void aJobThatAnotherHasOvertakenFindsTheImageCurrent() throws IOException {
     publish("db");
-    world.meanwhile = _ -> {
-      world.meanwhile = _ -> {};
-      assertThat(patch()).endsWith("released");
-    };
+    world.meanwhile =
+        _ -> {
+          world.meanwhile = _ -> {};
+          assertThat(patch()).endsWith("released");
+        };
     assertThat(patch()).endsWith("current");
     assertThat(library.versions("db")).hasSize(2);
   }
@@ -261,9 +265,12 @@ assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts
     publish("shop");
     patch(new PatchOptions(false, true, false, true, true, null, null), IMAGES);
     world.store(CheckInRequest.builder("web").keepDefault(true), Map.of("by-hand", 1));
-    world.store(CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")), Map.of("trial", 1));
+    world.store(
+        CheckInRequest.builder("trial").derivedFrom(ImageReference.parse("shop@2")),
+        Map.of("trial", 1));
     library.changeAccess("db", List.of(new AccessGrant("other", AccessRight.WRITE)));
-    try (LocalServices other = LocalServices.of(library).forUser(new Principal("other", Set.of(), false))) {
+    try (LocalServices other =
+        LocalServices.of(library).forUser(new Principal("other", Set.of(), false))) {
       other.releases().discard(ImageReference.parse("db@2"));
     }
     for (String version : List.of("db@1", "web@2", "shop@2")) {
@@ -372,7 +379,7 @@ assertThat(HealthCheck.of(LocalServices.of(library), null, Instant.now()).alerts
 
   private void removeObstaclesAndCatchUp() throws IOException {
     world.upstream++;
-IMAGES.forEach(name -> world.repository.merge(name, 1, Integer::sum));
+    IMAGES.forEach(name -> world.repository.merge(name, 1, Integer::sum));
     edit("web", "web", packages -> packages.remove(CLASH));
     assertThat(patch()).isEqualTo("released released released released");
     checkReleases();

@@ -164,9 +164,9 @@ public final class StatusReport {
       return Optional.of("was rejected: " + status.reason());
     }
     if (status.state() == ReleaseState.WITHDRAWN) {
-return Optional.of("had been withdrawn");
-}
-if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
+      return Optional.of("had been withdrawn");
+    }
+    if (boot != null && boot.result() == VersionStatus.Boot.Result.FAILED) {
       return Optional.of("failed its boot test: " + boot.reason());
     }
     return Optional.ofNullable(conflicts)

@@ -1,6 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.library.history.VersionSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -95,7 +94,7 @@ class HistoryTest {
     checkIn();
     assertThat(library.list().getFirst().defaultVersion()).isEqualTo(3);
     library.remove(image("image@3"), false);
-assertThat(library.list().getFirst().defaultVersion()).as("the previous release").isEqualTo(2);
+    assertThat(library.list().getFirst().defaultVersion()).as("the previous release").isEqualTo(2);
     assertThatThrownBy(() -> library.setDefault("image", 3)).isInstanceOf(LibraryException.class);
   }
 

@@ -1,6 +1,5 @@
 package io.intarsia.library.repair;
 
-import io.intarsia.store.RecordLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.Access;
+import io.intarsia.store.RecordLog;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreOptions;

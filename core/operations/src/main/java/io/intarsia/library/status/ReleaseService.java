@@ -65,8 +65,9 @@ public interface ReleaseService {
   @Nullable String release(Release release) throws IOException;
 
   /**
-   * Removes a version that {@code patch} made and that was never released, unless it is protected or published,
-   * or another image needs it. Without permission to remove versions, it must be the user's own.
+   * Removes a version that {@code patch} made and that was never released, unless it is protected
+   * or published, or another image needs it. Without permission to remove versions, it must be the
+   * user's own.
    */
   void discard(ImageReference version) throws IOException;
 }

@@ -1,7 +1,5 @@
 package io.intarsia.library.status;
 
-import io.intarsia.library.publish.PublicationFile;
-import io.intarsia.library.workspace.Workspace;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
@@ -14,12 +12,14 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NeededBases;
+import io.intarsia.library.publish.PublicationFile;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -172,9 +172,9 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
 
   @Override
   public void discard(ImageReference reference) throws IOException {
-if (workspaces.call(workspace -> isPublished(workspace, reference))) {
-return;
-}
+    if (workspaces.call(workspace -> isPublished(workspace, reference))) {
+      return;
+    }
     workspaces.run(workspace ->
         workspace.commitAll(
             null,
@@ -188,11 +188,14 @@ return;
             }));
   }
 
-  private static boolean isPublished(Workspace workspace, ImageReference version) throws IOException {
-    Image image = workspace.read(catalog -> VersionFinder.image(workspace.permissions(), catalog, version.name()));
+  private static boolean isPublished(Workspace workspace, ImageReference version)
+      throws IOException {
+    Image image =
+        workspace.read(
+            catalog -> VersionFinder.image(workspace.permissions(), catalog, version.name()));
     workspace.permissions().requireRelease(image);
     Integer number = version.version();
-return number != null && new PublicationFile(workspace).includes(image.id(), number);
+    return number != null && new PublicationFile(workspace).includes(image.id(), number);
   }
 
   private boolean isDisposable(Catalog catalog, Image image, Version version) throws IOException {

@@ -187,11 +187,11 @@ public final class HistoryChanges {
     List<RetentionPlan.Entry> history = new ArrayList<>();
     for (Version version : catalog.versions(image.id(), true)) {
       long number = version.id().number();
-boolean isDefault = Objects.equals(number, image.defaultVersion());
-if (!isDefault && version.present() && isLeftToPatch(catalog.status(version.id()))) {
-continue;
-}
-RetentionPlan.State state =
+      boolean isDefault = Objects.equals(number, image.defaultVersion());
+      if (!isDefault && version.present() && isLeftToPatch(catalog.status(version.id()))) {
+        continue;
+      }
+      RetentionPlan.State state =
           RetentionPlan.State.of(
               !version.present(),
               image.details().isProtected(number),

@@ -112,7 +112,9 @@ public final class ReleaseRules {
     }
     VersionId current = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
     // Even an older release from another store is better than a default that is not released.
-    boolean isDue = catalog.status(current).state() != ReleaseState.RELEASED || (image.chosenDefault() != null && follows(added, current.number()));
+    boolean isDue =
+        catalog.status(current).state() != ReleaseState.RELEASED
+            || (image.chosenDefault() != null && follows(added, current.number()));
     if (!isDue) {
       return List.of(added);
     }
