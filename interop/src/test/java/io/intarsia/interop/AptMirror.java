@@ -3,6 +3,7 @@ package io.intarsia.interop;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class AptMirror implements AutoCloseable {
     directory = Files.createDirectories(parent.resolve("apt").toAbsolutePath());
     server =
         SimpleFileServer.createFileServer(
-            new InetSocketAddress("127.0.0.1", 0),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Files.createDirectory(directory.resolve("mirror")),
             SimpleFileServer.OutputLevel.NONE);
     server.start();
