@@ -176,9 +176,8 @@ class AdvisoryDownloadTest {
       VersionScanner.Result web = scanner.scan(library, new ImageReference("web", 1));
       assertThat(web.isComplete()).isTrue();
       assertThat(web.findings())
-          .extracting(
-              Vulnerability::packageName, Vulnerability::isFixable, Vulnerability::isSystemPackage)
-          .containsExactly(tuple("sudo", true, true), tuple("ghost", false, false));
+          .extracting(each -> each.description().split(" ", -1)[2], Vulnerability::isFixable)
+          .containsExactly(tuple("sudo", true), tuple("ghost", false));
     }
     assertThat(mirror.requests).containsExactly(DEBIAN, "/osv/Rocky Linux/all.zip", NPM);
   }

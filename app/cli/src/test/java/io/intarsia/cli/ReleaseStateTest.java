@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The states of versions, and the default version that follows from them. */
@@ -137,6 +139,27 @@ class ReleaseStateTest {
     run("add web", "add web", "default web@1", "push web@2 ~/copy", "push web ~/copy");
     assertThat(states("--store ~/copy ")).isEqualTo("released* withdrawn");
     assertThat(Run.good(home, "default", "web", "newest").err()).contains("had been withdrawn");
+  }
+
+  @ParameterizedTest
+  @Tag("daemon")
+  @EnumSource(names = {"CLUSTER", "ENCRYPTED_OWNER"})
+  void otherKindsOfStoreFallBackToo(Deployment.Setting setting) throws Exception {
+    try (Deployment store = new Deployment(home)) {
+      store.start(setting);
+      for (String command :
+          List.of(
+              "checkin ~/disk web",
+              "checkin ~/disk web --keep-default",
+              "default web@2",
+              "checkin ~/disk web",
+              "remove web@2")) {
+        Run run = store.run(command);
+        assertThat(run.status()).as(run.err()).isZero();
+      }
+      assertThat(store.run("versions web").text())
+          .containsPattern("1\\* .*released.*\n +3 .*candidate");
+    }
   }
 
   @Test

@@ -75,11 +75,13 @@ record Gate(
           + boot.reason();
     }
     Boot before = current.knownStatus().boot();
-    if (before != null
-        && before.knowsServices()
-        && !boot.knowsServices()
-        && boot.failedServices().isEmpty()) {
+    if (before != null && before.knowsServices() && !boot.knowsServices()) {
       return "unlike " + current.reference() + ", it did not report the state of its services";
+    }
+    if (!boot.knowsServices()) {
+      notes.accept(
+          version.reference()
+              + " did not report the state of its services, so only failures on its console count");
     }
     if (newFailures(boot, before).isEmpty()) {
       return null;

@@ -42,16 +42,12 @@ public final class AdvisoryReport {
     this.warnings = warnings;
   }
 
-  static ImageReference reference(VersionSummary version) {
-    return new ImageReference(version.image(), version.version());
-  }
-
   static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   List<ImageReference> images(BitSet indexes) {
-    return indexes.stream().mapToObj(index -> reference(versions.get(index))).toList();
+    return indexes.stream().mapToObj(index -> versions.get(index).reference()).toList();
   }
 
   /** Whether any finding passed the filters. */
@@ -125,7 +121,7 @@ public final class AdvisoryReport {
         gaps.stream().flatMap(gap -> gap.images().stream()).collect(Collectors.toSet());
     for (int i = 0; i < versions.size(); i++) {
       VersionSummary version = versions.get(i);
-      boolean isComplete = hasAllFeeds && !incomplete.contains(reference(version));
+      boolean isComplete = hasAllFeeds && !incomplete.contains(version.reference());
       summary.add(version.reference(), counts(i, isComplete));
       if (version.isDefault() || version.knownStatus().state().wasNeverReleased()) {
         summary.add(outcome(i, isComplete));
@@ -166,7 +162,7 @@ public final class AdvisoryReport {
       }
     }
     return new ScanOutcome(
-        reference(versions.get(image)),
+        versions.get(image).reference(),
         isComplete,
         own.size(),
         own.stream().map(Finding::example).distinct().limit(ScanOutcome.MAX_EXAMPLES).toList(),

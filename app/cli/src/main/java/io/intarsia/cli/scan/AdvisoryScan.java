@@ -45,7 +45,7 @@ public final class AdvisoryScan {
     Ancestors ancestors = new Ancestors(library);
     List<List<Ancestors.Base>> bases = new ArrayList<>();
     for (VersionSummary each : versions) {
-      load(AdvisoryReport.reference(each));
+      load(each.reference());
       bases.add(loadBases(each, ancestors));
     }
     return report(versions, bases, unexamined, filter);
@@ -54,7 +54,7 @@ public final class AdvisoryScan {
   AdvisoryReport runWithoutBases(
       VersionSummary version, List<Unexamined> unexamined, FindingFilter filter)
       throws IOException {
-    load(AdvisoryReport.reference(version));
+    load(version.reference());
     return report(List.of(version), List.of(List.of()), unexamined, filter);
   }
 
@@ -122,7 +122,7 @@ public final class AdvisoryScan {
   }
 
   private InstalledSoftware softwareOf(VersionSummary version) {
-    return Objects.requireNonNull(software.get(AdvisoryReport.reference(version)));
+    return Objects.requireNonNull(software.get(version.reference()));
   }
 
   private void compare(
@@ -131,7 +131,7 @@ public final class AdvisoryScan {
       List<Ancestors.Base> bases,
       FindingTable table,
       FindingFilter filter) {
-    ImageReference reference = AdvisoryReport.reference(version);
+    ImageReference reference = version.reference();
     InstalledSoftware installed = softwareOf(version);
     Findings.Result result = matcher.of(installed, filter.ignored()::hasPath);
     List<BaseFindings> inherited =
@@ -166,10 +166,10 @@ public final class AdvisoryScan {
   }
 
   private void addNote(VersionSummary version, String text) {
-    notes.computeIfAbsent(text, _ -> new ArrayList<>()).add(AdvisoryReport.reference(version));
+    notes.computeIfAbsent(text, _ -> new ArrayList<>()).add(version.reference());
   }
 
   private void addWarning(VersionSummary version, String text) {
-    warnings.computeIfAbsent(text, _ -> new ArrayList<>()).add(AdvisoryReport.reference(version));
+    warnings.computeIfAbsent(text, _ -> new ArrayList<>()).add(version.reference());
   }
 }

@@ -24,18 +24,9 @@ public final class VersionScanner implements Closeable {
   /**
    * One advisory for one installed package.
    *
-   * @param isSystemPackage whether the package manager of the system that boots has installed it
-   * @param isNonDefaultKernel whether it belongs to a kernel that does not boot by default
    * @param description one line for people
    */
-  public record Vulnerability(
-      String advisory,
-      String packageName,
-      Severity severity,
-      boolean isFixable,
-      boolean isSystemPackage,
-      boolean isNonDefaultKernel,
-      String description) {}
+  public record Vulnerability(Severity severity, boolean isFixable, String description) {}
 
   /**
    * What a scan has found.
@@ -71,7 +62,7 @@ public final class VersionScanner implements Closeable {
   public Result scan(LibraryServices library, ImageReference version) throws IOException {
     VersionSummary summary = library.show(version).summary();
     List<Unexamined> unexamined =
-        new UnexaminedParts(program, library).of(AdvisoryReport.reference(summary)).all();
+        new UnexaminedParts(program, library).of(summary.reference()).all();
     AdvisoryReport report =
         new AdvisoryScan(library, advisories).runWithoutBases(summary, unexamined, filter);
     return new Result(
@@ -85,14 +76,7 @@ public final class VersionScanner implements Closeable {
   }
 
   private static Vulnerability vulnerability(Finding finding) {
-    return new Vulnerability(
-        finding.advisory.id(),
-        finding.installed.name(),
-        finding.advisory.severity(),
-        finding.isFixable(),
-        Finding.isSystemPackage(finding.installed) && finding.installed.otherSystem() == null,
-        !finding.nonDefaultKernel.isEmpty(),
-        finding.example());
+    return new Vulnerability(finding.advisory.severity(), finding.isFixable(), finding.example());
   }
 
   @Override

@@ -164,6 +164,12 @@ class PatchRunTest {
     world.failing.addAll(List.of("db 1", publish("db"), publish("shop")));
     assertThat(patch()).isEqualTo("current current rejected released");
     assertThat(status("shop@2").reason()).isEqualTo("shop failed to start, unlike in shop@1");
+
+    world.reportsServices = false;
+    world.failing.add(publish("db"));
+    assertThat(patch())
+        .as("an old failure must not hide that the list is incomplete")
+        .endsWith("rejected");
   }
 
   @Test

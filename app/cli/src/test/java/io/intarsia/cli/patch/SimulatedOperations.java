@@ -52,6 +52,7 @@ final class SimulatedOperations implements PatchOperations {
 
   final List<ImageReference> booted = new ArrayList<>();
   int upstream = 1;
+  boolean reportsServices = true;
 
   /** Runs before and after each operation that takes long. */
   IoConsumer<String> meanwhile = _ -> {};
@@ -192,7 +193,7 @@ final class SimulatedOperations implements PatchOperations {
             ? VersionStatus.Boot.Result.PASSED
             : VersionStatus.Boot.Result.FAILED,
         "simulated",
-        true,
+        reportsServices,
         packages.stream().filter(failing::contains).map(each -> each.split(" ", 2)[0]).toList(),
         null);
   }

@@ -29,7 +29,7 @@ public final class CloudWarnings {
     if (versions.size() < image.versionCount()
         && versions.contains((int) cloud.state(image).offered)) {
       warnings.add(
-          "no other version takes its place in OpenStack; to offer the newest one, run 'intarsia default %s newest'"
+          "no other version takes its place in OpenStack; to offer one, run 'intarsia default %s@VERSION'"
               .formatted(image.name()));
     }
     return warnings;
