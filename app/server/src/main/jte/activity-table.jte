@@ -12,7 +12,7 @@
 <td class="name"><span class="badge">${Shown.action(entry)}</span> ${entry.image()}${entry.version() == null ? "" : "@" + entry.version()}</td>
 <td class="nowrap">${entry.time() == null ? "" : Shown.time(entry.time())}</td>
 <td class="name">${entry.user()}</td>
-<td class="user-text wide muted">${entry.detail()}</td>
+<td class="user-text wide muted">@if(entry.detail() != null)${Shown.start(entry.detail())}@endif</td>
 </tr>
 @endfor
 </tbody>

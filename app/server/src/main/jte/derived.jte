@@ -7,19 +7,20 @@
 @param Frame frame
 @param ImageHeader head
 @param Paginated<VersionSummary> versions
+@param io.intarsia.server.page.ImageMarks marks
 @template.image(frame = frame, head = head, content = @`
-<p><a href="${PageUrl.of("provenance", head.image().name(), head.version()).toString()}">Show the provenance graph</a></p>
 @if(versions.items().isEmpty())
 <p>No image that you can access is derived from this one.</p>
 @else
 <table class="cards">
-<thead><tr><th scope="col">Image</th><th scope="col">Derived from</th><th scope="col">Message</th><th scope="col">Checked in</th></tr></thead>
+<thead><tr><th scope="col">Image</th><th scope="col">State</th><th scope="col">Derived from</th><th scope="col">Message</th><th scope="col">Checked in</th></tr></thead>
 <tbody>
 @for(VersionSummary version : versions.items())
 <tr>
 <th scope="row"><a href="${PageUrl.of("images", version.image(), version.version()).toString()}">${version.image()}@${version.version()}</a></th>
+<td class="marks wide">@if(version.isDefault())@template.marks(marks = marks.ofImage(version.image()), page = PageUrl.of("images", version.image()))@else<span class="muted">not the default</span>@endif</td>
 <td data-label="from">@if(version.derivedFrom() != null)<a href="${PageUrl.version(version.derivedFrom()).toString()}">${version.derivedFrom()}</a>@endif</td>
-<td class="user-text wide">@if(version.message() != null)${version.message()}@endif</td>
+<td class="user-text wide">@if(version.message() != null)${Shown.start(version.message())}@endif</td>
 <td class="nowrap"><time datetime="${version.created()}">${Shown.time(version.created())}</time></td>
 </tr>
 @endfor

@@ -1,27 +1,13 @@
-@import io.intarsia.library.history.Ancestor
-@import io.intarsia.server.page.PageUrl
 @import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.ProvenanceGraph
-@import java.util.List
+@import io.intarsia.server.page.ImageHeader
+@import io.intarsia.server.page.ProvenancePage
 @param Frame frame
-@param ProvenanceGraph picture
-@param List<Ancestor> ancestors
-@template.layout(frame = frame, content = @`
-@if(!ancestors.isEmpty())
-<p>Derived from
-@for(Ancestor each : ancestors.subList(0, Math.min(12, ancestors.size())))
-@if(each.removed())
-<span class="muted">${each.toString()} (removed)</span>
-@else
-<a href="${PageUrl.of("images", each.image(), each.version()).toString()}">${each.toString()}</a>
-@endif
-<span aria-hidden="true">${each == ancestors.getLast() ? "" : "←"}</span>
-@endfor
-</p>
-@endif
-@if(picture.leftOut() > 0)
-<p class="notice">${picture.leftOut()} more versions are not shown.</p>
-@endif
-@template.provenance-picture(picture = picture)
-<p class="muted">Arrows point from a version to the versions derived from it.</p>
+@param ImageHeader head
+@param java.util.List<ProvenancePage.Item> tree
+@template.image(frame = frame, head = head, content = @`
+<ul class="family" aria-label="Family tree">
+@template.provenance-branch(items = tree)
+</ul>
+<p class="muted">An indented version is derived from the one above it. To list every version:</p>
+<pre class="command">${frame.invocation().complete("intarsia provenance " + head.image().name() + "@" + head.version() + " --all")}</pre>
 `)

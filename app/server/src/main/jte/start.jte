@@ -12,6 +12,8 @@
 @param io.intarsia.server.start.Dashboard dashboard = null
 @param java.util.List<io.intarsia.server.start.RunProgress> running = List.of()
 @param String problem = null
+@param List<io.intarsia.server.page.MarkFilter.Count> counts = List.of()
+@param boolean hasCloud = false
 @template.layout(frame = frame, heading = @`
 <div class="title">
 <h1>${frame.title()}</h1>
@@ -22,6 +24,7 @@
 @endif
 </div>
 `, content = @`
+@if(!counts.isEmpty())@template.mark-filters(query = io.intarsia.server.page.ImagesPage.Query.ALL.withSort("state"), counts = counts, hasCloud = hasCloud)@endif
 @for(AlertGroup group : groups)
 <section class="${group.kind().isUrgent() ? "attention urgent" : "attention"}">
 <h2>${group.headline()}</h2>

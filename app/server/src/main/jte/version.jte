@@ -31,6 +31,7 @@
 @if(details.summary().message() != null)
 <p class="user-text">${details.summary().message()}</p>
 @endif
+@template.state(frame = frame, marks = io.intarsia.server.page.ImageMarks.ofVersion(details.summary()))
 <div class="bar">
 <a class="button quiet" href="${head.of("files").toString()}">Browse files</a>
 @if(head.mayClone())
@@ -39,7 +40,6 @@
 @if(before != null)
 <a class="button quiet" href="${PageUrl.of("compare", before.substring(0, before.indexOf('@')), before.substring(before.indexOf('@') + 1), details.summary().image(), details.summary().version()).toString()}">Changes since ${before}</a>
 @endif
-<a class="button quiet" href="${PageUrl.of("provenance", details.summary().image(), details.summary().version()).toString()}">Provenance</a>
 @if(head.mayWrite() && !details.summary().isDefault())
 <form method="post" action="${head.of("default").toString()}"><button class="quiet">Set as default</button></form>
 @endif

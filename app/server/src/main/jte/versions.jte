@@ -3,14 +3,18 @@
 @import io.intarsia.server.page.Downloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
+@import io.intarsia.server.page.ImageMarks
 @import io.intarsia.server.page.Paginated
 @import io.intarsia.server.page.Shown
 @param Frame frame
 @param ImageHeader head
 @param Paginated<VersionSummary> versions
+@param java.util.List<io.intarsia.server.page.Mark> marks
+@param java.util.Map<Integer, io.intarsia.server.page.VersionChanges> changes
 @param Downloads downloads
 @param io.intarsia.server.page.ImageOrigin origin
 @template.image(frame = frame, head = head, content = @`
+@template.state(frame = frame, marks = marks)
 <section class="panel" id="refresh">
 <h2>@if(origin == null)Run@else Run and refresh@endif</h2>
 @template.run-command(frame = frame, image = head.image().name())
@@ -21,7 +25,7 @@
 </section>
 @if(downloads != null)@template.downloads(downloads = downloads)@endif
 <table class="cards">
-<thead><tr><th scope="col">Version</th><th scope="col">Message</th><th scope="col">Checked in</th><th scope="col">Author</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Derived from</th></tr></thead>
+<thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Changes</th><th scope="col">Checked in</th><th scope="col">Author</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Derived from</th></tr></thead>
 <tbody>
 @for(VersionSummary version : versions.items())
 <tr>
@@ -30,7 +34,9 @@
 @if(version.isProtected()) <span class="badge strong">protected</span>@endif
 @if(version.lost() > 0) <span class="badge problem">damaged</span>@endif
 </th>
-<td class="user-text wide">@if(version.message() != null)${version.message()}@endif</td>
+<td class="marks wide">@template.marks(marks = ImageMarks.ofVersion(version), page = PageUrl.of("images", version.image(), version.version()))</td>
+!{var change = changes.get(version.version());}
+<td class="name wide">@if(change != null)<div><a href="${change.address().toString()}">${change.packages().isEmpty() ? "Changes" : change.packages()} since ${change.since().toString()}</a></div>@endif@if(version.message() != null)${Shown.start(version.message())}@endif</td>
 <td class="nowrap"><time datetime="${version.created()}">${Shown.time(version.created())}</time></td>
 <td data-label="by">@if(version.author() != null)${version.author()}@endif</td>
 <td class="number">${Shown.size(version.virtualBytes())}</td>

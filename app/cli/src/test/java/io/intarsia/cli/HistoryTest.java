@@ -209,11 +209,22 @@ class HistoryTest {
   }
 
   @Test
-  void provenanceIndentsOnlyBranches() throws IOException {
+  void provenanceIndentsBranchesAndFoldsOtherImages() throws IOException {
     checkIn(5, "web", "--derived-from", "disk@1");
     checkIn(6, "web");
     checkIn(7, "mail", "--derived-from", "disk@1");
-    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll(" +20\\S* \\S* UTC", ""))
+    String time = " +20\\S* \\S* UTC";
+    assertThat(Run.good(home, "provenance", "web@1", "--all").text().replaceAll(time, ""))
         .isEqualTo("disk@1\n└ web@1  <\n  web@2\n└ mail@1\ndisk@2\ndisk@3\n");
+    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll(time, ""))
+        .isEqualTo(
+            """
+            disk@1
+            └ (1 other image and 1 other version)
+            └ web@1  <
+              web@2
+            disk@3
+            To show every version, add --all.
+            """);
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.library;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
@@ -78,6 +79,7 @@ import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.openstack.CloudImages;
+import io.intarsia.library.overview.CloudOffers;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.patch.PatchVersions;
@@ -137,6 +139,7 @@ import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDigest;
 import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.KeyManagement;
+import io.intarsia.library.workspace.ReportCache;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -171,9 +174,13 @@ final class LocalLibrary implements LocalServices {
   private final SpaceWatch spaceWatch;
 
   LocalLibrary(Workspace first) {
+    this(first, new ReportCache());
+  }
+
+  private LocalLibrary(Workspace first, ReportCache reports) {
     this.readCache = new CacheDirectory(first.directory());
     this.spaceWatch = SpaceWatch.start(readCache);
-    this.workspaces = new Workspaces(first);
+    this.workspaces = new Workspaces(first, reports);
     this.stableFiles = new StableFiles(workspaces, openDisks);
   }
 
@@ -220,7 +227,18 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public Overview overview() throws IOException {
-    return workspaces.call(Overview::of);
+    return workspaces.call(workspace -> Overview.of(workspace, workspaces.reports()));
+  }
+
+  @Override
+  public CloudOffers cloudOffers(List<String> images) throws IOException {
+    return CloudOffers.of(workspaces, images);
+  }
+
+  @Override
+  public <T> T cached(Object name, IoSupplier<T> report) throws IOException {
+    return workspaces.call(
+        workspace -> workspaces.reports().get(workspace, name, "", _ -> report.get()));
   }
 
   @Override
@@ -258,7 +276,8 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public LocalServices forUser(Principal principal) {
-    return new LocalLibrary(workspaces.forUser(new ImagePermissions(principal)));
+    return new LocalLibrary(
+        workspaces.forUser(new ImagePermissions(principal)), workspaces.reports());
   }
 
   @Override

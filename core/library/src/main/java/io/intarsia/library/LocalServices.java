@@ -1,5 +1,6 @@
 package io.intarsia.library;
 
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
@@ -7,6 +8,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.openstack.CloudImages;
+import io.intarsia.library.overview.CloudOffers;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.LocalPublications;
@@ -16,6 +18,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.StoredFindings;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.workspace.ReportCache;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.crypt.KeySource;
@@ -78,6 +81,11 @@ public interface LocalServices extends LibraryServices {
   StoredFindings findings();
 
   Overview overview() throws IOException;
+
+  CloudOffers cloudOffers(List<String> images) throws IOException;
+
+  /** Keeps a report that depends only on the records; see {@link ReportCache}. */
+  <T> T cached(Object name, IoSupplier<T> report) throws IOException;
 
   /** The {@link #log} of all images, with one entry for a commit and the check-in that it made. */
   List<LogEntry> activity(@Nullable Instant since) throws IOException;

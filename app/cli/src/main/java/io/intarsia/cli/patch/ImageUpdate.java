@@ -131,8 +131,7 @@ final class ImageUpdate {
     List<String> conflicts = rebased.conflicts();
     if (!conflicts.isEmpty()) {
       String reason =
-          "it conflicts with %s in %s"
-              .formatted(source, StatusReport.names(conflicts, conflicts.size()));
+          "it conflicts with its new base in " + StatusReport.names(conflicts, conflicts.size());
       status =
           status
               .with(

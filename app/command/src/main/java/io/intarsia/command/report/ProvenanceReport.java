@@ -43,45 +43,21 @@ public final class ProvenanceReport {
         .array("derived");
   }
 
-  private record Line(ProvenanceNode node, int depth, boolean beginsBranch) {}
-
-  /** Prints a chain of versions in one column. Branches are indented below their parent. */
-  public static void text(TextOutput text, ProvenanceNode root) throws IOException {
+  public static void text(TextOutput text, List<FamilyTree.Row> tree) throws IOException {
     List<String[]> rows = new ArrayList<>();
-    Deque<Line> stack = new ArrayDeque<>();
-    stack.push(new Line(root, 0, false));
-    while (!stack.isEmpty()) {
-      Line line = stack.pop();
-      rows.add(row(line));
-      List<ProvenanceNode> derived = line.node.derived();
-      int next = next(line.node);
-      if (next >= 0) {
-        stack.push(new Line(derived.get(next), line.depth, false));
-      }
-      for (int i = derived.size() - 1; i >= 0; i--) {
-        if (i != next) {
-          stack.push(new Line(derived.get(i), line.depth + 1, true));
-        }
+    for (FamilyTree.Row row : tree) {
+      rows.add(cells(row));
+      if (!row.folded().isEmpty()) {
+        rows.add(new String[] {"  ".repeat(row.depth()) + "└ (" + row.folded() + ")", "", ""});
       }
     }
     text.table(rows, "lll");
   }
 
-  /** The index of the child that belongs to the same image, or -1. */
-  private static int next(ProvenanceNode node) {
-    List<ProvenanceNode> derived = node.derived();
-    for (int i = 0; i < derived.size(); i++) {
-      if (derived.get(i).image().equals(node.image())) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  private static String[] row(Line line) {
-    ProvenanceNode node = line.node;
+  private static String[] cells(FamilyTree.Row row) {
+    ProvenanceNode node = row.version();
     String indent =
-        line.beginsBranch ? "  ".repeat(line.depth - 1) + "└ " : "  ".repeat(line.depth);
+        row.beginsBranch() ? "  ".repeat(row.depth() - 1) + "└ " : "  ".repeat(row.depth());
     return new String[] {
       indent + node.image() + (node.isVisible() ? "@" + node.version() : ""),
       node.isVisible() ? Times.withZone(node.created()) : "",

@@ -3,8 +3,6 @@ package io.intarsia.server.alert;
 import io.intarsia.bytes.text.ShellQuoting;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.VersionId;
-import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.lifecycle.DueTimes;
 import io.intarsia.command.notify.Alert;
 import io.intarsia.command.notify.Alert.Kind;
@@ -12,8 +10,10 @@ import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.NightlyRun;
+import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.DiskSpace;
+import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.reference.ImageReference;
@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /** Decides what needs attention, and supplies the text, page and suggested command. */
@@ -235,18 +234,18 @@ public final class AlertRules {
   /** For the user's own images. The cause lasts until a run succeeds or the default changes. */
   static List<Alert> patches(Principal user, Overview overview) {
     List<Alert> alerts = new ArrayList<>();
-    for (Image image : overview.images().values()) {
-      VersionId current = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
-      String problem = overview.statuses().getOrDefault(current, VersionStatus.NONE).problem();
+    for (ImageStatus status : overview.statuses().values()) {
+      ImageSummary image = status.image();
+      String problem = status.status().problem();
       if (!problem.isEmpty() && (user.administrator() || image.owner().equals(user.name()))) {
         alerts.add(
             new Alert(
                 Kind.PATCH,
-                image.id() + "@" + current.number(),
+                image.id() + "@" + image.defaultVersion(),
                 image.name(),
                 "was not patched: " + problem + ".",
                 List.of("images", image.name()),
-                "intarsia patch  " + image.name()));
+                "intarsia patch " + image.name()));
       }
     }
     return alerts;

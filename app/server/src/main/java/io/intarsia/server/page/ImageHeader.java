@@ -3,6 +3,7 @@ package io.intarsia.server.page;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.history.Ancestor;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.Principal;
@@ -29,6 +30,7 @@ public record ImageHeader(
   static final String VERSIONS = "Versions";
   static final String FILES = "Files";
   static final String PACKAGES = "Packages";
+  static final String FAMILY = "Family tree";
   static final String DERIVED = "Derived";
   static final String PUBLISH = "Publishing";
   static final String ACCESS = "Permissions";
@@ -45,7 +47,14 @@ public record ImageHeader(
   /** The header for a version, or for the default version if it is 0. */
   static ImageHeader of(Visit visit, String tab, int version) throws IOException {
     ImageSummary image = visit.library().image(visit.part("image"));
-    return of(visit, tab, image, version, visit.library().derived(image.name()).size());
+    return of(visit, tab, image, version, derived(visit, image.name()).size());
+  }
+
+  /** The versions of other images that are derived from an image. A base can have thousands. */
+  static List<VersionSummary> derived(Visit visit, String image) throws IOException {
+    return visit
+        .library()
+        .cached(List.of(DERIVED, image), () -> List.copyOf(visit.library().derived(image)));
   }
 
   static ImageHeader of(Visit visit, String tab, ImageSummary image, int version, int derived)
@@ -69,6 +78,7 @@ public record ImageHeader(
     tabs.add(new Tab(VERSIONS, image.versions(), PageUrl.of("images", name)));
     tabs.add(new Tab(FILES, null, PageUrl.of("images", name, version, "files")));
     tabs.add(new Tab(PACKAGES, null, PageUrl.of("images", name, version, "packages")));
+    tabs.add(new Tab(FAMILY, null, PageUrl.of("provenance", name, version)));
     tabs.add(new Tab(DERIVED, derived, PageUrl.of("images", name, "derived")));
     tabs.add(new Tab(PUBLISH, null, of("publish")));
     if (mayAdminister()) {

@@ -5,9 +5,11 @@ import static java.util.Comparator.comparing;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceReport;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +21,9 @@ import java.util.concurrent.Callable;
 /** A row of the image list. The exclusive size is negative if it is unknown. */
 public record ImageRow(ImageSummary image, String system, long exclusiveBytes, String published) {
   /** The operating systems of versions, which are too slow to read for each view. */
-  private static final RecentlyUsed<String, String> SYSTEMS = new RecentlyUsed<>(100_000);
+  private static final RecentlyUsed<Key, String> SYSTEMS = new RecentlyUsed<>(100_000);
+
+  private record Key(Path store, long image, int version) {}
 
   /** A short list waits for its systems. A long one is shown at once, and fills in later. */
   private static final int FEW = 20;
@@ -27,18 +31,44 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
   private static final Duration WAIT_FOR_FEW = Duration.ofSeconds(5);
   private static final Duration WAIT_FOR_MANY = Duration.ofMillis(150);
 
-  static List<ImageRow> of(Visit visit, List<ImageSummary> images, SpaceReport space)
+  /** The requested page. Only its rows' systems are detected, unless they decide the order. */
+  static Paginated<ImageRow> page(
+      Visit visit, List<ImageStatus> images, SpaceReport space, String sort, int pageSize)
       throws IOException {
-    LocalServices library = visit.library();
-    var unknown = images.stream().filter(i -> SYSTEMS.known(key(library, i)) == null).toList();
-    if (!unknown.isEmpty()) {
-      List<Callable<Boolean>> work = List.of(() -> detectSystems(library, unknown));
-      long endNanos =
-          System.nanoTime() + (unknown.size() <= FEW ? WAIT_FOR_FEW : WAIT_FOR_MANY).toNanos();
-      BackgroundTasks.awaitEach(visit, Boolean.class, "systems", work, endNanos);
-    }
     Map<String, Long> sizes = new HashMap<>();
     space.images().forEach(each -> sizes.put(each.image(), each.space().exclusiveBytes()));
+    Map<String, String> published = publications(visit.library(), images);
+    List<ImageRow> rows = new ArrayList<>();
+    for (ImageStatus status : sort.matches("-?state") ? mostUrgentFirst(images, sort) : images) {
+      String name = status.image().name();
+      rows.add(
+          new ImageRow(
+              status.image(), "", sizes.getOrDefault(name, -1L), published.getOrDefault(name, "")));
+    }
+    if (sort.matches("-?system")) {
+      return Paginated.of(
+          visit, withSystems(visit, rows).stream().sorted(order(sort)).toList(), pageSize);
+    }
+    if (!sort.matches("-?state")) {
+      rows.sort(order(sort));
+    }
+    Paginated<ImageRow> page = Paginated.of(visit, rows, pageSize);
+    return Paginated.of(
+        visit, withSystems(visit, page.items()), page.from(), page.total(), pageSize);
+  }
+
+  private static List<ImageStatus> mostUrgentFirst(List<ImageStatus> images, String sort) {
+    Comparator<ImageStatus> order =
+        comparing(MarkFilter.NOT_PATCHED::selects)
+            .thenComparing(MarkFilter.REJECTED::selects)
+            .thenComparingInt(each -> MarkFilter.fixable(each).critical())
+            .thenComparingInt(each -> MarkFilter.fixable(each).high())
+            .thenComparingInt(each -> MarkFilter.fixable(each).total())
+            .thenComparing(MarkFilter.OUTDATED::selects);
+    return images.stream().sorted(sort.startsWith("-") ? order : order.reversed()).toList();
+  }
+
+  private static Map<String, String> publications(LocalServices library, List<ImageStatus> images) {
     Map<String, String> published = new HashMap<>();
     try {
       for (var each : library.publishing().list()) {
@@ -49,19 +79,34 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
         published.replaceAll((_, _) -> "suspended");
       }
     } catch (IOException e) {
-      images.forEach(image -> published.put(image.name(), "unknown")); // the store is damaged
+      images.forEach(each -> published.put(each.image().name(), "unknown")); // the store is damaged
     }
-    List<ImageRow> rows = new ArrayList<>();
-    for (ImageSummary image : images) {
-      String system = SYSTEMS.known(key(library, image));
+    return published;
+  }
+
+  private static List<ImageRow> withSystems(Visit visit, List<ImageRow> rows) throws IOException {
+    LocalServices library = visit.library();
+    List<ImageSummary> unknown =
+        rows.stream()
+            .map(ImageRow::image)
+            .filter(i -> SYSTEMS.known(key(library, i)) == null)
+            .toList();
+    if (!unknown.isEmpty()) {
+      List<Callable<Boolean>> work = List.of(() -> detectSystems(library, unknown));
+      long endNanos =
+          System.nanoTime() + (unknown.size() <= FEW ? WAIT_FOR_FEW : WAIT_FOR_MANY).toNanos();
+      BackgroundTasks.awaitEach(visit, Boolean.class, "systems", work, endNanos);
+    }
+    List<ImageRow> completed = new ArrayList<>();
+    for (ImageRow row : rows) {
+      String system = SYSTEMS.known(key(library, row.image));
       if (system == null) {
         system = "detecting…";
         visit.response().getHeaders().put("Refresh", "2");
       }
-      long size = sizes.getOrDefault(image.name(), -1L);
-      rows.add(new ImageRow(image, system, size, published.getOrDefault(image.name(), "")));
+      completed.add(new ImageRow(row.image, system, row.exclusiveBytes, row.published));
     }
-    return rows;
+    return completed;
   }
 
   private static boolean detectSystems(LocalServices library, List<ImageSummary> images) {
@@ -79,12 +124,12 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
     return true;
   }
 
-  private static String key(LocalServices library, ImageSummary image) {
-    return library.directory() + "/" + image.id() + "@" + image.defaultVersion();
+  private static Key key(LocalServices library, ImageSummary image) {
+    return new Key(library.directory(), image.id(), image.defaultVersion());
   }
 
   /** Text ascends, and everything else descends, unless the key starts with a minus. */
-  static Comparator<ImageRow> order(String sort) {
+  private static Comparator<ImageRow> order(String sort) {
     Comparator<ImageRow> order =
         switch (sort.replaceFirst("^-", "")) {
           case "system" -> comparing(ImageRow::system);

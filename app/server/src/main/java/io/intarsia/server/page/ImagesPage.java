@@ -3,28 +3,53 @@ package io.intarsia.server.page;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.backup.BackupStatus;
-import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.space.SpaceReport;
+import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** All images that the user may read, sorted by {@code ?sort=KEY}, or in reverse by -KEY. */
+/**
+ * The images that the user may read, filtered by {@code ?label} and {@code ?mark}, and sorted by
+ * {@code ?sort=KEY}, or in reverse by -KEY.
+ */
 public final class ImagesPage {
   private static final int PAGE_SIZE = 100;
 
   private ImagesPage() {}
 
+  /** The parameters of the list; each is empty if it is absent. */
+  public record Query(String label, String mark, String sort) {
+    public static final Query ALL = new Query("", "", "");
+
+    public PageUrl address() {
+      PageUrl address = PageUrl.of("images");
+      for (var each :
+          List.of(Map.entry("sort", sort), Map.entry("label", label), Map.entry("mark", mark))) {
+        if (!each.getValue().isEmpty()) {
+          address.with(each.getKey(), each.getValue());
+        }
+      }
+      return address;
+    }
+
+    public Query withMark(String other) {
+      return new Query(label, other, sort);
+    }
+
+    public Query withSort(String other) {
+      return new Query(label, mark, other);
+    }
+  }
+
   public static void show(Visit visit) throws IOException {
-    String label = visit.value("label");
-    List<ImageSummary> images =
-        visit.library().list().stream()
-            .filter(image -> label.isEmpty() || ImageText.hasLabel(image, label))
-            .toList();
+    Query query = new Query(visit.value("label"), visit.value("mark"), visit.value("sort"));
+    List<ImageStatus> labeled = labeled(visit, query.label);
     SpaceReport space;
     try {
       space = StoreState.space(visit);
@@ -32,16 +57,48 @@ public final class ImagesPage {
       DebugLog.ignored("cannot measure the space of the images", e);
       space = SpaceReport.NONE; // the list must also work if the index is damaged
     }
-    String sort = visit.value("sort");
-    var rows = ImageRow.of(visit, images, space).stream().sorted(ImageRow.order(sort)).toList();
-    var page = Paginated.of(visit, rows, PAGE_SIZE);
+    Paginated<ImageRow> page =
+        ImageRow.page(visit, marked(visit, labeled, query.mark), space, query.sort, PAGE_SIZE);
     Set<String> vms = vms(visit);
     Map<String, Object> values =
-        new HashMap<>(Map.of("rows", page, "label", label, "sort", sort, "space", space));
-    values.put("vms", vms);
+        new HashMap<>(Map.of("rows", page, "query", query, "space", space, "vms", vms));
     values.put("origins", origins(visit, page.items(), vms));
-    values.put("findings", findings(visit));
+    values.put("counts", counts(visit, query.label));
+    values.put(
+        "marks",
+        ImageMarks.of(visit, page.items().stream().map(row -> row.image().name()).toList()));
     visit.show("Images", "images.jte", values);
+  }
+
+  private static List<ImageStatus> labeled(Visit visit, String label) throws IOException {
+    return visit.library().overview().statuses().values().stream()
+        .filter(each -> label.isEmpty() || ImageText.hasLabel(each.image(), label))
+        .toList();
+  }
+
+  /** How many images have each mark, among those with a label, or among all if that is empty. */
+  public static List<MarkFilter.Count> counts(Visit visit, String label) throws IOException {
+    return visit
+        .library()
+        .cached(List.of(MarkFilter.class, label), () -> MarkFilter.counts(labeled(visit, label)));
+  }
+
+  private static List<ImageStatus> marked(Visit visit, List<ImageStatus> images, String mark)
+      throws IOException {
+    if (mark.isEmpty()) {
+      return images;
+    }
+    if (mark.equals(MarkFilter.CLOUD)) {
+      List<String> names = images.stream().map(each -> each.image().name()).toList();
+      Set<String> offered = visit.library().cloudOffers(names).byImage().keySet();
+      return images.stream().filter(each -> offered.contains(each.image().name())).toList();
+    }
+    MarkFilter filter =
+        Arrays.stream(MarkFilter.values())
+            .filter(each -> each.key().equals(mark))
+            .findAny()
+            .orElseThrow(() -> new MalformedMessageException("there is no mark '" + mark + "'"));
+    return images.stream().filter(filter::selects).toList();
   }
 
   private static Map<String, ImageOrigin> origins(
@@ -55,17 +112,6 @@ public final class ImagesPage {
       }
     }
     return origins;
-  }
-
-  /** The number of unaccepted scan findings in each default version. */
-  private static Map<String, Integer> findings(Visit visit) {
-    try {
-      return visit.library().findings().list().stream()
-          .filter(each -> each.isDefault() && !each.isAccepted() && each.count() > 0)
-          .collect(Collectors.toMap(ScanFindings::image, ScanFindings::count, Integer::sum));
-    } catch (IOException e) {
-      return Map.of(); // the start page reports the damage
-    }
   }
 
   /** The images that hold the backups of a VM. */

@@ -34,7 +34,7 @@ public final class Navigation {
           frame
               .path()
               .replaceFirst("^/nightly/", "/jobs/")
-              .replaceFirst("^/(upload|compare)\\b", "/images")
+              .replaceFirst("^/(upload|compare|provenance)\\b", "/images")
               .replaceFirst("^/notifications\\b", "/store");
       return path.equals("/" + first) || path.startsWith("/" + first + "/");
     }

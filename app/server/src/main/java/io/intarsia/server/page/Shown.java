@@ -15,6 +15,7 @@ import java.util.Locale;
 
 /** Formats values for display in templates. */
 public final class Shown {
+  private static final int MAX_MESSAGE_LENGTH = 80;
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -85,6 +86,14 @@ public final class Shown {
           String one = Character.toString(point);
           return "\n\r\t".contains(one) ? one : name(one);
         });
+  }
+
+  /** The start of a message's first line, for a table. */
+  public static String start(String message) {
+    String line = message.strip().lines().findFirst().orElse("");
+    int length = Math.min(MAX_MESSAGE_LENGTH, line.codePointCount(0, line.length()));
+    String start = line.substring(0, line.offsetByCodePoints(0, length));
+    return start.equals(message.strip()) ? start : start + "…";
   }
 
   private static String hex(int point) {

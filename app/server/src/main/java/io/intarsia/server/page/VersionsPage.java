@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The page of an image: its versions, the newest first. */
+/** The page of an image: its state, and its versions, the newest first. */
 final class VersionsPage {
   private static final int PAGE_SIZE = 100;
 
@@ -16,7 +16,11 @@ final class VersionsPage {
     List<VersionSummary> versions = visit.library().versions(visit.part("image"));
     ImageHeader head = ImageHeader.of(visit, ImageHeader.VERSIONS);
     Map<String, Object> values = new HashMap<>(Map.of("head", head));
-    values.put("versions", Paginated.of(visit, versions.reversed(), PAGE_SIZE));
+    Paginated<VersionSummary> page = Paginated.of(visit, versions.reversed(), PAGE_SIZE);
+    String name = head.image().name();
+    values.put("marks", ImageMarks.of(visit, List.of(name)).ofImage(name));
+    values.put("versions", page);
+    values.put("changes", VersionChanges.of(visit, versions, page.items()));
     values.put("downloads", Downloads.of(visit.library(), head));
     values.put("origin", ImageOrigin.of(visit.library(), head.image()));
     visit.show(head.image().name(), "versions.jte", values);
@@ -25,9 +29,11 @@ final class VersionsPage {
   /** Versions of other images that are derived from it. */
   static void derived(Visit visit) throws IOException {
     var image = visit.library().image(visit.part("image"));
-    List<VersionSummary> versions = visit.library().derived(image.name());
+    List<VersionSummary> versions = ImageHeader.derived(visit, image.name());
     ImageHeader head = ImageHeader.of(visit, ImageHeader.DERIVED, image, 0, versions.size());
-    var values = Map.of("head", head, "versions", Paginated.of(visit, versions, PAGE_SIZE));
+    Paginated<VersionSummary> page = Paginated.of(visit, versions, PAGE_SIZE);
+    List<String> names = page.items().stream().map(VersionSummary::image).distinct().toList();
+    var values = Map.of("head", head, "versions", page, "marks", ImageMarks.of(visit, names));
     visit.show("Images derived from " + head.image().name(), "derived.jte", values);
   }
 }

@@ -13,11 +13,15 @@ final class Activity {
 
   /** Newest first. */
   static List<LogEntry> of(LocalServices library) throws IOException {
-    return library.activity(null).reversed();
+    return library.cached(Activity.class, () -> List.copyOf(library.activity(null).reversed()));
   }
 
   /** The newest rows. The whole log is read only if the last week has too few. */
   static List<LogEntry> latest(LocalServices library, int count) throws IOException {
+    return library.cached(List.of(Activity.class, count), () -> read(library, count));
+  }
+
+  private static List<LogEntry> read(LocalServices library, int count) throws IOException {
     List<LogEntry> recent = library.activity(Instant.now().minus(Duration.ofDays(7))).reversed();
     // The oldest row may be half of a commit.
     return (recent.size() > count ? recent : of(library)).stream().limit(count).toList();

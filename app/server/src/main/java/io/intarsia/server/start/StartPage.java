@@ -49,6 +49,8 @@ final class StartPage {
     try {
       var nightly = visit.library().backups().latestRuns();
       values.put("running", RunProgress.watch(visit, nightly, RunProgress.partialRuns(visit)));
+      values.put("counts", ImagesPage.counts(visit, ""));
+      values.put("hasCloud", visit.library().cloudOffers(List.of()).hasCloud());
       values.put("dashboard", Dashboard.await(visit, checkup));
     } catch (IOException e) {
       values.put("problem", Failure.of(e).message()); // the alerts matter most in a damaged store

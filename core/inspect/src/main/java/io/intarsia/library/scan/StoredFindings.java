@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -185,21 +186,32 @@ public final class StoredFindings {
   /** The findings in versions that exist and that the user may read, by image. */
   public List<ScanFindings> list() throws IOException {
     return workspaces.call(workspace -> {
-      List<ScanEntry> entries = new ArrayList<>();
+      Map<String, Long> stamps = new TreeMap<>();
       for (String file : ServiceFiles.list(workspace, FOLDER)) {
-        try {
-          entries.addAll(ScanEntry.LIST.decode(file, ServiceFiles.read(workspace, file)));
-        } catch (DamagedException e) {
-          throw new LibraryException(
-              e.getMessage() + "; run 'intarsia scan --all' to rebuild it", e);
-        }
+        stamps.put(file, ServiceFiles.stamp(workspace, file));
       }
-      if (entries.isEmpty()) {
-        return List.of();
-      }
-      CatalogSnapshot snapshot = workspace.snapshot();
-      return workspace.read(catalog -> visible(workspace.readable(catalog), snapshot, entries));
+      return workspaces
+          .reports()
+          .get(workspace, ScanFindings.class, stamps, same -> list(same, stamps.keySet()));
     });
+  }
+
+  private static List<ScanFindings> list(Workspace workspace, Set<String> files)
+      throws IOException {
+    List<ScanEntry> entries = new ArrayList<>();
+    for (String file : files) {
+      try {
+        entries.addAll(ScanEntry.LIST.decode(file, ServiceFiles.read(workspace, file)));
+      } catch (DamagedException e) {
+        throw new LibraryException(e.getMessage() + "; run 'intarsia scan --all' to rebuild it", e);
+      }
+    }
+    if (entries.isEmpty()) {
+      return List.of();
+    }
+    CatalogSnapshot snapshot = workspace.snapshot();
+    return workspace.read(
+        catalog -> List.copyOf(visible(workspace.readable(catalog), snapshot, entries)));
   }
 
   private static List<ScanFindings> visible(

@@ -1,12 +1,14 @@
 package io.intarsia.library.overview;
 
 import io.intarsia.bytes.Internal;
+import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.Parents;
@@ -14,10 +16,12 @@ import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.CatalogSnapshot;
+import io.intarsia.library.workspace.ReportCache;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -28,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param images the images that have a version, sorted by name
  * @param damaged their versions in which the last verification found lost data
- * @param statuses the recorded statuses of all present versions, including unreadable ones
+ * @param statuses has the same keys as {@code images}
  * @param use the space usage of the whole store; null unless the user may see all images
  */
 public record Overview(
     Map<String, Image> images,
     List<ImageReference> damaged,
     List<OutdatedImage> outdated,
-    @Internal Map<VersionId, VersionStatus> statuses,
+    @Internal Map<String, ImageStatus> statuses,
     @Nullable StoreUse use) {
 
   @Internal
@@ -50,44 +54,61 @@ public record Overview(
     this(images, damaged, outdated, Map.of(), use);
   }
 
-  public static Overview of(Workspace workspace) throws IOException {
+  @Internal
+  public static Overview of(Workspace workspace, ReportCache reports) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
-    CatalogSnapshot snapshot = workspace.snapshot();
-    ReadableVersions readable = workspace.readable(workspace.catalog());
-    Map<String, Image> images = VersionLists.byName(readable, snapshot.images().values());
-    Map<Long, String> names =
-        images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
-    List<OutdatedImage> outdated =
-        OutdatedImages.among(
-            images.values(),
-            Parents.link(readable.catalog(), snapshot.versions()),
-            name -> workspace.objects().get(name));
-    List<ImageReference> damaged = new ArrayList<>();
-    List<StoreUse.Added> added = new ArrayList<>();
-    for (Version version : snapshot.versions()) {
-      if (version.present()) {
-        long image = version.id().imageId();
-        var sizes = version.sizes();
-        added.add(
-            new StoreUse.Added(
-                image, version.created(), sizes.virtualBytes(), sizes.storedBytes()));
-        String name = names.get(image);
-        if (name != null
-            && marks.versions().containsKey(version.id())
-            && readable.contains(version.id())) {
-          damaged.add(new ImageReference(name, (int) version.id().number()));
-        }
-      }
-    }
-    damaged.sort(Comparator.comparing(ImageReference::name));
+    Overview known = reports.get(workspace, Overview.class, marks, same -> ofImages(same, marks));
     StoreUse use =
         workspace.permissions().seesAll()
             ? new StoreUse(
-                added,
+                reports.get(workspace, StoreUse.class, "", Overview::added),
                 StoreUse.Disk.of(workspace.location()),
                 marks.packs().size(),
                 UsageHistory.read(workspace))
             : null;
-    return new Overview(images, damaged, outdated, readable.catalog().statuses(), use);
+    return new Overview(known.images, known.damaged, known.outdated, known.statuses, use);
+  }
+
+  private static Overview ofImages(Workspace workspace, DamageMarks marks) throws IOException {
+    CatalogSnapshot snapshot = workspace.snapshot();
+    Catalog catalog = workspace.catalog();
+    ReadableVersions readable = workspace.readable(catalog);
+    Map<String, Image> images = VersionLists.byName(readable, snapshot.images().values());
+    List<OutdatedImage> outdated =
+        OutdatedImages.among(
+            images.values(),
+            Parents.link(catalog, snapshot.versions()),
+            name -> workspace.objects().get(name));
+    Map<String, OutdatedImage> outdatedByName =
+        outdated.stream().collect(Collectors.toMap(OutdatedImage::image, each -> each));
+    VersionLists lists = new VersionLists(readable, catalog, marks, new ImagesById(catalog));
+    Map<VersionId, VersionStatus> recorded = catalog.statuses();
+    Map<String, ImageStatus> statuses = new LinkedHashMap<>();
+    List<ImageReference> damaged = new ArrayList<>();
+    for (Image image : images.values()) {
+      ImageStatus status = ImageStatus.of(lists, image, recorded, outdatedByName.get(image.name()));
+      statuses.put(image.name(), status);
+      for (int number : status.image().damagedVersions()) {
+        damaged.add(new ImageReference(image.name(), number));
+      }
+    }
+    return new Overview(
+        Collections.unmodifiableMap(images),
+        List.copyOf(damaged),
+        List.copyOf(outdated),
+        Collections.unmodifiableMap(statuses),
+        null);
+  }
+
+  private static List<StoreUse.Added> added(Workspace workspace) throws IOException {
+    return workspace.snapshot().versions().stream()
+        .filter(Version::present)
+        .map(each ->
+            new StoreUse.Added(
+                each.id().imageId(),
+                each.created(),
+                each.sizes().virtualBytes(),
+                each.sizes().storedBytes()))
+        .toList();
   }
 }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a store that this process accesses directly, and caches the result in it. */
@@ -53,13 +54,25 @@ public final class StoredSpace implements SpaceService {
       return SpaceReport.NONE;
     }
     return workspaces.call(workspace -> {
-      long stamp = workspace.read(Catalog::rootsStamp);
       Measurement known = cached(workspace);
-      if ((known == null || known.roots() != stamp) && isSmall(workspace)) {
-        known = measure(workspace, stamp, Progress.none());
-      }
-      return known == null ? new SpaceReport(List.of(), true) : report(workspace, stamp, known);
+      return workspaces
+          .reports()
+          .get(
+              workspace,
+              SpaceReport.class,
+              Optional.ofNullable(known),
+              same -> estimate(same, known));
     });
+  }
+
+  private SpaceReport estimate(Workspace workspace, @Nullable Measurement saved)
+      throws IOException {
+    long stamp = workspace.read(Catalog::rootsStamp);
+    Measurement known =
+        (saved == null || saved.roots() != stamp) && isSmall(workspace)
+            ? measure(workspace, stamp, Progress.none())
+            : saved;
+    return known == null ? new SpaceReport(List.of(), true) : report(workspace, stamp, known);
   }
 
   private boolean isSmall(Workspace workspace) throws IOException {

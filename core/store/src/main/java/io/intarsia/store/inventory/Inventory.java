@@ -46,6 +46,15 @@ public record Inventory(BlobStore blobs) {
     return blobs.exists(LocalCoordination.INVENTORY_MARKER);
   }
 
+  /** Values that almost certainly change when an entry does. */
+  public Map<String, Long> stamps() throws IOException {
+    Map<String, Long> stamps = new TreeMap<>();
+    for (String shard : blobs.list(FOLDER)) {
+      stamps.put(shard, Blobs.stampIfPresent(blobs, shard));
+    }
+    return stamps;
+  }
+
   public InventoryEntry entry(String file) throws IOException {
     return parse(StoredText.read(blobs, shardOf(file))).getOrDefault(file, InventoryEntry.NONE);
   }

@@ -78,7 +78,7 @@ public record VersionLists(
     return imageSummary(image, Objects.requireNonNull(catalog.version(id)));
   }
 
-  private ImageSummary imageSummary(Image image, Version version) throws IOException {
+  public ImageSummary imageSummary(Image image, Version version) throws IOException {
     return new ImageSummary(
         image.name(),
         image.owner(),

@@ -80,8 +80,13 @@ public final class ServiceFiles {
 
   /** A number that almost certainly changes when the text does; 0 if the file does not exist. */
   public long stamp(String name) throws IOException {
-    return workspaces.call(
-        workspace -> ServiceStore.of(workspace.store()).stamp(ServicePaths.of(name)));
+    return workspaces.call(workspace -> stamp(workspace, name));
+  }
+
+  /** The variant for use within a running call. */
+  @Internal
+  public static long stamp(Workspace workspace, String name) throws IOException {
+    return ServiceStore.of(workspace.store()).stamp(ServicePaths.of(name));
   }
 
   /** This host, if services on other hosts share these files; otherwise null. */

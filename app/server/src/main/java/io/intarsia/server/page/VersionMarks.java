@@ -1,0 +1,192 @@
+package io.intarsia.server.page;
+
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.command.terminal.Counts;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.server.page.Mark.Command;
+import io.intarsia.server.page.Mark.Level;
+import io.intarsia.server.page.Mark.Link;
+import io.intarsia.server.page.Mark.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the recorded status of a version into marks. */
+record VersionMarks(ImageReference version, VersionStatus status, boolean isDefault) {
+  private static final int SEVERITIES_IN_A_MARK = 2;
+
+  List<Mark> all() {
+    return Stream.concat(Stream.ofNullable(release("")), Stream.of(scan(List.of()), boot()))
+        .toList();
+  }
+
+  /**
+   * Why the version is not released, or should not have been; null if nothing is wrong.
+   *
+   * @param subject the start of the mark's text
+   */
+  @Nullable Mark release(String subject) {
+    ReleaseState state = status.state();
+    VersionStatus.Conflicts conflicts = status.conflicts();
+    if (state == ReleaseState.RELEASED && conflicts == null) {
+      return null;
+    }
+    String anchor = "state-" + version.version();
+    if (conflicts != null) {
+      String text = state == ReleaseState.REJECTED ? "rejected: conflicts" : "has conflicts";
+      return new Mark(
+          anchor,
+          Level.PROBLEM,
+          subject + text,
+          "The rebase that made %s could not merge %s."
+              .formatted(version, StatusReport.names(conflicts.paths(), conflicts.count())),
+          conflicts.by(),
+          List.of(Link.manual("Resolving conflicts", "guides/rebase.md", "conflicts")));
+    }
+    String reason = status.reason().isEmpty() ? "." : ", because " + status.reason() + ".";
+    return new Mark(
+        anchor,
+        state == ReleaseState.REJECTED ? Level.PROBLEM : Level.NOTE,
+        subject + (state == ReleaseState.CANDIDATE ? "held back" : state.word()),
+        version
+            + (state == ReleaseState.CANDIDATE ? " is a candidate" : " was " + state.word())
+            + reason,
+        status.decision() == null ? null : status.decision().by(),
+        switch (state) {
+          case REJECTED -> stepsAfterRejection();
+          case CANDIDATE -> List.of(new Command("To release it", "intarsia default " + version));
+          default -> List.of(Link.manual("Going back", "guides/patch.md", "going-back"));
+        });
+  }
+
+  private List<Step> stepsAfterRejection() {
+    List<Step> steps = new ArrayList<>(List.of(inspect()));
+    if (status.patchStep() != null) {
+      steps.add(new Command("To try again", "intarsia patch " + version.name() + " --retry"));
+    }
+    steps.add(Link.manual("Other options", "guides/patch.md", "when-an-update-is-rejected"));
+    return steps;
+  }
+
+  private Command inspect() {
+    return new Command("To inspect it", "intarsia run " + version + " --rm");
+  }
+
+  /**
+   * @param examples the most urgent findings
+   */
+  Mark scan(List<String> examples) {
+    VersionStatus.Scan scan = status.scan();
+    String command = "intarsia scan " + version;
+    if (scan == null) {
+      return new Mark(
+          "scan",
+          isDefault ? Level.WARNING : Level.QUIET,
+          "not scanned",
+          version + " has not been checked for known vulnerabilities.",
+          null,
+          List.of(new Command("To scan it", command)));
+    }
+    VersionStatus.Fixable fixable = scan.fixable();
+    String detail =
+        "%s has %s, %s with a fix.%s%s"
+            .formatted(
+                version,
+                Counts.text(scan.findings(), "known vulnerability", "known vulnerabilities"),
+                fixable.total() == 0 ? "none" : severities(fixable, Integer.MAX_VALUE),
+                scan.isComplete() ? "" : " The scan could not examine everything.",
+                examples.isEmpty() ? "" : " Most urgent: " + String.join("; ", examples) + ".");
+    if (fixable.total() == 0) {
+      return scan.isComplete()
+          ? new Mark(
+              "scan",
+              Level.QUIET,
+              scan.findings() == 0 ? "clean" : "nothing to fix",
+              scan.findings() == 0 ? version + " has no known vulnerabilities." : detail,
+              scan.by(),
+              List.of())
+          : new Mark(
+              "scan",
+              Level.WARNING,
+              "scan incomplete",
+              detail,
+              scan.by(),
+              List.of(new Command("To see what is missing", command)));
+    }
+    List<Step> steps = new ArrayList<>();
+    steps.add(new Command("To list them", command + " --ignore-unfixed"));
+    if (isDefault) {
+      steps.add(new Command("To install the updates", "intarsia patch " + version.name()));
+    }
+    return new Mark(
+        "scan",
+        fixable.critical() + fixable.high() > 0 ? Level.PROBLEM : Level.WARNING,
+        "fixable: " + severities(fixable, SEVERITIES_IN_A_MARK),
+        detail,
+        scan.by(),
+        steps);
+  }
+
+  /** Such as {@code 2 critical, 5 high, 9 other}. */
+  private static String severities(VersionStatus.Fixable fixable, int limit) {
+    List<Map.Entry<String, Integer>> found =
+        StatusReport.bySeverity(fixable).stream().filter(each -> each.getValue() > 0).toList();
+    int named = found.size() - 1 <= limit ? found.size() : limit;
+    List<String> parts = new ArrayList<>();
+    for (Map.Entry<String, Integer> each : found.subList(0, named)) {
+      parts.add(each.getValue() + " " + each.getKey().replace("unknown", "unrated"));
+    }
+    if (named < found.size()) {
+      parts.add(found.stream().skip(named).mapToInt(Map.Entry::getValue).sum() + " other");
+    }
+    return String.join(", ", parts);
+  }
+
+  Mark boot() {
+    VersionStatus.Boot boot = status.boot();
+    Command test = new Command("To test it", "intarsia test-boot " + version);
+    if (boot == null) {
+      return new Mark(
+          "boot",
+          Level.QUIET,
+          "no boot test",
+          version + " has not been booted in a test.",
+          null,
+          List.of(test));
+    }
+    String detail =
+        "The boot test of "
+            + version
+            + " "
+            + StatusReport.text(boot).replaceFirst("^unknown", "was inconclusive")
+            + ".";
+    return switch (boot.result()) {
+      case FAILED ->
+          new Mark(
+              "boot",
+              Level.PROBLEM,
+              "boot test failed",
+              detail,
+              boot.by(),
+              List.of(inspect(), test));
+      case UNKNOWN ->
+          new Mark(
+              "boot", Level.WARNING, "boot test inconclusive", detail, boot.by(), List.of(test));
+      case PASSED ->
+          boot.failedServices().isEmpty()
+              ? new Mark("boot", Level.PASSED, "boots", detail, boot.by(), List.of())
+              : new Mark(
+                  "boot",
+                  Level.WARNING,
+                  "boots, "
+                      + Counts.text(boot.failedServices().size(), "service fails", "services fail"),
+                  detail,
+                  boot.by(),
+                  List.of(inspect()));
+    };
+  }
+}

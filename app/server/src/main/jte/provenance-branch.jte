@@ -1,0 +1,26 @@
+@import io.intarsia.server.page.PageUrl
+@import io.intarsia.server.page.ProvenancePage
+@import io.intarsia.server.page.Shown
+@param java.util.List<ProvenancePage.Item> items
+@for(ProvenancePage.Item item : items)
+!{var version = item.row().version(); PageUrl page = item.isDefault() ? PageUrl.of("images", version.image()) : PageUrl.of("images", version.image(), version.version());}
+<li class="${item.row().beginsBranch() ? "branch" : null}"><div aria-current="${version.asked() ? "true" : null}">
+@if(!version.isVisible())
+<span class="muted">not visible</span>
+@else
+@if(version.removed())<span class="muted">${version.image()}@${version.version()} (removed)</span>@else<a class="name" href="${page.toString()}">${version.image()}@${version.version()}</a>@endif
+<time class="muted" datetime="${version.created()}">${version.created().substring(0, 10)}</time>
+@if(item.isDefault())<span class="badge strong">default</span>@endif
+@template.marks(marks = item.marks(), page = page)
+@endif
+</div>
+@if(!item.branches().isEmpty() || !item.row().folded().isEmpty())
+<ul>
+@for(var branch : item.branches())@template.provenance-branch(items = branch)@endfor
+@if(!item.row().folded().isEmpty())
+<li class="branch folded"><div>@if(!version.isVisible() || version.removed())${item.row().folded()}@else<a href="${PageUrl.of("images", version.image()).path(item.row().foldedImages() > 0 ? "derived" : "").toString()}">${item.row().folded()}</a>@endif</div></li>
+@endif
+</ul>
+@endif
+</li>
+@endfor
