@@ -1,6 +1,8 @@
 #!/bin/sh
-# sample-store.sh STORE: makes a store with 30 nights of backups of 20 VMs, for screenshots of the web UI.
+# sample-store.sh STORE [family]: makes a store for screenshots of the web UI, with 30 nights of backups of 20 VMs, or a patched family.
 set -eu
+class=BackupMonth
+[ "${2-}" != family ] || class=SampleFamily
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 work=$(mktemp -d -p /dev/shm)
 trap 'rm -rf "$work"' EXIT
@@ -10,4 +12,4 @@ PATH=$PATH:/usr/sbin
 find_jdk
 (cd "$home" && mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package)
 "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
-  -cp "$home/benchmarks/target/classes:$home/benchmarks/target/lib/*" io.intarsia.benchmarks.BackupMonth "$1" "$work"
+  -cp "$home/benchmarks/target/classes:$home/benchmarks/target/lib/*" "io.intarsia.benchmarks.$class" "$1" "$work"

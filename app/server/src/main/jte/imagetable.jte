@@ -34,12 +34,12 @@
 @if(image.details().description() != null)<div class="muted clip">${image.details().description()}</div>@endif
 </th>
 @if(sort != null)<td class="marks wide">@template.marks(marks = marks.ofImage(image.name()), page = PageUrl.of("images", image.name()))</td>
-<td class="name wide">${Shown.name(row.system())}</td>@endif
+<td class="name wide system">${Shown.name(row.system())}</td>@endif
 <td data-label="version"><a href="${PageUrl.of("images", image.name(), image.defaultVersion()).toString()}">${image.defaultVersion()}</a></td>
 <td class="number">${Shown.size(image.virtualBytes())}</td>
 @if(!space.equals(SpaceReport.NONE))<td class="number" data-label="exclusive">@if(row.exclusiveBytes() < 0)–@else${space.estimated() ? "~" : ""}${Shown.size(row.exclusiveBytes())}@endif</td>@endif
 @if(sort != null)<td>@if(!row.published().isEmpty())<a class="badge strong nowrap" href="${PageUrl.of("images", image.name(), "default", "publish").toString()}">${row.published()}</a>@endif</td>@endif
-<td class="nowrap"><time datetime="${image.created()}">${Shown.time(image.created())}</time></td>
+<td class="nowrap"><time datetime="${image.created()}" title="${Shown.time(image.created())}">${Shown.day(image.created())}</time></td>
 <td data-label="owner">${image.owner()}</td>
 </tr>
 @endfor

@@ -9,7 +9,7 @@
 <span class="muted">not visible</span>
 @else
 @if(version.removed())<span class="muted">${version.image()}@${version.version()} (removed)</span>@else<a class="name" href="${page.toString()}">${version.image()}@${version.version()}</a>@endif
-<time class="muted" datetime="${version.created()}">${version.created().substring(0, 10)}</time>
+<time class="muted" datetime="${version.created()}">${Shown.day(version.created())}</time>
 @if(item.isDefault())<span class="badge strong">default</span>@endif
 @template.marks(marks = item.marks(), page = page)
 @endif

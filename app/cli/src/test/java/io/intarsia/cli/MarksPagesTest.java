@@ -110,7 +110,7 @@ class MarksPagesTest {
             "/images/shop#scan not scanned",
             "/images/web#state-2 update rejected",
             "/images/web#outdated outdated",
-            "/images/web#scan fixable: 1 critical, 2 high, 7 other");
+            "/images/web#scan 10 fixable: 1 critical, 2 high");
     List<String> tree = marks(admin, "/provenance/base/default");
     assertThat(tree).containsAll(marks).contains("/images/web/2#state-2 rejected");
     for (String mark : tree) {
@@ -122,8 +122,8 @@ class MarksPagesTest {
             "web@2 was rejected, because &lt;nginx&gt; failed to start",
             "run web@2",
             "base@2 is newer",
-            "1 critical, 2 high, 3 medium, 4 low with a fix",
-            "patch web",
+            "Fixable: 1 critical, 2 high, 3 medium, 4 low.",
+            "scan web@1 --ignore-unfixed",
             "Download");
   }
 

@@ -81,7 +81,10 @@ public record ImageMarks(
     marks.add(patchProblem(image));
     marks.add(outdated(image));
     marks.add(
-        lacksCounts ? null : current.scan(advisories == null ? List.of() : advisories.examples()));
+        lacksCounts
+            ? null
+            : current.scan(
+                advisories == null ? List.of() : advisories.examples(), canPatch(image)));
     marks.addAll(otherFindings(name, lacksCounts).toList());
     marks.add(current.boot());
     marks.add(offer(name));
@@ -157,6 +160,13 @@ public record ImageMarks(
     return problem.text().contains(image.newerStatus().reason());
   }
 
+  /** A rejected update is not repeated, and an image waits for its outdated parent. */
+  private static boolean canPatch(ImageStatus image) {
+    OutdatedImage outdated = image.outdated();
+    return image.newerStatus().state() != ReleaseState.REJECTED
+        && (outdated == null || outdated.canRebase());
+  }
+
   private static @Nullable Mark outdated(ImageStatus image) {
     OutdatedImage outdated = image.outdated();
     if (outdated == null) {
@@ -165,7 +175,7 @@ public record ImageMarks(
     List<Step> steps = new ArrayList<>();
     if (!outdated.canRebase()) {
       steps.add(new Command("To see why", OutdatedText.command(outdated)));
-    } else if (image.newerStatus().state() != ReleaseState.REJECTED) {
+    } else if (canPatch(image)) {
       steps.add(new Command("To update it", "intarsia patch " + outdated.image()));
     }
     if (!outdated.hasHiddenParent()) {

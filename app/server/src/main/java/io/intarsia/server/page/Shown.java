@@ -38,6 +38,11 @@ public final class Shown {
         : time.substring(0, 10) + " " + time.substring(11, 16) + " UTC";
   }
 
+  /** The date of an RFC 3339 time, in UTC. */
+  public static String day(String time) {
+    return time.length() < 10 ? time : time.substring(0, 10);
+  }
+
   /** Formats seconds since the epoch. Images may contain any value. */
   public static String time(long seconds) {
     try {

@@ -11,7 +11,7 @@ import io.intarsia.server.page.Mark.Link;
 import io.intarsia.server.page.Mark.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
   private static final int SEVERITIES_IN_A_MARK = 2;
 
   List<Mark> all() {
-    return Stream.concat(Stream.ofNullable(release("")), Stream.of(scan(List.of()), boot()))
+    return Stream.concat(Stream.ofNullable(release("")), Stream.of(scan(List.of(), false), boot()))
         .toList();
   }
 
@@ -78,8 +78,9 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
 
   /**
    * @param examples the most urgent findings
+   * @param canPatch whether {@code patch} would update this version now
    */
-  Mark scan(List<String> examples) {
+  Mark scan(List<String> examples, boolean canPatch) {
     VersionStatus.Scan scan = status.scan();
     String command = "intarsia scan " + version;
     if (scan == null) {
@@ -91,59 +92,46 @@ record VersionMarks(ImageReference version, VersionStatus status, boolean isDefa
           null,
           List.of(new Command("To scan it", command)));
     }
+    String detail = findings(scan, examples);
     VersionStatus.Fixable fixable = scan.fixable();
-    String detail =
-        "%s has %s, %s with a fix.%s%s"
-            .formatted(
-                version,
-                Counts.text(scan.findings(), "known vulnerability", "known vulnerabilities"),
-                fixable.total() == 0 ? "none" : severities(fixable, Integer.MAX_VALUE),
-                scan.isComplete() ? "" : " The scan could not examine everything.",
-                examples.isEmpty() ? "" : " Most urgent: " + String.join("; ", examples) + ".");
-    if (fixable.total() == 0) {
-      return scan.isComplete()
-          ? new Mark(
-              "scan",
-              Level.QUIET,
-              scan.findings() == 0 ? "clean" : "nothing to fix",
-              scan.findings() == 0 ? version + " has no known vulnerabilities." : detail,
-              scan.by(),
-              List.of())
-          : new Mark(
-              "scan",
-              Level.WARNING,
-              "scan incomplete",
-              detail,
-              scan.by(),
-              List.of(new Command("To see what is missing", command)));
+    if (fixable.total() > 0) {
+      Step list = new Command("To list them", command + " --ignore-unfixed");
+      Step patch = new Command("To install the updates", "intarsia patch " + version.name());
+      return new Mark(
+          "scan",
+          fixable.critical() + fixable.high() > 0 ? Level.PROBLEM : Level.WARNING,
+          fixable.total() + " fixable: " + severities(fixable, SEVERITIES_IN_A_MARK),
+          detail,
+          scan.by(),
+          canPatch ? List.of(list, patch) : List.of(list));
     }
-    List<Step> steps = new ArrayList<>();
-    steps.add(new Command("To list them", command + " --ignore-unfixed"));
-    if (isDefault) {
-      steps.add(new Command("To install the updates", "intarsia patch " + version.name()));
+    if (!scan.isComplete()) {
+      Step step = new Command("To see what is missing", command);
+      return new Mark("scan", Level.WARNING, "scan incomplete", detail, scan.by(), List.of(step));
     }
-    return new Mark(
-        "scan",
-        fixable.critical() + fixable.high() > 0 ? Level.PROBLEM : Level.WARNING,
-        "fixable: " + severities(fixable, SEVERITIES_IN_A_MARK),
-        detail,
-        scan.by(),
-        steps);
+    String text = scan.findings() == 0 ? "clean" : "nothing to fix";
+    return new Mark("scan", Level.QUIET, text, detail, scan.by(), List.of());
   }
 
-  /** Such as {@code 2 critical, 5 high, 9 other}. */
+  private String findings(VersionStatus.Scan scan, List<String> examples) {
+    String found = Counts.text(scan.findings(), "known vulnerability", "known vulnerabilities");
+    String text = "The scan of " + version + " found " + found + ".";
+    if (scan.fixable().total() > 0) {
+      text += " Fixable: " + severities(scan.fixable(), Integer.MAX_VALUE) + ".";
+      text += examples.isEmpty() ? "" : " Most urgent: " + String.join("; ", examples) + ".";
+    } else if (scan.findings() > 0) {
+      text += " No fixes have been published.";
+    }
+    return scan.isComplete() ? text : text + " It could not examine everything.";
+  }
+
+  /** The counts of the highest severities, such as {@code 2 critical, 5 high}. */
   private static String severities(VersionStatus.Fixable fixable, int limit) {
-    List<Map.Entry<String, Integer>> found =
-        StatusReport.bySeverity(fixable).stream().filter(each -> each.getValue() > 0).toList();
-    int named = found.size() - 1 <= limit ? found.size() : limit;
-    List<String> parts = new ArrayList<>();
-    for (Map.Entry<String, Integer> each : found.subList(0, named)) {
-      parts.add(each.getValue() + " " + each.getKey().replace("unknown", "unrated"));
-    }
-    if (named < found.size()) {
-      parts.add(found.stream().skip(named).mapToInt(Map.Entry::getValue).sum() + " other");
-    }
-    return String.join(", ", parts);
+    return StatusReport.bySeverity(fixable).stream()
+        .filter(each -> each.getValue() > 0)
+        .limit(limit)
+        .map(each -> each.getValue() + " " + each.getKey().replace("unknown", "unrated"))
+        .collect(Collectors.joining(", "));
   }
 
   Mark boot() {
