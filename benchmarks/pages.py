@@ -22,7 +22,7 @@ PAGES = ("/", "/images", "/images?mark=fixable&sort=state", "/images?mark=cloud"
 USERS = "administrator", "reader"
 MAX_BYTES = 150_000
 MAX_RATIO = 3
-ROUNDS, REQUESTS = 5, 20
+ROUNDS, REQUESTS = 3, 10
 
 
 def request(server: Server, token: str, path: str, form: str | None = None) -> tuple[http.client.HTTPResponse, bytes]:

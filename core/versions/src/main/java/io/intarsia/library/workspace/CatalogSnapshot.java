@@ -36,16 +36,23 @@ public record CatalogSnapshot(
         .anyMatch(v -> v.present() && v.id().equals(id));
   }
 
-  /** Shared by all users of a library. A snapshot is valid until the next record is written. */
+  /** A value that changes when a record is written, or when a repair restores one. */
+  static Object stamp(Catalog catalog) throws CatalogException {
+    return List.of(catalog.lastRecord(), catalog.unacceptedLosses());
+  }
+
+  /** Shared by all users of a library. */
   static final class Cache {
     final RecentlyUsed<Long, VersionRecord> records =
         new RecentlyUsed<>(30_000, each -> 1L + each.notes().size() + each.dropped().size());
     private SoftReference<CatalogSnapshot> latest = new SoftReference<>(null);
+    private Object latestStamp = "";
 
     synchronized CatalogSnapshot of(Catalog catalog) throws CatalogException {
+      Object stamp = stamp(catalog);
       long lastRecord = catalog.lastRecord();
       CatalogSnapshot snapshot = latest.get();
-      if (snapshot == null || snapshot.lastRecord != lastRecord) {
+      if (snapshot == null || !stamp.equals(latestStamp)) {
         Map<Long, Image> images = new LinkedHashMap<>();
         catalog.images().forEach(image -> images.put(image.id(), image));
         List<Version> versions = new ArrayList<>();
@@ -53,6 +60,7 @@ public record CatalogSnapshot(
         var byImage = versions.stream().collect(Collectors.groupingBy(each -> each.id().imageId()));
         snapshot = new CatalogSnapshot(lastRecord, images, versions, byImage);
         latest = new SoftReference<>(snapshot);
+        latestStamp = stamp;
       }
       return snapshot;
     }

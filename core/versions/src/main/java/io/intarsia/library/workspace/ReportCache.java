@@ -1,13 +1,11 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.catalog.Catalog;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.spare.ServiceStore;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps each user's reports on the whole library until the next record is written, so that a web
@@ -16,14 +14,11 @@ import java.util.concurrent.TimeUnit;
 public final class ReportCache {
   private static final int MAX_REPORTS = 64;
 
-  /** A repair can change the catalog without adding a record. */
-  private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final RecentlyUsed<Key, Entry> reports = new RecentlyUsed<>(MAX_REPORTS);
 
   private record Key(Principal user, Object name) {}
 
-  private record Entry(List<Object> inputs, long startNanos, SoftReference<Object> report) {}
+  private record Entry(List<Object> inputs, SoftReference<Object> report) {}
 
   /**
    * Returns a report, and computes it if necessary.
@@ -37,20 +32,16 @@ public final class ReportCache {
     Key key = new Key(workspace.permissions().principal(), name);
     List<Object> current =
         List.of(
-            workspace.read(Catalog::lastRecord),
+            workspace.read(CatalogSnapshot::stamp),
             key.user.administrator() ? "" : cloudStamp(workspace),
             inputs);
-    long nowNanos = System.nanoTime();
     Entry entry = reports.known(key);
-    Object known =
-        entry != null && entry.inputs.equals(current) && nowNanos - entry.startNanos < MAX_AGE_NANOS
-            ? entry.report.get()
-            : null;
+    Object known = entry != null && entry.inputs.equals(current) ? entry.report.get() : null;
     if (known != null) {
       return (T) known;
     }
     T computed = report.run(workspace);
-    reports.put(key, new Entry(current, nowNanos, new SoftReference<>(computed)));
+    reports.put(key, new Entry(current, new SoftReference<>(computed)));
     return computed;
   }
 
