@@ -102,7 +102,7 @@ final class CacheCommand extends LibraryCommand {
           .right("DATA", image -> Sizes.text(image.dataBytes()))
           .right("CACHED", image -> Sizes.text(image.nearBytes()))
           .right("SHARE", image -> percent(image.nearBytes(), image.dataBytes()) + "%")
-          .print(text, result.images());
+          .printFirstRows(text, result.images());
     }
     text.line(
         Sizes.text(result.filledBytes())

@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.ProgressBar;
 import io.intarsia.command.terminal.ProgressJson;
 import io.intarsia.command.terminal.ProgressLines;
 import io.intarsia.command.terminal.ProgressTicks;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.OutputStream;
@@ -19,6 +20,7 @@ public final class CommandOutput {
   private final Streams streams;
   private final @Nullable ServerContext context;
   private @Nullable Messages messages;
+  private @Nullable Shortening shortening;
 
   CommandOutput(Intarsia program, @Nullable ServerContext context) {
     this.program = program;
@@ -66,10 +68,30 @@ public final class CommandOutput {
     return progress().warnings();
   }
 
+  /** The output for results, which is never suppressed. */
+  TextOutput text() {
+    return new TextOutput(streams.out(), streams.outIsTerminal(), shortening());
+  }
+
   /** The output for success messages: standard output, or discarded with {@code -q}. */
   public TextOutput report() {
-    OutputStream out = program.isQuiet() ? OutputStream.nullOutputStream() : streams.out();
-    return new TextOutput(out, streams.outIsTerminal());
+    return program.isQuiet() ? new TextOutput(OutputStream.nullOutputStream(), false) : text();
+  }
+
+  /** Shortens long lists, unless the user has asked for JSON or cannot repeat the command. */
+  public synchronized Shortening shortening() {
+    if (shortening == null) {
+      shortening =
+          program.json() || program.isRunByServer() || program.isNightlyStep()
+              ? Shortening.none()
+              : Shortening.ofText(streams.outIsTerminal());
+    }
+    return shortening;
+  }
+
+  /** Says how to see what the command has left out. Standard output may have gone to a filter. */
+  public void noteShortening() {
+    shortening().warnings().forEach(this::note);
   }
 
   /** Prints an informational message, unless {@code -q} is given. */

@@ -7,6 +7,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -112,7 +113,7 @@ final class ListCommand extends LibraryCommand {
         .right("SHARED", image -> size(prefix, spaces.get(image.name()), ImageSpace::sharedBytes))
         .left("CREATED (UTC)", image -> Times.text(image.created()))
         .left("OWNER", ImageSummary::owner)
-        .left("", ListCommand::remark)
+        .left("", image -> remark(image, text.shortening()))
         .print(text, images);
   }
 
@@ -132,13 +133,13 @@ final class ListCommand extends LibraryCommand {
   }
 
   /** An image's lock and damage status, followed by its labels and description. */
-  private static String remark(ImageSummary image) {
+  private static String remark(ImageSummary image, Shortening shortening) {
     List<String> remarks = new ArrayList<>();
     if (image.locked()) {
       remarks.add(ImageText.locked(image.details()));
     }
     if (!image.damagedVersions().isEmpty()) {
-      remarks.add("damaged: @" + VersionNumbers.text(image.damagedVersions()));
+      remarks.add("damaged: @" + shortening.part(VersionNumbers.of(image.damagedVersions())));
     }
     String labels = ImageText.labels(image.details());
     if (!labels.isEmpty()) {

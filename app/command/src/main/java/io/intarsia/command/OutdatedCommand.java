@@ -127,7 +127,7 @@ final class OutdatedCommand extends LibraryCommand {
           .left("BASE", OutdatedImage::base)
           .left("NEWEST", OutdatedImage::newest)
           .left("", OutdatedCommand::remark)
-          .print(text, outdated);
+          .printFirstRows(text, outdated);
     }
   }
 

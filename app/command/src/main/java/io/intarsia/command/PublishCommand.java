@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.report.PublishReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
@@ -20,7 +21,9 @@ final class PublishCommand extends LibraryCommand {
           .left("LINK", each -> Objects.toString(each.link(), PublishService.PUBLIC))
           .left("EXPIRES", each -> Objects.toString(each.expires(), "never"))
           .left("FOLLOWS DEFAULT", each -> each.followsDefault() ? "yes" : "no")
-          .left("VERSIONS", each -> each.versions().toString().replaceAll("[^\\d ]", ""));
+          .left(
+              "VERSIONS",
+              each -> NameList.of(each.versions().stream().map(String::valueOf).toList(), " "));
 
   private final Argument<ImageReference> image =
       optionalVersion("The image or version to publish. Omit it to list what is published.");

@@ -1,11 +1,13 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.report.DamageText;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
@@ -170,7 +172,8 @@ final class RepairCommand extends LibraryCommand {
       text.line(note);
     }
     if (!result.reindexed().isEmpty()) {
-      text.line("rebuilt the file trees of " + String.join(", ", result.reindexed()));
+      NameList versions = NameList.of(result.reindexed(), ", ");
+      text.line(String.join("\n", Shortening.wrapped("rebuilt the file trees of ", versions)));
     }
     if (result.damaged().stream().anyMatch(OutdatedLiveImages::includes)) {
       text.line(VerifyReport.LIVE_ADVICE);

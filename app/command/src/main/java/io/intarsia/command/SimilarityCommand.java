@@ -97,7 +97,7 @@ final class SimilarityCommand extends LibraryCommand {
   /** For each image, the data shared with any other, and the most similar image. */
   private void text(TextOutput text, List<SharedBytes> all) throws IOException {
     if (!images.get().isEmpty()) {
-      text.table(pairs(all), "lrrll");
+      printPairs(text, all);
       return;
     }
     new Columns<SharedBytes>()
@@ -108,30 +108,29 @@ final class SimilarityCommand extends LibraryCommand {
         .left(
             "MOST SIMILAR",
             each -> each.others().isEmpty() ? "" : name(each.others().getFirst().name()))
-        .print(text, all);
+        .printFirstRows(text, all);
   }
 
   /** The data shared by each pair of images. */
-  private static List<String[]> pairs(List<SharedBytes> all) {
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"IMAGE", "FILES", "SHARED", "", "WITH"});
+  private static void printPairs(TextOutput text, List<SharedBytes> all) throws IOException {
+    record Pair(SharedBytes first, SharedBytes.Other other) {}
+    List<Pair> pairs = new ArrayList<>();
     Set<String> printed = new HashSet<>();
     for (SharedBytes each : all) {
       printed.add(each.name());
       for (SharedBytes.Other other : each.others()) {
         if (!printed.contains(other.name())) {
-          rows.add(
-              new String[] {
-                name(each.name()),
-                Sizes.text(each.bytes()),
-                Sizes.text(other.sharedBytes()),
-                percent(other.sharedBytes(), each.bytes()),
-                name(other.name())
-              });
+          pairs.add(new Pair(each, other));
         }
       }
     }
-    return rows;
+    new Columns<Pair>()
+        .left("IMAGE", pair -> name(pair.first.name()))
+        .right("FILES", pair -> Sizes.text(pair.first.bytes()))
+        .right("SHARED", pair -> Sizes.text(pair.other.sharedBytes()))
+        .left("", pair -> percent(pair.other.sharedBytes(), pair.first.bytes()))
+        .left("WITH", pair -> name(pair.other.name()))
+        .printFirstRows(text, pairs);
   }
 
   private static String name(String name) {

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.LibraryServices;
@@ -139,23 +140,32 @@ final class StatsCommand extends LibraryCommand {
     }
     if (!space.images().isEmpty()) {
       text.line();
-      text.table(rows(space, space.otherBytes(stats.storedBytes())), "lrrr");
+      text.table(rows(space, space.otherBytes(stats.storedBytes()), text.shortening()), "lrrr");
     }
   }
 
-  private static List<String[]> rows(SpaceReport report, long otherBytes) {
+  /** Omitted images share a row, so that the rows still add up to the size of the store. */
+  private static List<String[]> rows(SpaceReport report, long otherBytes, Shortening shortening) {
     List<String[]> rows = new ArrayList<>();
     rows.add(new String[] {"IMAGE", "EXCLUSIVE", "SHARED", "TOTAL"});
-    for (SpaceReport.Entry entry : report.images()) {
-      rows.add(
-          new String[] {
-            entry.image(),
-            Sizes.text(entry.space().exclusiveBytes()),
-            Sizes.text(entry.space().sharedBytes()),
-            Sizes.text(entry.space().totalBytes())
-          });
+    List<SpaceReport.Entry> shown = shortening.firstRows(report.images());
+    shown.forEach(entry -> rows.add(row(entry.image(), List.of(entry))));
+    List<SpaceReport.Entry> rest = report.images().subList(shown.size(), report.images().size());
+    if (!rest.isEmpty()) {
+      rows.add(row("(" + rest.size() + " more)", rest));
     }
     rows.add(new String[] {"(other)", "", "", Sizes.text(otherBytes)});
     return rows;
+  }
+
+  private static String[] row(String name, List<SpaceReport.Entry> images) {
+    long exclusiveBytes = images.stream().mapToLong(each -> each.space().exclusiveBytes()).sum();
+    long sharedBytes = images.stream().mapToLong(each -> each.space().sharedBytes()).sum();
+    return new String[] {
+      name,
+      Sizes.text(exclusiveBytes),
+      Sizes.text(sharedBytes),
+      Sizes.text(exclusiveBytes + sharedBytes)
+    };
   }
 }

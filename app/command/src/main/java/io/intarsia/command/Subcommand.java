@@ -87,6 +87,6 @@ public abstract class Subcommand extends Command {
 
   /** The output for results, which is never suppressed. */
   protected final TextOutput text() {
-    return new TextOutput(program.streams().out(), program.streams().outIsTerminal());
+    return program.output().text();
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
@@ -175,7 +176,7 @@ final class TokenCommand extends LibraryCommand {
         .left(
             "IMAGES",
             token ->
-                token.images().isEmpty() ? "all" : String.join(" ", new TreeSet<>(token.images())))
+                token.images().isEmpty() ? "all" : NameList.of(new TreeSet<>(token.images()), " "))
         .left("EXPIRES (UTC)", token -> time(token.expires()))
         .left("LAST USED (UTC)", token -> time(token.used()))
         .left("PURPOSE", token -> MessageLine.of(token.purpose()))

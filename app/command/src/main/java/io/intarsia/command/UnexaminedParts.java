@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
-import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.plan.TooLargeException;
 import io.intarsia.library.coverage.Unexamined;
@@ -139,7 +139,8 @@ public final class UnexaminedParts {
     }
     versions.forEach((message, all) -> {
       all.sort(Comparator.comparingInt(each -> Objects.requireNonNullElse(each.version(), 0)));
-      program.note(PackagesReport.images(all) + ": " + message);
+      program.note(
+          program.output().shortening().line("", VersionNumbers.byImage(all), ": " + message));
     });
     suggestRemedy();
     return this;

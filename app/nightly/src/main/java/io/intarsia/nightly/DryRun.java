@@ -4,6 +4,7 @@ import io.intarsia.backup.policy.JobRetention;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.OtherHost;
 import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.report.NightlyRunReport;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
@@ -215,7 +216,7 @@ public final class DryRun {
           .left("KEEP", Plan::retention)
           .left(
               "WOULD REMOVE",
-              plan -> plan.removed().isEmpty() ? "-" : String.join(" ", plan.removed()))
+              plan -> plan.removed().isEmpty() ? "-" : NameList.of(plan.removed(), " "))
           .left(
               "ACTION",
               plan ->

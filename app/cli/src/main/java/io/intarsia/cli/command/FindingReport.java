@@ -2,9 +2,10 @@ package io.intarsia.cli.command;
 
 import io.intarsia.cli.scan.ScanSummary;
 import io.intarsia.command.SearchCommand;
+import io.intarsia.command.report.SearchReport;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.RepeatedRows;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -85,19 +86,19 @@ final class FindingReport implements ScanVisitor {
   }
 
   void text(TextOutput text) throws IOException {
+    RepeatedRows repeats = new RepeatedRows(text);
     for (Map.Entry<Key, List<Integer>> each : files.entrySet()) {
       Key file = each.getKey();
       List<Integer> versions = each.getValue();
-      List<Integer> others = versions.subList(0, versions.size() - 1);
-      text.print(
-              file.image
-                  + "@"
-                  + versions.getLast()
-                  + ":"
-                  + (file.partition == null ? "" : file.partition + ":"))
-          .name(file.path.getBytes(StandardCharsets.ISO_8859_1))
-          .print(": " + file.finding)
-          .line(others.isEmpty() ? "" : "  (also in " + VersionNumbers.text(others) + ")");
+      byte[] path = file.path.getBytes(StandardCharsets.ISO_8859_1);
+      if (repeats.admit(List.of(file.path, file.finding), path)) {
+        text.print(file.image + "@" + versions.getLast() + ":")
+            .print(file.partition == null ? "" : file.partition + ":")
+            .name(path)
+            .print(": " + file.finding)
+            .line(SearchReport.olderVersions(text, versions));
+      }
     }
+    repeats.printSummary("");
   }
 }

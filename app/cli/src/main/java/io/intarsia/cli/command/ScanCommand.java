@@ -211,7 +211,9 @@ final class ScanCommand extends LibraryCommand {
     AdvisoryReport report;
     try (Advisories source =
         new Advisories(program, advisories.isAbsent() ? List.of() : List.of(advisories.get()))) {
-      report = new AdvisoryScan(library, source).run(versions, unexamined.all(), filter);
+      report =
+          new AdvisoryScan(library, source, program.output().shortening())
+              .run(versions, unexamined.all(), filter);
     }
     ScanSummary summary = new ScanSummary(unexamined.all());
     report.addTo(summary);

@@ -5,6 +5,7 @@ import io.intarsia.backup.offsite.OffsiteCopy;
 import io.intarsia.backup.offsite.OffsiteImage;
 import io.intarsia.backup.offsite.Retry;
 import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -250,9 +251,9 @@ final class TransferCommand extends LibraryCommand {
           program.hint("image settings were not copied, because the SSH key is append-only");
         }
         if (!kept.isEmpty()) {
-          program.note(
-              "kept the owner, permissions and description that were set at the destination for: "
-                  + String.join(", ", kept));
+          String message =
+              "kept the owner, permissions and description that were set at the destination for: ";
+          program.note(program.output().shortening().line(message, NameList.of(kept, ", "), ""));
         }
         LocalServices here = library.local();
         LocalServices there = other.local();

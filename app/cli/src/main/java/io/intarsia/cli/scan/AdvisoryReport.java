@@ -1,6 +1,8 @@
 package io.intarsia.cli.scan;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.catalog.VersionStatus;
+import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
@@ -48,6 +50,10 @@ public final class AdvisoryReport {
 
   List<ImageReference> images(BitSet indexes) {
     return indexes.stream().mapToObj(index -> versions.get(index).reference()).toList();
+  }
+
+  NameList names(BitSet indexes) {
+    return VersionNumbers.byImage(images(indexes));
   }
 
   /** Whether any finding passed the filters. */

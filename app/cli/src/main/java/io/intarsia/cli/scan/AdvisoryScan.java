@@ -1,6 +1,7 @@
 package io.intarsia.cli.scan;
 
-import io.intarsia.command.report.PackagesReport;
+import io.intarsia.command.terminal.Shortening;
+import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.Library;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.VersionSummary;
@@ -26,6 +27,7 @@ public final class AdvisoryScan {
   private final Library library;
   private final Findings matcher;
   private final Advisories advisories;
+  private final Shortening shortening;
   private final Map<ImageReference, InstalledSoftware> software = new HashMap<>();
   private final Map<InstalledPackage, InstalledPackage> distinctPackages = new HashMap<>();
   private final Map<Ancestors.Base, BaseFindings> baseFindings = new HashMap<>();
@@ -33,9 +35,10 @@ public final class AdvisoryScan {
   private final Map<String, List<ImageReference>> notes = new LinkedHashMap<>();
   private final Map<String, List<ImageReference>> warnings = new LinkedHashMap<>();
 
-  public AdvisoryScan(Library library, Advisories advisories) {
+  public AdvisoryScan(Library library, Advisories advisories, Shortening shortening) {
     this.library = library;
     this.advisories = advisories;
+    this.shortening = shortening;
     this.matcher = advisories.matcher;
   }
 
@@ -80,9 +83,10 @@ public final class AdvisoryScan {
         versions, table.sorted(), allGaps, matcher.feeds(), lines(notes), allWarnings);
   }
 
-  private static List<String> lines(Map<String, List<ImageReference>> messages) {
+  private List<String> lines(Map<String, List<ImageReference>> messages) {
     return messages.entrySet().stream()
-        .map(each -> PackagesReport.images(each.getValue()) + ": " + each.getKey())
+        .map(each ->
+            shortening.line("", VersionNumbers.byImage(each.getValue()), ": " + each.getKey()))
         .toList();
   }
 

@@ -41,7 +41,7 @@ public final class AdvisoryText {
       text.line();
     }
     for (Gap gap : report.gaps) {
-      for (String line : gap.lines()) {
+      for (String line : gap.lines(text.shortening())) {
         text.line(oneLine(line));
       }
     }

@@ -1,8 +1,8 @@
 package io.intarsia.cli.scan;
 
-import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.BitSet;
@@ -74,13 +74,13 @@ final class BaseRanking {
             .sorted(Comparator.comparingLong(base -> -(base.fixedByRebase + base.fixedByUpdate)))
             .toList();
     new Columns<Base>()
-        .left("BASE", base -> PackagesReport.images(List.copyOf(base.versions)))
+        .left("BASE", base -> VersionNumbers.byImage(base.versions))
         .right("IMAGES", base -> base.images.cardinality())
         .right("INHERITED", base -> base.inherited)
         .right("REBASE FIXES", base -> base.fixedByRebase)
         .right("UPDATE FIXES", base -> base.fixedByUpdate)
         .leftIfAny("NEXT STEP", BaseRanking::nextStep, ranked)
-        .print(text, ranked);
+        .printFirstRows(text, ranked);
   }
 
   /** Unlike {@code --onto}, {@code --derived-from} keeps the images in between as bases. */

@@ -1,6 +1,7 @@
 package io.intarsia.cli.scan;
 
-import io.intarsia.command.report.PackagesReport;
+import io.intarsia.command.terminal.Shortening;
+import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
 import java.util.ArrayList;
@@ -42,10 +43,12 @@ record Gap(
     return Stream.concat(systemPackages.stream(), libraries.stream()).toList();
   }
 
-  List<String> lines() {
+  List<String> lines(Shortening shortening) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "not checked: " + (file.isEmpty() ? PackagesReport.images(images) : file) + ": " + reason);
+        file.isEmpty()
+            ? shortening.line("not checked: ", VersionNumbers.byImage(images), ": " + reason)
+            : "not checked: " + file + ": " + reason);
     Stream.concat(libraries.stream(), systemPackages.stream().limit(MAX_SHOWN))
         .forEach(each -> lines.add("  " + each));
     if (systemPackages.size() > MAX_SHOWN) {

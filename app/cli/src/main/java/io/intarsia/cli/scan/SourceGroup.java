@@ -1,7 +1,8 @@
 package io.intarsia.cli.scan;
 
-import io.intarsia.command.report.PackagesReport;
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.OtherSystem;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +87,7 @@ final class SourceGroup {
 
   void print(TextOutput text) throws IOException {
     BitSet images = whole.union(each -> each.images);
-    for (String line : heading(images)) {
+    for (String line : heading(images, text.shortening())) {
       text.line(AdvisoryText.oneLine(line));
     }
     new Columns<Merged>()
@@ -96,13 +96,12 @@ final class SourceGroup {
         .left("ADVISORY", row -> row.advisory().id())
         .left("FIXED", row -> fixed(row.advisory()))
         .leftIfAny("FROM", this::origins, rows.values())
-        .leftIfAny(
-            "ONLY IN", row -> subset(row.union(each -> each.images), images, ""), rows.values())
-        .leftIfAny("CVE", row -> otherCves(row.advisory()), rows.values())
+        .leftIfAny("ONLY IN", row -> onlyIn(row, images), rows.values())
+        .wrappedIfAny("CVE", row -> otherCves(row.advisory()), rows.values())
         .print(text, rows.values());
   }
 
-  private List<String> heading(BitSet images) {
+  private List<String> heading(BitSet images, Shortening shortening) {
     List<String> lines = new ArrayList<>();
     lines.add(
         source.name
@@ -116,7 +115,7 @@ final class SourceGroup {
       lines.add("  this version contains malware; remove it");
     }
     if (report.versions.size() > 1) {
-      lines.add("  images: " + PackagesReport.images(report.images(images)));
+      lines.add(shortening.line("  images: ", report.names(images), ""));
     }
     if (!source.system.isEmpty()) {
       lines.add("  other system: " + source.system);
@@ -124,7 +123,7 @@ final class SourceGroup {
     List<String> names =
         whole.findings.stream().map(each -> each.installed.name()).distinct().sorted().toList();
     if (!names.equals(List.of(source.name))) {
-      lines.add("  packages: " + String.join(", ", names));
+      lines.addAll(Shortening.wrapped("  packages: ", NameList.of(names, ", ")));
     }
     whole.findings.stream()
         .flatMap(each -> Stream.ofNullable(each.installed.owner()))
@@ -132,26 +131,35 @@ final class SourceGroup {
         .forEach(owner -> lines.add("  installed by: " + owner));
     BitSet nonDefault = whole.union(each -> each.nonDefaultKernel);
     if (!nonDefault.isEmpty()) {
-      lines.add("  this kernel does not boot by default" + subset(nonDefault, images, " in "));
+      lines.add(line("  this kernel does not boot by default", nonDefault, images, shortening));
     }
     if (!Finding.isSystemPackage(whole.findings.getFirst().installed)) {
       whole
           .unions(each -> each.files)
-          .forEach((file, some) -> lines.add("  file: " + file + subset(some, images, " in ")));
+          .forEach((file, some) -> lines.add(line("  file: " + file, some, images, shortening)));
     }
     return lines;
   }
 
-  /** Names some images, unless they are all of them. */
-  private String subset(BitSet some, BitSet all, String prefix) {
-    return some.equals(all) ? "" : prefix + PackagesReport.images(report.images(some));
+  /** Names the images that a statement applies to, unless they are all of them. */
+  private String line(String statement, BitSet some, BitSet all, Shortening shortening) {
+    return some.equals(all)
+        ? statement
+        : shortening.line(statement + " in ", report.names(some), "");
   }
 
-  private String origins(Merged row) {
-    return row.unions(each -> each.origins).keySet().stream()
-        .map(each ->
-            each.base() + (each.fixedIn() == null ? "" : " (fixed in " + each.fixedIn() + ")"))
-        .collect(Collectors.joining(", "));
+  private NameList onlyIn(Merged row, BitSet all) {
+    BitSet some = row.union(each -> each.images);
+    return report.names(some.equals(all) ? new BitSet() : some);
+  }
+
+  private NameList origins(Merged row) {
+    return NameList.of(
+        row.unions(each -> each.origins).keySet().stream()
+            .map(each ->
+                each.base() + (each.fixedIn() == null ? "" : " (fixed in " + each.fixedIn() + ")"))
+            .toList(),
+        ", ");
   }
 
   private static String fixed(Advisory advisory) {
@@ -164,9 +172,8 @@ final class SourceGroup {
             + ")";
   }
 
-  private static String otherCves(Advisory advisory) {
-    return advisory.cves().stream()
-        .filter(cve -> !advisory.id().endsWith(cve))
-        .collect(Collectors.joining(" "));
+  private static NameList otherCves(Advisory advisory) {
+    return NameList.of(
+        advisory.cves().stream().filter(cve -> !advisory.id().endsWith(cve)).toList(), " ");
   }
 }

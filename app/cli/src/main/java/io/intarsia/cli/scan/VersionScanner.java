@@ -3,6 +3,7 @@ package io.intarsia.cli.scan;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.UnexaminedParts;
+import io.intarsia.command.terminal.Shortening;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.coverage.Unexamined;
 import io.intarsia.library.history.VersionSummary;
@@ -64,7 +65,8 @@ public final class VersionScanner implements Closeable {
     List<Unexamined> unexamined =
         new UnexaminedParts(program, library).of(summary.reference()).all();
     AdvisoryReport report =
-        new AdvisoryScan(library, advisories).runWithoutBases(summary, unexamined, filter);
+        new AdvisoryScan(library, advisories, Shortening.none())
+            .runWithoutBases(summary, unexamined, filter);
     return new Result(
         report.reported.stream().map(VersionScanner::vulnerability).toList(),
         report.gaps.stream()

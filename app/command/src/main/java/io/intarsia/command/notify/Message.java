@@ -70,7 +70,7 @@ public record Message(
           }
           text.append(
               all.size() > MAX_PER_KIND
-                  ? "- and " + (all.size() - MAX_PER_KIND) + " more\n\n"
+                  ? "- and " + (all.size() - MAX_PER_KIND) + " more; the web UI lists all\n\n"
                   : "\n");
         });
     return text.toString().strip() + "\n";

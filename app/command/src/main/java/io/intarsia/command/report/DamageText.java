@@ -1,7 +1,12 @@
 package io.intarsia.command.report;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.RepeatedRows;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
@@ -76,11 +81,8 @@ public final class DamageText {
       lost += damage.fingerprint() == null ? 0 : 1;
     }
     if (!versions.isEmpty()) {
-      text.line(
-          "  "
-              + (lost == 0 ? "" : Counts.text(lost, "item", "items") + " lost; ")
-              + "affects "
-              + String.join(", ", versions));
+      String items = lost == 0 ? "" : Counts.text(lost, "item", "items") + " lost; ";
+      text.line(text.shortening().line("  " + items + "affects ", NameList.of(versions, ", "), ""));
     }
   }
 
@@ -95,6 +97,7 @@ public final class DamageText {
     if (!locations.isEmpty()) {
       text.line("not fully readable:");
     }
+    RepeatedRows repeats = new RepeatedRows(text);
     int next;
     for (int at = 0; at < locations.size(); at = next) {
       List<Integer> versions = new ArrayList<>();
@@ -103,8 +106,13 @@ public final class DamageText {
           && BY_LOCATION.compare(locations.get(at), locations.get(next)) == 0) {
         versions.add(locations.get(next++).version());
       }
-      location(text, locations.get(at), VersionNumbers.text(versions));
+      Touch touch = locations.get(at);
+      byte[] label = Objects.requireNonNullElse(touch.path(), outsideFiles(touch).getBytes(UTF_8));
+      if (repeats.admit(new String(label, ISO_8859_1), label)) {
+        location(text, touch, text.shortening().part(VersionNumbers.of(versions)));
+      }
     }
+    repeats.printSummary("  ");
     if (omitted > 0) {
       text.line("  and " + Counts.text(omitted, "more location", "more locations"));
     }
@@ -119,7 +127,11 @@ public final class DamageText {
     if (path != null) {
       text.name(path).line();
     } else {
-      text.line(touch.offset() == null ? " metadata" : " blocks outside any file");
+      text.line(" " + outsideFiles(touch));
     }
+  }
+
+  private static String outsideFiles(Touch touch) {
+    return touch.offset() == null ? "metadata" : "blocks outside any file";
   }
 }

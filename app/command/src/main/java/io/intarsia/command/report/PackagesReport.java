@@ -123,27 +123,9 @@ public final class PackagesReport {
         .left("SECTION", each -> each.first.section())
         .leftIfAny(
             "OTHER SYSTEM", each -> OtherSystem.label(each.first.otherSystem()), packages.values())
-        .left(withImages ? "IMAGES" : "", each -> withImages ? images(each.versions) : "")
+        .left(
+            withImages ? "IMAGES" : "",
+            each -> withImages ? VersionNumbers.byImage(each.versions) : "")
         .print(text, packages.values());
-  }
-
-  /** Formats versions, grouped by image. */
-  public static String images(List<ImageReference> references) {
-    Map<String, List<Integer>> versions = new TreeMap<>();
-    for (ImageReference each : references) {
-      versions.computeIfAbsent(each.name(), _ -> new ArrayList<>()).add(each.version());
-    }
-    return images(versions);
-  }
-
-  private static String images(Map<String, List<Integer>> versions) {
-    StringBuilder images = new StringBuilder();
-    versions.forEach((image, numbers) ->
-        images
-            .append(images.isEmpty() ? "" : " ")
-            .append(image)
-            .append('@')
-            .append(VersionNumbers.text(numbers)));
-    return images.toString();
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.command.report;
 
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.command.terminal.RepeatedRows;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.reference.PathReference;
@@ -26,6 +27,7 @@ public final class SearchReport implements AutoCloseable {
 
   private final TextOutput text;
   private final Map<Key, Found> files = new LinkedHashMap<>();
+  private final RepeatedRows repeats;
   private String image = "";
   private long bytes;
 
@@ -42,6 +44,7 @@ public final class SearchReport implements AutoCloseable {
 
   public SearchReport(TextOutput text) {
     this.text = text;
+    this.repeats = new RepeatedRows(text);
   }
 
   /** Whether nothing was found so far. */
@@ -72,20 +75,31 @@ public final class SearchReport implements AutoCloseable {
     for (Map.Entry<Key, Found> each : files.entrySet()) {
       Key key = each.getKey();
       Found found = each.getValue();
-      List<Integer> older = found.versions.subList(0, found.versions.size() - 1);
-      FileReport.sizeAndTime(text, found.file)
-          .print(image + "@" + found.versions.getLast() + ":")
-          .print(key.partition == null ? "" : key.partition + ":")
-          .name(key.path.getBytes(StandardCharsets.ISO_8859_1))
-          .line(older.isEmpty() ? "" : "  (also in " + VersionNumbers.text(older) + ")");
+      byte[] path = key.path.getBytes(StandardCharsets.ISO_8859_1);
+      if (repeats.admit(key, path)) {
+        FileReport.sizeAndTime(text, found.file)
+            .print(image + "@" + found.versions.getLast() + ":")
+            .print(key.partition == null ? "" : key.partition + ":")
+            .name(path)
+            .line(olderVersions(text, found.versions));
+      }
     }
     files.clear();
     bytes = 0;
+  }
+
+  /** The end of a file's line, which names all of its versions but the last. */
+  public static String olderVersions(TextOutput text, List<Integer> ascending) {
+    List<Integer> older = ascending.subList(0, ascending.size() - 1);
+    return older.isEmpty()
+        ? ""
+        : "  (also in " + text.shortening().part(VersionNumbers.of(older)) + ")";
   }
 
   /** Prints the buffered results. */
   @Override
   public void close() throws IOException {
     print();
+    repeats.printSummary("");
   }
 }

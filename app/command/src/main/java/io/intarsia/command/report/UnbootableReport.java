@@ -28,7 +28,7 @@ public final class UnbootableReport {
               "LAST GOOD",
               each -> each.lastGood() == null ? "none" : each.image() + "@" + each.lastGood())
           .left("PROBLEM", each -> each.problems().getFirst())
-          .print(text, found);
+          .printFirstRows(text, found);
     }
   }
 }

@@ -15,15 +15,29 @@ import java.util.List;
  * that would move the cursor or change the text direction are escaped.
  */
 public final class TextOutput implements AutoCloseable {
+  /** The space between the columns of a table. */
+  static final String GAP = "  ";
+
   private static final int BUFFER_BYTES = 64 << 10;
   private static final HexFormat ESCAPES = HexFormat.of().withPrefix("\\x");
 
   private final OutputStream out;
   private final boolean terminal;
+  private final Shortening shortening;
 
+  /** An output that shortens nothing. */
   public TextOutput(OutputStream out, boolean terminal) {
+    this(out, terminal, Shortening.none());
+  }
+
+  public TextOutput(OutputStream out, boolean terminal, Shortening shortening) {
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.terminal = terminal;
+    this.shortening = shortening;
+  }
+
+  public Shortening shortening() {
+    return shortening;
   }
 
   public TextOutput print(String text) throws IOException {
@@ -96,7 +110,7 @@ public final class TextOutput implements AutoCloseable {
       StringBuilder line = new StringBuilder();
       for (int column = 0; column < row.length; column++) {
         String pad = " ".repeat(widths.get(column) - row[column].length());
-        line.append(column == 0 ? "" : "  ");
+        line.append(column == 0 ? "" : GAP);
         line.append(alignments.charAt(column) == 'r' ? pad + row[column] : row[column] + pad);
       }
       line(line.toString().stripTrailing());

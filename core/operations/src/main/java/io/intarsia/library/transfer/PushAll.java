@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.error.LibraryException;
@@ -193,7 +194,7 @@ public record PushAll(
                   ? "a different image with the same name"
                   : "different images with the same names")
               + ": "
-              + String.join(", ", conflicts)
+              + NameList.of(conflicts, ", ").inMessage("run 'intarsia list' in both stores")
               + "; rename the images in either store, or push individual versions with --as NAME");
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.text.NameList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,8 +12,6 @@ import java.util.List;
  * @param hasHiddenImages whether there are others
  */
 public record NeededBase(String version, List<String> images, boolean hasHiddenImages) {
-  private static final int MAX_NAMES = 10;
-
   /** The warning for the version's removal, which has either happened or is only planned. */
   public String warning(boolean isRemoved) {
     String advice =
@@ -23,10 +22,13 @@ public record NeededBase(String version, List<String> images, boolean hasHiddenI
   }
 
   private String dependents() {
-    List<String> names = new ArrayList<>(images.stream().limit(MAX_NAMES).toList());
-    if (images.size() > MAX_NAMES) {
-      names.add(images.size() - MAX_NAMES + " more");
-    }
+    NameList all = NameList.of(images, ", ");
+    List<String> names =
+        new ArrayList<>(
+            all.fitsInMessage()
+                ? images
+                : List.of(
+                    all.inMessage("see 'intarsia provenance " + images.getFirst() + " --json'")));
     if (hasHiddenImages) {
       names.add("an image that you cannot read");
     }

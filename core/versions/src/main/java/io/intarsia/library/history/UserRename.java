@@ -1,5 +1,6 @@
 package io.intarsia.library.history;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
@@ -30,7 +31,7 @@ public record UserRename(String from, String to) {
           "a removed user named '"
               + from
               + "' still owns live images: "
-              + String.join(", ", live)
+              + NameList.of(live, ", ").inMessage("see 'intarsia live'")
               + "; discard them first (after committing any changes that you need), or add --take-over to keep them"
               + " under this name");
     }

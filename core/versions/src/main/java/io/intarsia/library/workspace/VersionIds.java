@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
@@ -66,7 +67,8 @@ final class VersionIds {
 
   /** The names of the versions, separated by commas. */
   static String names(List<VersionFinder.Found> versions) {
-    return versions.stream().map(VersionFinder.Found::name).collect(Collectors.joining(", "));
+    return NameList.of(versions.stream().map(VersionFinder.Found::name).toList(), ", ")
+        .inMessage("'intarsia inventory' lists the ID of each version");
   }
 
   private void search() throws IOException {

@@ -1,6 +1,7 @@
 package io.intarsia.backup.offsite;
 
 import io.intarsia.backup.policy.JobRetention;
+import io.intarsia.bytes.text.NameList;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupCheck;
@@ -122,7 +123,7 @@ public final class OffsiteCopy {
     if (!damagedOriginals.isEmpty()) {
       progress.note(
           "did not push damaged backups: "
-              + String.join(", ", damagedOriginals)
+              + NameList.of(damagedOriginals, ", ").inMessage("see 'intarsia list'")
               + "; run 'intarsia repair', and the next push sends them, or remove them");
       return Result.DAMAGE_FOUND;
     }
