@@ -6,7 +6,6 @@ import io.intarsia.bytes.process.Programs;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
-import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -30,7 +29,7 @@ import java.util.Set;
  * time, as an upgrade of one package does: the list of packages, a configuration and a program.
  */
 public final class ChangedVersions {
-  private static final int BLOCK = 4 << 10;
+  private static final int BLOCK = ChangedBlocks.BYTES;
   private static final long PARTITION = 4096 * 512;
   private static final String PACKAGES = "/var/lib/dpkg/status";
 
@@ -53,7 +52,7 @@ public final class ChangedVersions {
         try (ByteSource source = FileSource.open(disk)) {
           last =
               library.checkIn(
-                  new ChangedDisk(source, last.id(), 0, new Blocks(changed, source.size())),
+                  new ChangedDisk(source, last.id(), 0, new ChangedBlocks(changed, source.size())),
                   new CheckInRequest(
                       null, args[2], null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
                   Progress.none());
@@ -128,21 +127,6 @@ public final class ChangedVersions {
         MemorySegment.copy(b, block * BLOCK, a, block * BLOCK, BLOCK);
         from = (block + 1) * BLOCK;
       }
-    }
-  }
-
-  private record Blocks(BitSet changed, long size) implements ChangedRanges {
-    @Override
-    public long nextChanged(long offset) {
-      long block = offset / BLOCK;
-      int next = changed.nextSetBit((int) block);
-      return next < 0 ? size : Math.max(offset, (long) next * BLOCK);
-    }
-
-    @Override
-    public long nextSame(long offset) {
-      int next = changed.nextClearBit((int) (offset / BLOCK));
-      return Math.min(size, Math.max(offset, (long) next * BLOCK));
     }
   }
 }
