@@ -11,6 +11,7 @@ import io.intarsia.library.rights.Principal;
 import io.intarsia.library.stable.StableFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The images of the Image API, and their data. Thread-safe. */
 final class ImageCatalogue implements AutoCloseable {
@@ -49,11 +50,15 @@ final class ImageCatalogue implements AutoCloseable {
    * @throws GlanceException if it does not exist or the user cannot read it
    */
   FoundImage get(Principal user, String id) throws IOException {
+    return find(user, id)
+        .orElseThrow(() -> GlanceException.missing("no image found with ID " + id));
+  }
+
+  Optional<FoundImage> find(Principal user, String id) throws IOException {
     return images
         .find(ImageProperty.canonicalId(id))
         .map(FoundImage::new)
-        .filter(image -> image.allows(user, AccessRight.READ))
-        .orElseThrow(() -> GlanceException.missing("no image found with ID " + id));
+        .filter(image -> image.allows(user, AccessRight.READ));
   }
 
   /** Opens an image's bytes, without checking permissions. */

@@ -166,7 +166,7 @@ final class ImageUpload {
   private static CheckInResult checkIn(
       GlanceCall call, FoundImage image, GivenImage data, byte[] head) throws IOException {
     try {
-      return call.library().checkIn(data, request(image.image(), head), Progress.none());
+      return call.library().checkIn(data, request(call, image, head), Progress.none());
     } catch (BackingNotAllowedException e) {
       throw ImageContent.dependsOnOtherFiles();
     } catch (MalformedException | UnsupportedException e) {
@@ -174,10 +174,13 @@ final class ImageUpload {
     }
   }
 
-  private static CheckInRequest request(GlanceImage image, byte[] head) {
+  private static CheckInRequest request(GlanceCall call, FoundImage upload, byte[] head)
+      throws IOException {
+    GlanceImage image = upload.image();
     return CheckInRequest.builder(Objects.requireNonNull(image.upload()).name())
         .format(ImageContent.isPlain(image, head) ? "raw" : null)
         .keepFile(true)
+        .derivedFrom(SnapshotBase.of(call, upload))
         .notes(List.of(CloudNotes.upload(image.id())))
         .build();
   }

@@ -1,13 +1,17 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.plan.PlanOptions;
+import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
@@ -40,7 +44,7 @@ record CheckInContext(
   @Nullable VersionId derivedFrom() throws IOException {
     Catalog catalog = workspace.intactCatalog();
     if (request.derivedFrom() != null) {
-      return VersionFinder.version(workspace, catalog, request.derivedFrom()).version().id();
+      return requested(catalog, request.derivedFrom());
     }
     VersionId baseVersion = base == null ? null : base.version(catalog);
     if (baseVersion != null) {
@@ -49,6 +53,19 @@ record CheckInContext(
     Image existing = catalog.image(request.name());
     Long newest = existing == null ? null : existing.newestVersion();
     return existing == null || newest == null ? null : new VersionId(existing.id(), newest);
+  }
+
+  /** An OpenStack snapshot must not fail because its base was deleted while the data arrived. */
+  private @Nullable VersionId requested(Catalog catalog, ImageReference parent) throws IOException {
+    try {
+      return VersionFinder.version(workspace, catalog, parent).version().id();
+    } catch (NoSuchVersionException e) {
+      if (request.notes().stream().noneMatch(CloudNotes::isUpload)) {
+        throw e;
+      }
+      DebugLog.ignored("the base of an uploaded image is gone", e);
+      return null;
+    }
   }
 
   VersionCommit versionCommit(@Nullable VersionId derivedFrom) {

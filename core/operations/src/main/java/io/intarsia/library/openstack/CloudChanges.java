@@ -81,9 +81,9 @@ public record CloudChanges(Workspaces workspaces, String user) {
       }
       if (stored != null) {
         Set<String> before = Visibility.subjects(attempt.before());
-        if (attempt.before().source() == null
-            || !before.equals(Visibility.subjects(attempt.after()))) {
-          narrowAccess(stored, before);
+        boolean isUpload = attempt.before().source() == null;
+        if (isUpload || !before.equals(Visibility.subjects(attempt.after()))) {
+          narrowAccess(stored, before, isUpload);
         }
         applyOwnerAndLock(stored, attempt.after());
       }
@@ -112,7 +112,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
     }
     if (missing.isEmpty()) {
       if (before.source() == null && found.version() != null) {
-        cloud.attach(after, found.version());
+        cloud.attachUpload(after, found.version());
       } else {
         cloud.start().save(after);
       }
@@ -167,23 +167,29 @@ public record CloudChanges(Workspaces workspaces, String user) {
     }
   }
 
-  /** Revokes the access of projects, and of former members, that no version admits any longer. */
-  private void narrowAccess(Image stored, Set<String> former) throws IOException {
-    if (!locked(cloud -> surplus(cloud, stored.id(), former)).isEmpty()) {
+  /**
+   * Revokes the access of projects, and of former members, that no version admits any longer. What
+   * {@code access.default} has given to accounts stays, unless the image has just been uploaded.
+   */
+  private void narrowAccess(Image stored, Set<String> former, boolean isUpload) throws IOException {
+    IoFunction<CloudCatalog, List<AccessGrant>> revoked =
+        cloud -> surplus(cloud, stored.id(), former, isUpload);
+    if (!locked(revoked).isEmpty()) {
       asUser(workspace ->
           workspace.commit(
-              null,
-              catalog ->
-                  accessRecord(stored, surplus(workspace.cloud(catalog), stored.id(), former))));
+              null, catalog -> accessRecord(stored, revoked.apply(workspace.cloud(catalog)))));
     }
   }
 
-  private static List<AccessGrant> surplus(CloudCatalog cloud, long imageId, Set<String> former)
-      throws IOException {
+  private static List<AccessGrant> surplus(
+      CloudCatalog cloud, long imageId, Set<String> former, boolean isUpload) throws IOException {
     Image image = Objects.requireNonNull(cloud.catalog().image(imageId));
     Set<String> surplus = new TreeSet<>(image.details().access().keySet());
     surplus.removeIf(each -> !ProjectNames.matchesProjects(each) && !former.contains(each));
     cloud.records(image).values().forEach(each -> surplus.removeAll(Visibility.subjects(each)));
+    if (!isUpload && cloud.hasDefaultAccess(image)) {
+      surplus.remove(ImagePermissions.EVERYBODY);
+    }
     return surplus.stream().map(subject -> new AccessGrant(subject, null)).toList();
   }
 
@@ -200,7 +206,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
     Upload upload = found.image().upload();
     if (stored != null && version != null) {
       asUser(workspace -> new HistoryChanges(workspace).removeForCloud(version.id()));
-      narrowAccess(stored, Visibility.subjects(found.image()));
+      narrowAccess(stored, Visibility.subjects(found.image()), false);
     } else if (upload != null) {
       discardUpload(id, upload.name());
     }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     stores; null unless a user has pinned it
  * @param lock the lock holder, or null
  * @param access permissions by user, and by group prefixed with {@code @}
+ * @param hasOnlyDefaultAccess whether the entry for {@code @everybody} comes from the setting
+ *     {@code access.default} alone, so that it does not make the image public in OpenStack
  */
 public record MirroredImage(
     String name,
@@ -28,7 +30,9 @@ public record MirroredImage(
     @Nullable ImageLock lock,
     @Nullable String description,
     Map<String, String> labels,
-    Map<String, AccessRight> access) {
+    Map<String, AccessRight> access,
+    @Internal boolean hasOnlyDefaultAccess) {
+  @Internal
   public MirroredImage {
     versions = List.copyOf(versions);
     // Earlier releases send these like any other label.
@@ -37,6 +41,19 @@ public record MirroredImage(
             .filter(label -> !OrderLabels.isKey(label.getKey()))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     access = Map.copyOf(access);
+  }
+
+  public MirroredImage(
+      String name,
+      String owner,
+      List<Entry> versions,
+      @Nullable Instant chosenDefault,
+      boolean locked,
+      @Nullable ImageLock lock,
+      @Nullable String description,
+      Map<String, String> labels,
+      Map<String, AccessRight> access) {
+    this(name, owner, versions, chosenDefault, locked, lock, description, labels, access, false);
   }
 
   /**
@@ -67,13 +84,31 @@ public record MirroredImage(
   /** A copy without the lock, so that it accepts new versions. */
   MirroredImage unlocked() {
     return new MirroredImage(
-        name, owner, versions, chosenDefault, false, null, description, labels, access);
+        name,
+        owner,
+        versions,
+        chosenDefault,
+        false,
+        null,
+        description,
+        labels,
+        access,
+        hasOnlyDefaultAccess);
   }
 
   /** A copy with a different owner. */
   MirroredImage ownedBy(String other) {
     return new MirroredImage(
-        name, other, versions, chosenDefault, locked, lock, description, labels, access);
+        name,
+        other,
+        versions,
+        chosenDefault,
+        locked,
+        lock,
+        description,
+        labels,
+        access,
+        hasOnlyDefaultAccess);
   }
 
   /** Whether the owner is its only detail. */
@@ -88,6 +123,15 @@ public record MirroredImage(
   /** A copy with only the image's details. */
   MirroredImage withoutVersions() {
     return new MirroredImage(
-        name, owner, List.of(), chosenDefault, locked, lock, description, labels, access);
+        name,
+        owner,
+        List.of(),
+        chosenDefault,
+        locked,
+        lock,
+        description,
+        labels,
+        access,
+        hasOnlyDefaultAccess);
   }
 }

@@ -16,6 +16,7 @@ import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.release.ReleaseRules;
 import io.intarsia.library.release.ReleaseStates;
+import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -41,14 +42,19 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       List<MirroredImage> images = new ArrayList<>();
       ReadableVersions readable = workspace.readable(catalog);
       for (Image image : readable.views(catalog.images())) {
-        images.add(image(readable, image, marks, withCloud));
+        images.add(
+            image(readable, image, marks, withCloud, readable.cloud().hasOnlyDefaultAccess(image)));
       }
       return images;
     });
   }
 
   private static MirroredImage image(
-      ReadableVersions readable, Image image, DamageMarks marks, boolean withCloud)
+      ReadableVersions readable,
+      Image image,
+      DamageMarks marks,
+      boolean withCloud,
+      boolean hasOnlyDefaultAccess)
       throws IOException {
     ImageDetails details = image.details();
     ReleaseStates states = new ReleaseStates(readable.catalog());
@@ -65,6 +71,8 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
     Long chosen = states.isPinnedByUser(image) ? image.chosenDefault() : null;
     Version byDefault =
         chosen == null ? null : readable.catalog().version(new VersionId(image.id(), chosen));
+    Map<String, AccessRight> access =
+        withCloud ? details.access() : readable.grantsForAllVersions(image);
     return new MirroredImage(
         image.name(),
         image.owner(),
@@ -74,16 +82,19 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
         details.lock(),
         details.description(),
         details.labels(),
-        withCloud ? details.access() : readable.grantsForAllVersions(image));
+        access,
+        hasOnlyDefaultAccess && access.containsKey(ImagePermissions.EVERYBODY));
   }
 
+  /** Leaves out where the access comes from, which may take the whole log to find out. */
   private MirroredImage now(String name) throws IOException {
     return workspace.read(catalog ->
         image(
             workspace.readable(catalog),
             VersionFinder.image(workspace.permissions(), catalog, name),
             DamageMarks.NONE,
-            true));
+            true,
+            false));
   }
 
   /**
@@ -114,8 +125,9 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
     if (!now.labels().equals(wanted.labels())) {
       changes.label(name, labels(now.labels(), wanted.labels()));
     }
-    if (!now.access().equals(wanted.access())) {
-      changes.changeAccess(name, grants(now.access(), wanted.access()));
+    if (!now.access().equals(wanted.access()) || lacksGrantToAll(wanted)) {
+      changes.copyAccess(
+          name, grants(now.access(), wanted.access()), wanted.hasOnlyDefaultAccess());
     }
     if (!now.owner().equals(wanted.owner())) {
       changes.setOwner(name, wanted.owner());
@@ -139,6 +151,16 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       commit(
           name, image -> new CatalogChange.ImageLocked(image.id(), wanted.locked(), wanted.lock()));
     }
+  }
+
+  /** Whether a user has granted at the sender what only {@code access.default} has given here. */
+  private boolean lacksGrantToAll(MirroredImage wanted) throws IOException {
+    return !wanted.hasOnlyDefaultAccess()
+        && workspace.read(catalog ->
+            workspace
+                .cloud(catalog)
+                .hasOnlyDefaultAccess(
+                    VersionFinder.image(workspace.permissions(), catalog, wanted.name())));
   }
 
   /** The end of the sender's pin must not release what this store holds back. */

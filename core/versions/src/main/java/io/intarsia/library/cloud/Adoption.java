@@ -37,6 +37,9 @@ final class Adoption {
   /** Whether the store already has a cloud, so that a state must have been lost. */
   private final boolean isRecovery;
 
+  /** Whether release 0.6.0 has served a cloud from the store. */
+  private final boolean isUpgrade;
+
   Adoption(CloudFiles files, Catalog catalog) throws IOException {
     this.files = files;
     this.catalog = catalog;
@@ -51,6 +54,9 @@ final class Adoption {
             .add(image);
       }
     }
+    this.isUpgrade =
+        !isRecovery
+            && existing.values().stream().flatMap(List::stream).anyMatch(GlanceImage::isLegacy);
     readLog();
   }
 
@@ -91,9 +97,8 @@ final class Adoption {
         .access()
         .keySet()
         .forEach(each -> state.listed.add(each.replaceFirst("^held:", "")));
-    state.granted.addAll(logged.getOrDefault(image.id(), state).granted);
-    state.granted.retainAll(state.listed);
     List<GlanceImage> records = existing.getOrDefault(image.id(), List.of());
+    adoptGrants(state, records);
     for (GlanceImage each : records) {
       keep(state, each);
     }
@@ -111,6 +116,23 @@ final class Adoption {
     state.offered = state.ids.containsKey(state.defaultVersion) ? state.defaultVersion : 0;
     files.saveState(state);
     return state;
+  }
+
+  /** Releases up to 0.7.0 made an image public for its default access, and it stays so. */
+  private void adoptGrants(ImageState state, List<GlanceImage> records) {
+    ImageState known = logged.getOrDefault(state.image, state);
+    state.granted.addAll(known.granted);
+    boolean wasPublic =
+        isUpgrade
+            || records.stream()
+                .anyMatch(each -> each.has(Mark.LIBRARY_ACCESS) && Visibility.admitsAll(each));
+    if (known.hasOnlyDefaultAccess() && wasPublic) {
+      state.granted.add(ProjectNames.EVERYBODY);
+    } else {
+      state.hasDefaultAccess =
+          known.hasDefaultAccess && state.listed.contains(ProjectNames.EVERYBODY);
+    }
+    state.granted.retainAll(state.listed);
   }
 
   private void keep(ImageState state, GlanceImage image) throws IOException {
@@ -144,7 +166,7 @@ final class Adoption {
       ImageState state, Image image, Version version, boolean hasOwnAccess) {
     String time = GlanceImage.time(version.created());
     GlanceImage described =
-        NewImages.first(state, version, new Member("accepted", time, time))
+        NewImages.first(state, version, null, new Member("accepted", time, time))
             .withMark(Mark.UNHASHED, false);
     if (isRecovery && hasOwnAccess) {
       return Visibility.closed(described).hidden();

@@ -32,6 +32,7 @@ public final class CloudCatalog {
   private final Disks disks;
   private final Map<Long, ImageState> states = new HashMap<>();
   private @Nullable Adoption adoption;
+  private @Nullable Map<Long, ImageState> logged;
   private boolean isOpened;
 
   /** The last record applied; negative if the store has no cloud. */
@@ -248,6 +249,12 @@ public final class CloudCatalog {
     }
   }
 
+  /** Like {@link #attach}, for the record of an upload that has just received its data. */
+  public void attachUpload(GlanceImage record, Version version) throws IOException {
+    GlanceImage base = new BaseImages(files, catalog).of(version);
+    attach(base == null ? record : BootProperties.copiedFrom(record, base), version);
+  }
+
   /** Drops a version's record, or hides it and returns true if it is in use. */
   boolean detach(ImageState state, long number) throws IOException {
     GlanceImage record = files.image(state.ids.get(number));
@@ -273,7 +280,7 @@ public final class CloudCatalog {
 
   /** Whether a change of the default version could offer a public image. */
   public boolean isPublic(Image image) throws IOException {
-    if (!exists() || !image.details().access().containsKey(ProjectNames.EVERYBODY)) {
+    if (!exists() || !isListedForAll(image)) {
       return false;
     }
     ImageState state = state(image);
@@ -283,7 +290,36 @@ public final class CloudCatalog {
         return true;
       }
     }
-    return state.offered == 0;
+    return state.offered == 0 && !state.hasOnlyDefaultAccess();
+  }
+
+  /** Whether {@code access.default} has opened an image to all accounts. */
+  public boolean hasDefaultAccess(Image image) throws IOException {
+    return isListedForAll(image) && accessState(image).hasDefaultAccess;
+  }
+
+  /** Whether that is so, and no user has granted access to {@code @everybody} as well. */
+  public boolean hasOnlyDefaultAccess(Image image) throws IOException {
+    return isListedForAll(image) && accessState(image).hasOnlyDefaultAccess();
+  }
+
+  private static boolean isListedForAll(Image image) {
+    return image.details().access().containsKey(ProjectNames.EVERYBODY);
+  }
+
+  /** In a store without a cloud, the first call reads the whole log. */
+  private ImageState accessState(Image image) throws IOException {
+    if (exists()) {
+      return state(image);
+    }
+    if (logged == null) {
+      logged = new HashMap<>();
+      for (long number = 1, last = catalog.lastRecord(); number <= last; number++) {
+        VersionRecord entry = logRecord(catalog, number);
+        logged.computeIfAbsent(ImageState.imageOf(entry.change()), ImageState::new).apply(entry);
+      }
+    }
+    return logged.getOrDefault(image.id(), new ImageState(image.id()));
   }
 
   /**
@@ -306,10 +342,11 @@ public final class CloudCatalog {
     }
     ImageState state = state(image);
     GlanceImage record = files.image(state.ids.get(version));
+    boolean isAdmitted = isProject ? isOwner : state.hasDefaultAccess;
     if (record == null || record.source() == null) {
-      return isProject ? isOwner : isOpenToAccounts(state, version);
+      return isAdmitted || (!isProject && isOpenToAccounts(state, version));
     }
-    if (isOwner) {
+    if (isAdmitted) {
       return !record.status().equals(GlanceImage.DEACTIVATED);
     }
     GlanceImage shown = Visibility.limited(record, listed);

@@ -1,12 +1,17 @@
 package io.intarsia.library.cloud;
 
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.CatalogChange;
 import io.intarsia.library.record.VersionRecord;
 import java.io.IOException;
 
-/** The notes by which log records tell that they come from the Image API. */
+/** The notes by which log records tell the cloud where they come from. */
 public final class CloudNotes {
   /** Marks a removal or a change of access. */
   public static final String BY_CLOUD = "openstack";
+
+  /** Marks a copied access list whose entry for all users comes from {@code access.default}. */
+  public static final String DEFAULT_ACCESS = "default-access";
 
   private static final String UPLOAD = "openstack-upload ";
 
@@ -19,6 +24,13 @@ public final class CloudNotes {
 
   public static boolean isUpload(String note) {
     return note.startsWith(UPLOAD);
+  }
+
+  /** Whether one of a record's grants comes from {@code access.default}, and not from a user. */
+  static boolean isDefault(VersionRecord entry, AccessGrant grant) {
+    return grant.subject().equals(ProjectNames.EVERYBODY)
+        && (entry.change() instanceof CatalogChange.VersionAdded
+            || entry.notes().contains(DEFAULT_ACCESS));
   }
 
   /** Whether a record adds the data of an OpenStack image of this store. */

@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param members status by project: {@code pending}, {@code accepted} or {@code rejected}
  * @param source null until the image has data, and if that is empty
  * @param upload the latest upload, unless it has succeeded
+ * @param inherited the boot properties that its base image had when it last followed that
  */
 public record GlanceImage(
     Map<String, @Nullable Object> properties,
     Map<String, Member> members,
     @Nullable Source source,
     Set<Mark> marks,
-    @Nullable Upload upload) {
+    @Nullable Upload upload,
+    Map<String, Object> inherited) {
   public static final String QUEUED = "queued";
   public static final String SAVING = "saving";
   public static final String STAGED = "uploading";
@@ -40,6 +42,7 @@ public record GlanceImage(
     properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
     marks = Set.copyOf(marks);
+    inherited = Map.copyOf(inherited);
   }
 
   /** The form in which a version is served. */
@@ -110,7 +113,7 @@ public record GlanceImage(
     properties.put("created_at", now());
     properties.put("updated_at", now());
     properties.put("tags", List.of());
-    return new GlanceImage(properties, Map.of(), null, Set.of(), null);
+    return new GlanceImage(properties, Map.of(), null, Set.of(), null, Map.of());
   }
 
   /** The current time in the API's format. */
@@ -187,19 +190,23 @@ public record GlanceImage(
   }
 
   public GlanceImage withProperties(Map<String, @Nullable Object> all) {
-    return new GlanceImage(all, members, source, marks, upload);
+    return new GlanceImage(all, members, source, marks, upload, inherited);
   }
 
   public GlanceImage withMembers(Map<String, Member> all) {
-    return new GlanceImage(properties, all, source, marks, upload);
+    return new GlanceImage(properties, all, source, marks, upload, inherited);
   }
 
   public GlanceImage withSource(@Nullable Source other) {
-    return new GlanceImage(properties, members, other, marks, upload);
+    return new GlanceImage(properties, members, other, marks, upload, inherited);
   }
 
   public GlanceImage withUpload(@Nullable Upload other) {
-    return new GlanceImage(properties, members, source, marks, other);
+    return new GlanceImage(properties, members, source, marks, other, inherited);
+  }
+
+  GlanceImage withInherited(Map<String, Object> other) {
+    return new GlanceImage(properties, members, source, marks, upload, other);
   }
 
   public GlanceImage withMark(Mark mark, boolean isSet) {
@@ -209,7 +216,7 @@ public record GlanceImage(
     } else {
       all.remove(mark);
     }
-    return new GlanceImage(properties, members, source, all, upload);
+    return new GlanceImage(properties, members, source, all, upload, inherited);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ final class GlanceImageCodec {
       all.put("session", upload.session());
       all.put("target", upload.name());
     }
+    if (!image.inherited().isEmpty()) {
+      all.put("inherited", new TreeMap<>(image.inherited()));
+    }
     return PlainJson.write(all);
   }
 
@@ -57,7 +61,15 @@ final class GlanceImageCodec {
             ? new Upload(PlainJson.number(all.get("session")), name)
             : null;
     Data implied = properties.get("checksum") == null ? Data.RAW : Data.FILE;
-    return new GlanceImage(properties, members, source(all, implied), marks, upload);
+    return new GlanceImage(
+        properties, members, source(all, implied), marks, upload, inherited(all));
+  }
+
+  private static Map<String, Object> inherited(Map<String, @Nullable Object> all) {
+    Map<String, Object> inherited = new TreeMap<>();
+    PlainJson.object(all.getOrDefault("inherited", Map.of()))
+        .forEach((name, value) -> inherited.compute(name, (_, _) -> value));
+    return inherited;
   }
 
   private static Member member(@Nullable Object value) {

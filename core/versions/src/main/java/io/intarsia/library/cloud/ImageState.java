@@ -38,8 +38,11 @@ final class ImageState {
   /** The subjects of the access list. */
   final Set<String> listed = new TreeSet<>();
 
-  /** Those of them that were not added on behalf of a single OpenStack image. */
+  /** Those of them that a user has added, and not on behalf of a single OpenStack image. */
   final Set<String> granted = new TreeSet<>();
+
+  /** Whether {@code access.default} has admitted all accounts. That admits no project. */
+  boolean hasDefaultAccess;
 
   /** The latest ID of each version that ever had one. */
   final Map<Long, String> ids = new TreeMap<>();
@@ -67,7 +70,7 @@ final class ImageState {
       case CatalogChange.VersionAdded added -> {
         name = added.imageName();
         present.add(added.id().number());
-        apply(added.access(), true);
+        apply(entry, added.access());
       }
       case CatalogChange.VersionRemoved removed -> {
         present.remove(removed.id().number());
@@ -75,25 +78,31 @@ final class ImageState {
       }
       case CatalogChange.VersionUndeleted undeleted -> present.add(undeleted.id().number());
       case CatalogChange.DefaultSet set -> pinned = Objects.requireNonNullElse(set.number(), 0L);
-      case CatalogChange.AccessChanged access ->
-          apply(access.grants(), !entry.notes().contains(CloudNotes.BY_CLOUD));
+      case CatalogChange.AccessChanged access -> apply(entry, access.grants());
       case CatalogChange.ImageRenamed renamed -> name = renamed.newName();
       default -> {}
     }
   }
 
-  private void apply(List<AccessGrant> grants, boolean isDirect) {
+  private void apply(VersionRecord entry, List<AccessGrant> grants) {
     for (AccessGrant grant : grants) {
       if (grant.right() == null) {
         listed.remove(grant.subject());
         granted.remove(grant.subject());
+        hasDefaultAccess &= listed.contains(ProjectNames.EVERYBODY);
       } else {
         listed.add(grant.subject());
-        if (isDirect) {
+        if (CloudNotes.isDefault(entry, grant)) {
+          hasDefaultAccess = true;
+        } else if (!entry.notes().contains(CloudNotes.BY_CLOUD)) {
           granted.add(grant.subject());
         }
       }
     }
+  }
+
+  boolean hasOnlyDefaultAccess() {
+    return hasDefaultAccess && !granted.contains(ProjectNames.EVERYBODY);
   }
 
   /** Computes the default version, given the position of each version from oldest to newest. */
@@ -123,6 +132,7 @@ final class ImageState {
     all.put("present", present);
     all.put("listed", listed);
     all.put("granted", granted);
+    all.put("defaultAccess", hasDefaultAccess);
     all.put("ids", ids);
     return PlainJson.write(all);
   }
@@ -138,6 +148,7 @@ final class ImageState {
     PlainJson.texts(all.get("present")).forEach(each -> state.present.add(Long.valueOf(each)));
     state.listed.addAll(PlainJson.texts(all.get("listed")));
     state.granted.addAll(PlainJson.texts(all.get("granted")));
+    state.hasDefaultAccess = Boolean.TRUE.equals(all.get("defaultAccess"));
     PlainJson.object(all.get("ids"))
         .forEach((number, id) -> state.ids.put(Long.valueOf(number), String.valueOf(id)));
     return state;

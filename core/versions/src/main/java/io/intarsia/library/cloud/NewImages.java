@@ -7,6 +7,8 @@ import io.intarsia.library.cloud.GlanceImage.Member;
 import io.intarsia.library.cloud.GlanceImage.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,23 +23,43 @@ final class NewImages {
   /** Formats whose files are the disk's bytes. */
   private static final Set<String> PLAIN = Set.of("raw", "iso", "ami", "ari", "aki");
 
-  /** Properties that describe the bytes of one file. */
+  /**
+   * Properties that describe the bytes of one file. Nova would also pass {@code base_image_ref} on
+   * to the snapshots of the successor's VMs, instead of the successor's ID.
+   */
   private static final Pattern NOT_INHERITED =
       Pattern.compile(
           "(img_)?signature(_(hash_method|key_type|certificate_uuid|verified))?|os_glance_.*"
-              + "|owner_specified\\.(openstack|shade)\\.(md5|sha256)|vmware_disktype");
+              + "|owner_specified\\.(openstack|shade)\\.(md5|sha256)|vmware_disktype"
+              + "|base_image_ref|patchlevel");
 
   private static final long GIB = 1L << 30;
 
   private NewImages() {}
 
-  /** A version without a predecessor: a raw disk with the name and access of its library image. */
-  static GlanceImage first(ImageState state, Version version, Member joining) {
+  /**
+   * A version without a predecessor, with the name and access of its library image.
+   *
+   * @param base supplies the format and the boot properties; without one, it is a raw disk
+   */
+  static GlanceImage first(
+      ImageState state, Version version, @Nullable GlanceImage base, Member joining) {
     GlanceImage blank =
         GlanceImage.create("", "")
             .showing(Map.of("name", state.name, "status", GlanceImage.ACTIVE))
             .showing(Map.of("disk_format", "raw"));
-    return Visibility.following(successor(blank, version), state.granted, joining);
+    GlanceImage template = base == null ? blank : blank.showing(formatOf(base));
+    return Visibility.following(successor(template, version, base), state.granted, joining);
+  }
+
+  /** What is derived from an ISO image, a kernel or a RAM disk is an ordinary disk. */
+  private static Map<String, @Nullable Object> formatOf(GlanceImage base) {
+    Map<String, @Nullable Object> format = new LinkedHashMap<>(base.properties());
+    if (Set.of("iso", "aki", "ari").contains(String.valueOf(format.get("disk_format")))) {
+      return Map.of();
+    }
+    format.keySet().retainAll(Set.of("disk_format", "container_format", "virtual_size"));
+    return format;
   }
 
   /**
@@ -55,7 +77,9 @@ final class NewImages {
             || "docker".equals(all.get("container_format")));
   }
 
-  static GlanceImage successor(GlanceImage predecessor, Version version) {
+  /** The record of a version that replaces another, and that may be built on a new base. */
+  static GlanceImage successor(GlanceImage earlier, Version version, @Nullable GlanceImage base) {
+    GlanceImage predecessor = base == null ? earlier : BootProperties.following(earlier, base);
     Map<String, @Nullable Object> all = new LinkedHashMap<>(predecessor.properties());
     all.keySet().removeIf(NOT_INHERITED.asMatchPredicate());
     List.of("size", "checksum", "os_hash_algo", "os_hash_value").forEach(key -> all.put(key, null));
@@ -80,6 +104,8 @@ final class NewImages {
       all.put("created_at", GlanceImage.time(version.created()));
     }
     all.put("updated_at", GlanceImage.time(version.created()));
+    all.replace(
+        "image_build_date", LocalDate.ofInstant(version.created(), ZoneOffset.UTC).toString());
     // Release 0.6.0 serves the raw disk under the ID without a suffix.
     String identity =
         version.id().imageId() + "@" + version.id().number() + " " + version.created();

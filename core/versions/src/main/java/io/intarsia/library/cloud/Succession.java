@@ -83,7 +83,7 @@ record Succession(
     }
     GlanceImage result = image;
     for (AccessGrant grant : grants) {
-      if (grant.right() != null) {
+      if (grant.right() != null && !CloudNotes.isDefault(entry, grant)) {
         result = Visibility.granted(result, grant.subject(), joining());
       }
     }
@@ -131,7 +131,8 @@ record Succession(
     if (former != null && former.isOf(version)) {
       return former.superseded(false); // the version was undeleted
     }
-    GlanceImage first = NewImages.first(state, version, joining());
+    GlanceImage base = new BaseImages(files, catalog).of(version);
+    GlanceImage first = NewImages.first(state, version, base, joining());
     if (formerId == null && state.offered == 0) {
       return isEditOfDeleted(version) ? Visibility.closed(first).hidden() : first;
     }
@@ -141,7 +142,7 @@ record Succession(
     if (formerId != null || predecessor == null) {
       return Visibility.closed(first).hidden(); // a record is damaged
     }
-    GlanceImage successor = NewImages.successor(predecessor, version);
+    GlanceImage successor = NewImages.successor(predecessor, version, base);
     if (!predecessor.has(Mark.SUPERSEDED) || !wasWithdrawn(offered, predecessor)) {
       return successor.superseded(false);
     }

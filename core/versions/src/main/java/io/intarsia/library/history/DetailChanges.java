@@ -8,7 +8,9 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.OrderLabels;
+import io.intarsia.library.cloud.CloudNotes;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
@@ -41,17 +43,30 @@ public final class DetailChanges {
   }
 
   public void changeAccess(String name, List<AccessGrant> grants) throws IOException {
+    copyAccess(name, grants, false);
+  }
+
+  /**
+   * Applies the grants of another store.
+   *
+   * @param isDefault whether the grant to all users comes from {@code access.default} there
+   */
+  public void copyAccess(String name, List<AccessGrant> grants, boolean isDefault)
+      throws IOException {
     for (AccessGrant grant : grants) {
       requireSubject(grant.subject());
     }
-    commit(
-        name,
-        AccessRight.ADMIN,
-        image -> {
+    List<String> notes = isDefault ? List.of(CloudNotes.DEFAULT_ACCESS) : List.of();
+    HistoryChanges.commitRecord(
+        workspace,
+        catalog -> {
+          Image image =
+              new HistoryChanges(workspace).requireModifiable(catalog, name, AccessRight.ADMIN);
           Set<String> subjects = new TreeSet<>(image.details().access().keySet());
           grants.forEach(grant -> subjects.add(grant.subject()));
           requireAtMost(MAX_SUBJECTS, subjects.size(), "users and groups");
-          return new CatalogChange.AccessChanged(image.id(), grants);
+          CatalogChange change = new CatalogChange.AccessChanged(image.id(), grants);
+          return new VersionRecord(change, List.of(), notes, 0, List.of());
         });
   }
 

@@ -82,7 +82,12 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
   }
 
   private boolean isPublic(Image image) throws IOException {
-    return isOpenToAll(image) && (!cloud.exists() || cloud.isPublic(image));
+    // With 'access.default write', a project must not replace what all accounts use either.
+    boolean isOwner = image.owner().equals(permissions.principal().name());
+    return isOpenToAll(image)
+        && (!cloud.exists()
+            || cloud.isPublic(image)
+            || (!isOwner && cloud.hasDefaultAccess(image)));
   }
 
   private static boolean isOpenToAll(Image image) {
