@@ -16,6 +16,7 @@ import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.transfer.PushAll;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,6 +110,9 @@ class CloudEntryTest {
     }
     assertThat(cloud.names(USER, "?visibility=all")).isEmpty();
     assertThat(api("GET", "images/web/2/disks/0")).isEqualTo(404);
+    assertThat(cloud.send(USER, "GET", "/api/log", "x/y", new byte[0]).body())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualToIgnoringWhitespace("[]");
     assertThat(readByAccounts()).containsExactly(1, 2, 3);
 
     cloud.library.changeAccess("web", ALL_READ);
@@ -116,9 +120,11 @@ class CloudEntryTest {
   }
 
   @Test
-  void aProjectCannotReplaceWhatAllAccountsUse() throws IOException {
+  void defaultAccessLetsNoProjectWrite() throws IOException {
     cloud.library.cloudImages().start();
     checkIn(cloud.library, false);
+    assertThat(api("POST", "images/web?keep-default=true")).isEqualTo(403);
+    cloud.library.changeAccess("web", List.of(new AccessGrant("openstack/shop", AccessRight.READ)));
     assertThat(api("POST", "images/web")).isEqualTo(403);
   }
 

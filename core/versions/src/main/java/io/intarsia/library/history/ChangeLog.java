@@ -24,9 +24,11 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,8 @@ public final class ChangeLog {
 
   /** Images by id, including those hidden from the user. */
   private final Map<Long, Image> images = new HashMap<>();
+
+  private final Set<Long> visible = new HashSet<>();
 
   /** Live images by id, discarded ones as well. */
   private final Map<Long, CatalogChange.LiveCreated> live = new HashMap<>();
@@ -65,6 +69,9 @@ public final class ChangeLog {
     this.imageFilter = imageFilter;
     for (Image image : catalog.images()) {
       images.put(image.id(), image);
+      if (permissions.maySee(image) && !readable.excludes(image)) {
+        visible.add(image.id());
+      }
     }
   }
 
@@ -330,7 +337,7 @@ public final class ChangeLog {
   private @Nullable Event of(String action, long imageId, @Nullable String detail) {
     Image image = images.get(imageId);
     return image == null
-            || !permissions.maySee(image)
+            || !visible.contains(imageId)
             || (imageFilter != null && imageFilter.id() != imageId)
         ? null
         : new Event(action, image.name(), null, detail);

@@ -19,6 +19,7 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
     if (!permissions.isProjectUser()) {
       return;
     }
+    requireAdmitted(change);
     switch (change) {
       case CatalogChange.AccessChanged changed -> {
         for (AccessGrant grant : changed.grants()) {
@@ -59,6 +60,24 @@ public record ProjectRules(ImagePermissions permissions, CloudCatalog cloud) {
         }
       }
       default -> {}
+    }
+  }
+
+  /** Refuses what {@code access.default write} allows to accounts. */
+  private void requireAdmitted(CatalogChange change) throws IOException {
+    long id =
+        switch (change) {
+          case CatalogChange.VersionAdded added -> added.id().imageId();
+          case CatalogChange.DefaultSet set -> set.imageId();
+          case CatalogChange.ImageDescribed described -> described.imageId();
+          case CatalogChange.ImageLabeled labeled -> labeled.imageId();
+          case CatalogChange.ImageLocked locked -> locked.imageId();
+          default -> 0;
+        };
+    Image image = cloud.catalog().image(id);
+    if (image != null
+        && new ReadableVersions(permissions, cloud.catalog(), cloud).excludes(image)) {
+      throw reserved("change an image that is not shared with their project");
     }
   }
 

@@ -36,6 +36,17 @@ public record ReadableVersions(ImagePermissions permissions, Catalog catalog, Cl
     return image != null && contains(image, version.number());
   }
 
+  /** Whether the user is a project that an image's list admits only by {@code access.default}. */
+  public boolean excludes(Image image) throws IOException {
+    String user = permissions.principal().name();
+    return permissions.isProjectUser()
+        && !user.equals(image.owner())
+        && !image.details().access().containsKey(user)
+        && cloud.exists()
+        && cloud.hasDefaultAccess(image)
+        && of(image, false).isEmpty();
+  }
+
   /**
    * Whether the user may read the data of an image manifest. It must belong to a readable version
    * (even a removed one), or back one of the user's live images.
