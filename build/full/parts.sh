@@ -329,7 +329,7 @@ part teams/guide "$bootstrap osv guestfs-tools:virt-customize jq:jq kmod:depmod 
   'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
 
 part openstack "$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl" \
-  'program interop/openstack app/cli/src/package/move-from-glance docs/guides/openstack.md' 'program openstack_guide'
+  'program interop/openstack interop/src/test/resources/dpkg-system.sh app/cli/src/package/move-from-glance docs/guides/openstack.md' 'program openstack_guide'
 
 hosts='program interop/hosts app/cli/src/package/intarsia app/cli/src/package/apparmor'
 part hosts/lint shellcheck:shellcheck interop/hosts 'shellcheck -x interop/hosts/*.sh'

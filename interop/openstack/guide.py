@@ -1,6 +1,8 @@
 #!/usr/bin/python3 -B
 """guide.py PROGRAM: follows the OpenStack guide, and checks what its transcripts cannot show. guide.sh runs it beside a new cloud."""
+import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -11,6 +13,7 @@ from transcript import Transcript
 HERE = Path(__file__).resolve().parent
 GLANCE, INTARSIA = 'http://controller:9292', 'https://controller:9293/image'
 DEBIAN, WEB, SNAPSHOT = '4c6d883f-5b0e-4f7a-9d21-8a3e6c1b7f40', '9e27a1d5-03c8-4b6f-a5e4-71d90f2c38b6', 'd3c86c35-7a14-42e9-b80f-5c6e2a9d1473'
+APP = 'app-5e0c71b2'
 AS_MEMBER = 'OS_USERNAME=demo OS_PROJECT_NAME=demo'
 
 
@@ -32,11 +35,38 @@ exec {shlex.quote(program)} "$@"
 
 
 def fill_glance() -> None:
-    shell('"$here/cloud/guest.sh" debian.qcow2')
+    shell('"$here/cloud/guest.sh" debian.qcow2 "This image is unpatched"')
     create = 'openstack image create --disk-format qcow2 --file debian.qcow2 --property hw_firmware_type=uefi -f value -c id'
     shell(f'{create} --public --id {DEBIAN} debian')
     shell(f'{create} --public --id {WEB} web')
     shell(f'{AS_MEMBER} {create} --private --id {SNAPSHOT} db-snapshot')
+
+
+def serve_updates() -> None:
+    """Serves the guest's repository, and writes an advisory for its package. The server ends with the cloud."""
+    shell('python3 -m http.server --bind 127.0.0.1 --directory mirror 8099 >/dev/null 2>&1 & . "$here/cloud/wait.sh"; await listens 8099')
+    affected = {'package': {'ecosystem': 'Debian:12', 'name': 'demo'},
+                'ranges': [{'type': 'ECOSYSTEM', 'events': [{'introduced': '0'}, {'fixed': '2'}]}]}
+    Path('osv').mkdir()
+    Path('osv/TEST-1.json').write_text(json.dumps({'id': 'TEST-1', 'affected': [affected]}))
+
+
+def patch_family(guide: Transcript) -> None:
+    serve_updates()
+    guide.paths['intarsia patch'] = 'intarsia patch --advisories osv'
+    guide.masks[re.compile(r'app-[0-9a-f]{8}')] = APP  # Nova chooses the snapshot's ID
+    guide.follow('Patching a family')
+    guide.paths[APP] = 'app-' + subprocess.check_output('openstack image list --hidden --name app -f value -c ID'.split(), text=True)[:8]
+    # The snapshot has the updated package, and has kept the change that its VM made.
+    shell('openstack console log show vm2 >console; grep "demo 2 is installed" console; grep "The disk is used" console')
+    shell('intarsia checkout debian-4c6d883f patched.raw; qemu-img compare -f raw -F raw patched.raw "$CLOUD_ROOT"/srv/volumes/*/volume-*')
+    # The client verifies the hash.
+    shell(f'{AS_MEMBER} openstack image save --file patched.qcow2 debian; qemu-img compare -f raw -F qcow2 patched.raw patched.qcow2')
+
+    shell('"$here/cloud/guest.sh" debian-next.qcow2 "This image is new"')
+    guide.follow("Uploading next month's image")
+    shell('openstack image save --file app.qcow2 app; qemu-img convert app.qcow2 app.raw')
+    shell('debugfs -R "cat /etc/issue" "app.raw?offset=$((5 << 20))" | grep "This image is new"')
 
 
 def main() -> None:
@@ -54,10 +84,7 @@ def main() -> None:
 
     guide.follow('Booting an image')
     guide.follow('Patching images')
-    guide.follow('Patching every image')
-    shell('intarsia checkout debian-4c6d883f patched.raw; qemu-img compare -f raw -F raw patched.raw "$CLOUD_ROOT"/srv/volumes/*/volume-*')
-    # The client verifies the hash.
-    shell(f'{AS_MEMBER} openstack image save --file patched.qcow2 debian; qemu-img compare -f raw -F qcow2 patched.raw patched.qcow2')
+    patch_family(guide)
     guide.follow('Undoing a patch')
 
     guide.follow('Retiring old images')

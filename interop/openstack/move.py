@@ -144,6 +144,17 @@ class MoveTest(unittest.TestCase):
         self.move_step_by_step()
         self.assertEqual(len(images(TARGET)), 6)
 
+    def test_names_the_base_of_a_snapshot_before_it_sends_the_data(self) -> None:
+        origin = {'base_image_ref': create(None)[1:], 'image_type': 'snapshot'}
+        path = create(SMALL, **origin)
+
+        def check_before_the_upload(request: Request, **options: Any) -> Any:
+            if request.method == 'PUT':
+                self.assertLessEqual(origin.items(), call(TARGET, 'GET', path).items())
+            return urlopen(request, **options)
+
+        self.expect(move(transport=check_before_the_upload), 0, '2 copied')
+
     def test_keeps_the_order_across_pages(self) -> None:
         for _ in range(7):
             create(None, name='backup', visibility='private')
