@@ -2,6 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionId;
@@ -12,6 +13,7 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImages;
 import io.intarsia.store.Access;
 import io.intarsia.store.Store;
 import java.io.IOException;
@@ -114,6 +116,40 @@ class ReleaseStateTest {
         .contains("although it was rejected: it is broken");
     reject(1);
     assertThat(states("")).isEqualTo("released* candidate");
+  }
+
+  @Test
+  void aChangeToAnImageWithoutAReleaseIsHeldBackToo() throws IOException {
+    run("add web --keep-default", "clone web vm");
+    try (LibraryServices library = open();
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      disk.write(0, new byte[] {1}, 0, 1);
+    }
+    run("commit vm web");
+    assertThat(states("")).isEqualTo("candidate* candidate");
+  }
+
+  @Test
+  void onlyACompleteScanLowersTheCounts() throws IOException {
+    run("add web");
+    ImageReference web = new ImageReference("web", 1);
+    var found = new VersionStatus.Fixable(1, 0, 0, 0, 0);
+    var nothing = new VersionStatus.Fixable(0, 0, 0, 0, 0);
+    try (LibraryServices library = open()) {
+      library
+          .releases()
+          .record(web, VersionStatus.of(new VersionStatus.Scan(true, 3, found, null)));
+      for (boolean isComplete : new boolean[] {false, true}) {
+        library
+            .releases()
+            .record(web, VersionStatus.of(new VersionStatus.Scan(isComplete, 0, nothing, null)));
+        assertThat(library.show(web).summary().knownStatus().signed(_ -> null).scan())
+            .isEqualTo(
+                new VersionStatus.Scan(
+                    isComplete, isComplete ? 0 : 3, isComplete ? nothing : found, null));
+      }
+    }
   }
 
   @ParameterizedTest

@@ -41,13 +41,28 @@ public record VersionStatus(
    *
    * @param findings includes those without a fix
    */
-  public record Scan(
-      boolean isComplete, int findings, Fixable fixable, @Nullable RecordAuthor by) {}
+  public record Scan(boolean isComplete, int findings, Fixable fixable, @Nullable RecordAuthor by) {
+    /** An incomplete scan cannot show that an earlier one's findings are gone. */
+    public Scan after(@Nullable Scan earlier) {
+      return isComplete || earlier == null
+          ? this
+          : new Scan(false, Math.max(findings, earlier.findings), fixable.max(earlier.fixable), by);
+    }
+  }
 
   /** The findings that have a fix, by severity. */
   public record Fixable(int critical, int high, int medium, int low, int unknown) {
     public int total() {
       return critical + high + medium + low + unknown;
+    }
+
+    private Fixable max(Fixable other) {
+      return new Fixable(
+          Math.max(critical, other.critical),
+          Math.max(high, other.high),
+          Math.max(medium, other.medium),
+          Math.max(low, other.low),
+          Math.max(unknown, other.unknown));
     }
   }
 

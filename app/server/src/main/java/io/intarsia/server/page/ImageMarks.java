@@ -1,6 +1,7 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.backup.BackupDescription;
@@ -11,6 +12,7 @@ import io.intarsia.library.overview.CloudOffers;
 import io.intarsia.library.overview.ImageStatus;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImagePermissions;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.server.alert.AlertRules;
 import io.intarsia.server.alert.OutdatedText;
@@ -136,7 +138,7 @@ public record ImageMarks(
     return new Mark(mark.anchor(), mark.level(), mark.text(), mark.detail(), mark.by(), steps);
   }
 
-  /** The text can be any error message, which may name images that a reader cannot see. */
+  /** The text can be any error message, which may name images that other users cannot read. */
   private @Nullable Mark patchProblem(ImageStatus image) {
     VersionStatus.PatchProblem problem = image.status().patchProblem();
     if (problem == null
@@ -145,12 +147,17 @@ public record ImageMarks(
       return null;
     }
     ImageSummary summary = image.image();
-    boolean mayPatch = permissions.mayAdd(summary.name(), summary.owner(), summary.details());
+    Principal user = permissions.principal();
+    RecordAuthor by = problem.by();
+    boolean seesText =
+        user.administrator()
+            || user.name().equals(summary.owner())
+            || (by != null && by.name().equals(user.name()));
     return new Mark(
         "patch",
         Level.PROBLEM,
         "not patched",
-        "The last attempt to patch it failed" + (mayPatch ? ": " + problem.text() : "") + ".",
+        "The last attempt to patch it failed" + (seesText ? ": " + problem.text() : "") + ".",
         problem.by(),
         List.of(new Command("To try again", "intarsia patch " + summary.name())));
   }
@@ -160,10 +167,13 @@ public record ImageMarks(
     return problem.text().contains(image.newerStatus().reason());
   }
 
-  /** A rejected update is not repeated, and an image waits for its outdated parent. */
+  /**
+   * It skips an image without a release, a rejected update, and the child of an outdated parent.
+   */
   private static boolean canPatch(ImageStatus image) {
     OutdatedImage outdated = image.outdated();
-    return image.newerStatus().state() != ReleaseState.REJECTED
+    return image.status().state() == ReleaseState.RELEASED
+        && image.newerStatus().state() != ReleaseState.REJECTED
         && (outdated == null || outdated.canRebase());
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.server.glance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -118,6 +119,18 @@ class CloudFamilyTest {
     assertThat(parent(upload(ADMIN, forProject))).isEqualTo("debian@1");
     cloud.sendJson(ADMIN, "POST", "images/" + base + "/actions/deactivate", "");
     assertThat(parent(upload(ADMIN, forProject))).isNull();
+  }
+
+  @Test
+  void aSnapshotGetsNoBaseThatItsProjectMayNotDownload() throws IOException {
+    String snapshot = upload(USER, Map.of("base_image_ref", base));
+    checkIn("debian", null, false);
+    set("debian", "visibility", "private");
+    assertThatThrownBy(() -> checkIn(snapshot, "debian@2", true))
+        .hasMessageContaining("may not download its new base");
+    set("debian", "visibility", "public");
+    checkIn(snapshot, "debian@2", false);
+    assertThat(cloud.library.versions(snapshot)).hasSize(2);
   }
 
   @Test

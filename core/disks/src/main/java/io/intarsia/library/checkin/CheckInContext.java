@@ -8,13 +8,19 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.cloud.CloudNotes;
+import io.intarsia.library.cloud.ProjectNames;
 import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.ImagePermissions;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.library.rights.ReadableVersions;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +64,9 @@ record CheckInContext(
   /** An OpenStack snapshot must not fail because its base was deleted while the data arrived. */
   private @Nullable VersionId requested(Catalog catalog, ImageReference parent) throws IOException {
     try {
-      return VersionFinder.version(workspace, catalog, parent).version().id();
+      VersionFinder.Found found = VersionFinder.version(workspace, catalog, parent);
+      requireSharedWithProject(catalog, found);
+      return found.version().id();
     } catch (NoSuchVersionException e) {
       if (request.notes().stream().noneMatch(CloudNotes::isUpload)) {
         throw e;
@@ -68,7 +76,39 @@ record CheckInContext(
     }
   }
 
-  VersionCommit versionCommit(@Nullable VersionId derivedFrom) {
-    return new VersionCommit(workspace, quarantine, request, image, derivedFrom, startNanos);
+  /**
+   * A project chooses the base of its snapshots itself, so an administrator's rebase must not give
+   * it a version that it may not download.
+   */
+  private void requireSharedWithProject(Catalog catalog, VersionFinder.Found parent)
+      throws IOException {
+    Image target = catalog.image(request.name());
+    if (target == null
+        || target.id() == parent.image().id()
+        || !ProjectNames.isProject(target.owner())) {
+      return;
+    }
+    var owner = new ImagePermissions(new Principal(target.owner(), Set.of(), false));
+    if (!new ReadableVersions(owner, catalog, workspace.cloud(catalog))
+        .contains(parent.version().id())) {
+      throw new LibraryException(
+          "the project that owns '%s' may not download its new base; release that version and share it with the project"
+              .formatted(target.name()));
+    }
+  }
+
+  VersionCommit versionCommit(@Nullable VersionId derivedFrom) throws IOException {
+    CheckInRequest effective = changesHeldImage() ? request.withKeepDefault(true) : request;
+    return new VersionCommit(workspace, quarantine, effective, image, derivedFrom, startNanos);
+  }
+
+  /** An edit or rebase of an image without a release would release what was held back. */
+  private boolean changesHeldImage() throws IOException {
+    Catalog catalog = workspace.catalog();
+    Image target = base == null ? null : catalog.image(request.name());
+    Long number = target == null ? null : target.defaultVersion();
+    return target != null
+        && number != null
+        && catalog.status(new VersionId(target.id(), number)).state().wasNeverReleased();
   }
 }

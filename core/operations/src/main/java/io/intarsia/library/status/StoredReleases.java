@@ -105,6 +105,10 @@ public record StoredReleases(Workspaces workspaces) implements ReleaseService {
         continue;
       }
       VersionStatus change = report.change().signed(_ -> null);
+      VersionStatus.Scan scan = change.scan();
+      if (scan != null) {
+        change = change.with(VersionStatus.of(scan.after(catalog.status(version.id()).scan())));
+      }
       if (change.patchStep() != null || change.patchProblem() != null) {
         workspaces.permissions().requireRelease(image); // a later run acts on them
       }
