@@ -75,7 +75,7 @@ def measure(original: Path) -> dict[tuple[str, str], tuple[int, float]]:
             return server.mean_millis(lambda: request(server, tokens[user], page), REQUESTS)
 
         rounds = [{key: millis(*key) for key in sizes} for _ in range(1 + ROUNDS)][1:]  # the first one warms up
-        return {key: (size, statistics.median(each[key] for each in rounds)) for key, size in sizes.items()}
+    return {key: (size, statistics.median(each[key] for each in rounds)) for key, size in sizes.items()}
 
 
 def main() -> None:
