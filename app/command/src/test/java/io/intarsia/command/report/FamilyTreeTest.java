@@ -78,13 +78,11 @@ class FamilyTreeTest {
       for (int i = 0; i < 5000; i++) {
         children.add(new ArrayList<>());
       }
-      ProvenanceNode root = null;
-      for (int i = 4999; i >= 0; i--) {
-        root = new ProvenanceNode("image" + i, 1, "", false, i == asked, children.get(i));
-        if (i > 0) {
-          children.get(i - 1 - random.nextInt(Math.min(i, reach))).add(root);
-        }
+      for (int i = 4999; i > 0; i--) {
+        var node = new ProvenanceNode("image" + i, 1, "", false, i == asked, children.get(i));
+        children.get(i - 1 - random.nextInt(Math.min(i, reach))).add(node);
       }
+      var root = new ProvenanceNode("image0", 1, "", false, asked == 0, children.getFirst());
       List<FamilyTree.Row> rows = FamilyTree.folded(root, _ -> 1);
       assertThat(count(rows)).isEqualTo(5000);
       // Printing a deep tree would overflow the stack, so only numbers are compared.
