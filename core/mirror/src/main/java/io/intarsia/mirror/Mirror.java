@@ -78,7 +78,7 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
     LocalDisks.requireUnchangedName(workspace.directory());
     Path scratch = workspace.directory().resolve("tmp/probe-" + UUID.randomUUID());
     try {
-      Snapshot snapshot = Snapshot.take(workspace.store(), scratch.resolve("own"));
+      Snapshot snapshot = Snapshot.forProbe(workspace.store(), scratch.resolve("own"));
       MirrorState state = examine(snapshot, scratch.resolve("theirs"), /* isBrief= */ false);
       new Ancestry(workspace.store(), state).require();
       checkDisk(state.isMirror());

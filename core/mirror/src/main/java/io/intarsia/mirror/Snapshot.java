@@ -57,6 +57,16 @@ record Snapshot(
   static Snapshot take(Store store, Path directory) throws IOException {
     SmallFiles.completeCopies(store, /* includesRecords= */ false);
     MirrorHistory.extend(store);
+    return link(store, directory);
+  }
+
+  /** A snapshot that no mirror will receive, so it does not enter the store's history. */
+  static Snapshot forProbe(Store store, Path directory) throws IOException {
+    SmallFiles.completeCopies(store, /* includesRecords= */ false);
+    return link(store, directory);
+  }
+
+  private static Snapshot link(Store store, Path directory) throws IOException {
     Snapshot snapshot = linkFiles(store, directory);
     if (RecordCopies.missing(snapshot.metadata.keySet()).isEmpty()) {
       return snapshot;
