@@ -51,6 +51,9 @@ final class CloudModel {
     String owner;
     @Nullable Version pinned;
 
+    /** Whether it may have candidates or withdrawn versions. */
+    boolean wasPinned;
+
     Image(String name, String owner) {
       this.name = name;
       this.owner = owner;
@@ -66,6 +69,11 @@ final class CloudModel {
 
     @Nullable Version byDefault() {
       return pinned != null || present().isEmpty() ? pinned : present().getLast();
+    }
+
+    /** The model has no release states, so it cannot predict the default after such a removal. */
+    boolean removalDependsOnStates(Version version) {
+      return wasPinned && version.equals(byDefault());
     }
 
     Version add(String marker, byte[] bytes) {

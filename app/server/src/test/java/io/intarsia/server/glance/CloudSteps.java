@@ -104,6 +104,9 @@ final class CloudSteps {
         offer.version.isUsed = true;
       }
       default -> {
+        if (offer.version.image.removalDependsOnStates(offer.version)) {
+          return;
+        }
         assertThat(glance(token, "DELETE", offer, "", "")).isEqualTo(204);
         offer.version.isUsed = false;
         model.remove(offer.version);
@@ -166,6 +169,9 @@ final class CloudSteps {
         image.owner = status == 200 ? owner : image.owner;
       }
       case 12 -> {
+        if (image.removalDependsOnStates(version)) {
+          return;
+        }
         int status = api(versionToken, "DELETE", image, "/" + version.number, NO_BODY);
         if (!version.equals(image.byDefault()) || !isRefused(status, versionToken, image)) {
           assertThat(status).isEqualTo(200);
@@ -187,6 +193,7 @@ final class CloudSteps {
       assertThat(status).isEqualTo(200);
       Version previous = image.byDefault();
       image.pinned = keepsDefault ? previous : image.pinned;
+      image.wasPinned |= keepsDefault;
       image.add(marker, disk);
       image.followDefault(previous, !token.equals(ADMIN));
     }
@@ -207,6 +214,7 @@ final class CloudSteps {
     if (!isRefused(status, token, image)) {
       assertThat(status).isEqualTo(200);
       image.pinned = unpins ? null : version;
+      image.wasPinned |= !unpins;
       image.followDefault(previous, !token.equals(ADMIN));
     }
   }
@@ -248,6 +256,9 @@ final class CloudSteps {
   }
 
   private void undelete(Version version, String token) throws IOException {
+    if (version.image.wasPinned) {
+      return; // whether it becomes the default depends on its state
+    }
     try {
       int status =
           call(
