@@ -33,12 +33,12 @@ final class HandOver {
   private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(10);
 
   private final MoveContext node;
-  private final List<Arrival> disks;
+  private final List<IncomingDisk> disks;
   private final Duration longestHold;
   private final List<LiveRecord> before = new ArrayList<>();
 
   /** The disks must be forwarded to the same owner. */
-  HandOver(MoveContext node, List<Arrival> disks, Duration longestHold) {
+  HandOver(MoveContext node, List<IncomingDisk> disks, Duration longestHold) {
     this.node = node;
     this.disks = disks;
     this.longestHold = longestHold;
@@ -46,7 +46,7 @@ final class HandOver {
 
   /** Has the owner commit until the rest is as small as it will get. */
   void precopy() throws IOException {
-    for (Arrival disk : disks) {
+    for (IncomingDisk disk : disks) {
       before.add(disk.refresh());
     }
     node.requireDatabase();
@@ -69,18 +69,18 @@ final class HandOver {
   void finish() throws IOException {
     long start = System.nanoTime();
     long deadline = start + longestHold.toNanos();
-    List<Arrival> attempted = new ArrayList<>();
+    List<IncomingDisk> attempted = new ArrayList<>();
     disks.forEach(disk -> disk.gate().hold());
     try {
-      for (Arrival disk : disks) {
+      for (IncomingDisk disk : disks) {
         disk.gate().drain(deadline);
       }
       send(NodeMessage.Type.LAST_COMMIT, Duration.ofNanos(deadline - System.nanoTime())).orThrow();
-      for (Arrival disk : disks) {
+      for (IncomingDisk disk : disks) {
         changeHost(disk, deadline, attempted);
       }
     } finally {
-      for (Arrival disk : disks) {
+      for (IncomingDisk disk : disks) {
         if (attempted.contains(disk)) {
           disk.lookAgain(start);
         } else {
@@ -97,7 +97,7 @@ final class HandOver {
   }
 
   /** Adds the disk to {@code attempted} unless its record was not written and never will be. */
-  private void changeHost(Arrival disk, long deadlineNanos, List<Arrival> attempted)
+  private void changeHost(IncomingDisk disk, long deadlineNanos, List<IncomingDisk> attempted)
       throws IOException {
     // Whichever thread sets it first decides whether the record is attempted.
     AtomicBoolean isDecided = new AtomicBoolean();

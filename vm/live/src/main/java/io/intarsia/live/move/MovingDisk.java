@@ -6,26 +6,26 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A client's handle on an {@link Arrival}. */
+/** A client's handle on an {@link IncomingDisk}. */
 final class MovingDisk implements WritableDisk {
-  private final Arrival arrival;
+  private final IncomingDisk incoming;
   private final RequestGate gate;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  /** Takes over one use of the arrival. */
-  MovingDisk(Arrival arrival) {
-    this.arrival = arrival;
-    this.gate = arrival.gate();
+  /** Takes over one use of the disk. */
+  MovingDisk(IncomingDisk incoming) {
+    this.incoming = incoming;
+    this.gate = incoming.gate();
   }
 
   @Override
   public long size() {
-    return arrival.size();
+    return incoming.size();
   }
 
   @Override
   public String description() {
-    return arrival.live().name();
+    return incoming.live().name();
   }
 
   /**
@@ -42,7 +42,7 @@ final class MovingDisk implements WritableDisk {
             ? null
             : () ->
                 System.arraycopy(
-                    arrival.firstSector(), (int) offset, target, targetOffset, length));
+                    incoming.firstSector(), (int) offset, target, targetOffset, length));
   }
 
   @Override
@@ -112,7 +112,7 @@ final class MovingDisk implements WritableDisk {
   @Override
   public void close() throws IOException {
     if (!isClosed.getAndSet(true)) {
-      arrival.leave();
+      incoming.leave();
     }
   }
 }

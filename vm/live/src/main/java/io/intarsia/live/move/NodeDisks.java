@@ -47,7 +47,7 @@ public final class NodeDisks implements AutoCloseable {
   private final MoveContext node;
   private final boolean isListening;
   private final OwnedImages owned;
-  private final Arrivals arrivals;
+  private final IncomingDisks incoming;
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /** The names under which disks were last opened, by origin. */
@@ -70,7 +70,7 @@ public final class NodeDisks implements AutoCloseable {
             library, images, host, calls, clients, log, new AtomicBoolean(), new AtomicBoolean());
     this.isListening = isListening;
     this.owned = new OwnedImages(node);
-    this.arrivals = new Arrivals(node, owned, timing);
+    this.incoming = new IncomingDisks(node, owned, timing);
     Thread.ofPlatform()
         .daemon()
         .name("owned-images")
@@ -130,7 +130,7 @@ public final class NodeDisks implements AutoCloseable {
     }
     long origin = origins.of(live);
     names.put(origin, name);
-    WritableDisk joined = arrivals.join(origin);
+    WritableDisk joined = incoming.join(origin);
     if (joined != null) {
       return joined;
     }
@@ -151,7 +151,7 @@ public final class NodeDisks implements AutoCloseable {
         }
       }
     }
-    return arrivals.open(live, origin);
+    return incoming.open(live, origin);
   }
 
   /** Answers another host's message. */
@@ -168,7 +168,7 @@ public final class NodeDisks implements AutoCloseable {
       if (message.type() != NodeMessage.Type.HAS_CLIENT) {
         return owned.answer(message);
       }
-      boolean isUsed = node.clients().has(message.first()) || arrivals.isUsed(message.first());
+      boolean isUsed = node.clients().has(message.first()) || incoming.isUsed(message.first());
       return isUsed ? NodeReply.of(NodeReply.Status.IN_USE, "") : NodeReply.DONE;
     } catch (IOException e) {
       return node.isStopping().get()
@@ -193,7 +193,7 @@ public final class NodeDisks implements AutoCloseable {
     for (Set<Long> disks : node.clients().disksByClient()) {
       vms.add(
           disks.stream()
-              .filter(origin -> !arrivals.isUnderWay(origin))
+              .filter(origin -> !incoming.isUnderWay(origin))
               .flatMap(origin -> Stream.ofNullable(names.get(origin)))
               .collect(Collectors.toSet()));
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node has at most one for each disk, so holding its requests stops all writes. Thread-safe.
  */
-final class Arrival {
+final class IncomingDisk {
   private final MoveContext node;
   private final OwnedImages owned;
   private final MoveTiming timing;
@@ -34,7 +34,7 @@ final class Arrival {
   private String logged = "";
 
   /** The caller is its first user. */
-  Arrival(MoveContext node, OwnedImages owned, LiveRecord live, long origin, MoveTiming timing)
+  IncomingDisk(MoveContext node, OwnedImages owned, LiveRecord live, long origin, MoveTiming timing)
       throws IOException {
     this.node = node;
     this.owned = owned;

@@ -16,8 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Drives each {@link Arrival} on a thread of its own, until it is here or unused. Thread-safe. */
-final class Arrivals {
+/**
+ * Drives each {@link IncomingDisk} on a thread of its own, until it is here or unused. Thread-safe.
+ */
+final class IncomingDisks {
   private static final Duration POLL = Duration.ofMillis(100);
 
   /** Each failed attempt doubles the limit, which stays below a guest's own timeout of 30 s. */
@@ -28,12 +30,12 @@ final class Arrivals {
   private final MoveContext node;
   private final OwnedImages owned;
   private final MoveTiming timing;
-  private final Map<Long, Arrival> arrivals = new ConcurrentHashMap<>();
+  private final Map<Long, IncomingDisk> byOrigin = new ConcurrentHashMap<>();
 
   /** Those that a hand-over has taken. */
-  private final Set<Arrival> claimed = new HashSet<>();
+  private final Set<IncomingDisk> claimed = new HashSet<>();
 
-  Arrivals(MoveContext node, OwnedImages owned, MoveTiming timing) {
+  IncomingDisks(MoveContext node, OwnedImages owned, MoveTiming timing) {
     this.node = node;
     this.owned = owned;
     this.timing = timing;
@@ -41,58 +43,58 @@ final class Arrivals {
 
   /** Null unless that disk is arriving, or has arrived and is still open. */
   @Nullable WritableDisk join(long origin) {
-    Arrival arrival = arrivals.get(origin);
-    return arrival != null && arrival.enter() ? new MovingDisk(arrival) : null;
+    IncomingDisk incoming = byOrigin.get(origin);
+    return incoming != null && incoming.enter() ? new MovingDisk(incoming) : null;
   }
 
   /** Fails if the live image's owner cannot describe it. */
   WritableDisk open(LiveRecord live, long origin) throws IOException {
-    Arrival arrival = new Arrival(node, owned, live, origin, timing);
+    IncomingDisk incoming = new IncomingDisk(node, owned, live, origin, timing);
     synchronized (this) {
       WritableDisk joined = join(origin);
       if (joined != null) {
         return joined;
       }
-      arrivals.values().removeIf(each -> !each.isUsed());
-      arrivals.put(origin, arrival);
+      byOrigin.values().removeIf(each -> !each.isUsed());
+      byOrigin.put(origin, incoming);
     }
-    Thread.ofPlatform().daemon().name("arrival").start(() -> drive(arrival));
-    return new MovingDisk(arrival);
+    Thread.ofPlatform().daemon().name("incoming-disk").start(() -> drive(incoming));
+    return new MovingDisk(incoming);
   }
 
   /** Whether a client, or a hand-over that holds its requests, still needs a disk. */
   boolean isUsed(long origin) {
-    Arrival arrival = arrivals.get(origin);
-    return arrival != null && arrival.isUsed();
+    IncomingDisk incoming = byOrigin.get(origin);
+    return incoming != null && incoming.isUsed();
   }
 
   /** Whether a disk is still on another host, or in use there. */
   boolean isUnderWay(long origin) {
-    Arrival arrival = arrivals.get(origin);
-    return arrival != null && arrival.isUsed() && arrival.gate().local() == null;
+    IncomingDisk incoming = byOrigin.get(origin);
+    return incoming != null && incoming.isUsed() && incoming.gate().local() == null;
   }
 
-  private void drive(Arrival arrival) {
-    RequestGate gate = arrival.gate();
+  private void drive(IncomingDisk incoming) {
+    RequestGate gate = incoming.gate();
     try {
-      while (arrival.isUsed() && !node.isStopping().get()) {
+      while (incoming.isUsed() && !node.isStopping().get()) {
         if (gate.isPending()) {
-          whileUsed(List.of(arrival), arrival::tryToAcquire);
+          whileUsed(List.of(incoming), incoming::tryToAcquire);
           gate.awaitChange();
         } else if (gate.forwarder() == null) {
           return;
         } else {
-          handOverIfDue(arrival);
+          handOverIfDue(incoming);
         }
       }
     } catch (IOException | RuntimeException e) {
-      node.log().accept("live/" + arrival.live().name() + ": " + e.getMessage());
+      node.log().accept("live/" + incoming.live().name() + ": " + e.getMessage());
       gate.fail(new IOException(e));
     }
   }
 
-  private void handOverIfDue(Arrival leader) throws IOException {
-    List<Arrival> disks = leader.isDue() ? claimVm(leader) : List.of();
+  private void handOverIfDue(IncomingDisk leader) throws IOException {
+    List<IncomingDisk> disks = leader.isDue() ? claimVm(leader) : List.of();
     if (disks.isEmpty()) {
       Waits.await("a hand-over", () -> Thread.sleep(POLL));
       return;
@@ -121,27 +123,27 @@ final class Arrivals {
   }
 
   /** Takes the disks that the leader's clients have on the same owner, unless that is too early. */
-  private synchronized List<Arrival> claimVm(Arrival leader) {
+  private synchronized List<IncomingDisk> claimVm(IncomingDisk leader) {
     Set<Long> origins = new TreeSet<>(Set.of(leader.origin()));
     node.clients().disksByClient().stream()
         .filter(disks -> disks.contains(leader.origin()))
         .forEach(origins::addAll);
     String owner = MoveContext.home(leader.live()).id();
-    List<Arrival> disks =
+    List<IncomingDisk> disks =
         origins.stream()
-            .flatMap(origin -> Stream.ofNullable(arrivals.get(origin)))
+            .flatMap(origin -> Stream.ofNullable(byOrigin.get(origin)))
             .filter(disk -> MoveContext.home(disk.live()).id().equals(owner))
             .toList();
     if (disks.stream().anyMatch(claimed::contains)) {
       return List.of();
     }
-    List<Arrival> taken =
+    List<IncomingDisk> taken =
         disks.stream().filter(disk -> disk.gate().forwarder() != null && disk.isUsed()).toList();
     claimed.addAll(taken);
     return taken;
   }
 
-  private synchronized void release(List<Arrival> disks) {
+  private synchronized void release(List<IncomingDisk> disks) {
     disks.forEach(claimed::remove);
   }
 
@@ -149,7 +151,7 @@ final class Arrivals {
    * Keeps this host the disks' user during a short step, or skips it if a client has left. Nothing
    * else may do so, because the VM's next host would have to wait for it.
    */
-  private static void whileUsed(List<Arrival> disks, IoAction step) throws IOException {
+  private static void whileUsed(List<IncomingDisk> disks, IoAction step) throws IOException {
     if (disks.isEmpty()) {
       step.run();
     } else if (disks.getFirst().enter()) {
