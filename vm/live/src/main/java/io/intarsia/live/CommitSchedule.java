@@ -4,6 +4,7 @@ import io.intarsia.live.overlay.OverlayFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -93,8 +94,11 @@ final class CommitSchedule {
 
   void startDue(long nowNanos) throws IOException {
     jobs.retryDue(nowNanos);
+    Set<Long> early = new SpacePressure(directory).due(images.inUse());
     for (Disk disk : List.copyOf(disks.values())) {
-      if (disk.missedPolls >= POLLS_TO_LEAVE || isOld(disk, nowNanos)) {
+      if (disk.missedPolls >= POLLS_TO_LEAVE
+          || isOld(disk, nowNanos)
+          || !Collections.disjoint(disk.group, early)) {
         start(disk, nowNanos);
       }
     }
