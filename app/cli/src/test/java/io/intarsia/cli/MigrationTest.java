@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.cluster.TestCluster;
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -264,8 +266,10 @@ class MigrationTest {
   @Test
   void aVmStartsWithoutItsFormerHostOnlyIfAllWasCommitted() throws Exception {
     try (TwoNodes nodes = new TwoNodes(cluster, home)) {
-      try (SimulatedVm vm = start(nodes.first)) {
-        nodes.write(vm, 1, 1);
+      for (String disk : TwoNodes.DISKS) { // as two VMs
+        try (SimulatedVm vm = new SimulatedVm(nodes.first, List.of(disk))) {
+          vm.write(disk, 1, 1, nodes.copy(disk));
+        }
       }
       nodes.first.running().images.commitPrivately(List.of("vm"));
       TwoNodes.eventually(() -> !nodes.second.running().images.find("vm").mayHaveWrites());
@@ -274,6 +278,100 @@ class MigrationTest {
       new SimulatedVm(nodes.second, List.of("vm")).assertHas(nodes.copies);
       assertThatThrownBy(() -> new SimulatedVm(nodes.second, List.of("data")))
           .hasMessageContaining("not responding");
+    }
+  }
+
+  private static void awaitGroups(SimulatedNode host, List<List<String>> groups)
+      throws IOException {
+    TwoNodes.eventually(() ->
+        host.running().library.liveRecords().groups().stream()
+            .map(group -> group.stream().map(LiveRecord::name).toList())
+            .toList()
+            .equals(groups));
+  }
+
+  @Test
+  void aVmResumesFromOneInstantAfterACommitOfOneDisk() throws Exception {
+    try (TwoNodes nodes = new TwoNodes(cluster, home)) {
+      SimulatedVm vm = start(nodes.first);
+      awaitGroups(nodes.second, List.of(TwoNodes.DISKS));
+      nodes.write(vm, 1, 1);
+      nodes.first.running().images.commit("data", "saved", null, Progress.none());
+      vm.write("vm", 1, 2, nodes.copy("vm").clone());
+      declareDead(nodes, nodes.first);
+
+      Run takeover = nodes.run(nodes.second, "takeover", "vm");
+
+      assertThat(takeover.err()).contains("'data' belongs to the same VM");
+      assertThat(nodes.second.liveImagesHere()).isEqualTo(TwoNodes.DISKS);
+      start(nodes.second).assertHas(nodes.copies);
+    }
+  }
+
+  @Test
+  void aDiskMovesAloneOnlyAfterItsVmHasDoneWithoutTheOther() throws Exception {
+    try (TwoNodes nodes = new TwoNodes(cluster, home)) {
+      try (SimulatedVm vm = start(nodes.first)) {
+        nodes.write(vm, 1, 1);
+        awaitGroups(nodes.second, List.of(TwoNodes.DISKS));
+      }
+
+      new SimulatedVm(nodes.second, List.of("vm")).assertHas(nodes.copies);
+
+      TwoNodes.eventually(() -> nodes.second.liveImagesHere().equals(List.of("vm")));
+      assertThat(nodes.second.running().library.liveRecords().groups()).isEmpty();
+      assertThat(nodes.first.running().images.find("data").writtenBytes()).isZero();
+    }
+  }
+
+  @Test
+  void noGroupIsRecordedWhileAnOlderNodeIsListed() throws Exception {
+    try (TwoNodes nodes = new TwoNodes(cluster, home)) {
+      // An earlier release has renewed a row that this one had written.
+      nodes.sql(
+          """
+          insert into intarsia_node (id, address, state, version, cache_bytes, until, record_version, record_version_until)
+          values (7, 'old', 'active', '', 0, now() - interval '1 hour', 99, now() - interval '2 hours')
+          """);
+      start(nodes.first);
+      TwoNodes.eventually(() ->
+          nodes.first.log.stream()
+              .anyMatch(line -> line.contains("older release is listed for old;")));
+      assertThat(nodes.first.running().library.liveRecords().groups()).isEmpty();
+
+      nodes.sql("delete from intarsia_node where id = 7");
+
+      awaitGroups(nodes.first, List.of(TwoNodes.DISKS));
+    }
+  }
+
+  @Test
+  void noRequestIsHeldWhileTheBucketIsDown() throws Exception {
+    try (TwoNodes nodes = new TwoNodes(cluster, home)) {
+      SimulatedVm source = start(nodes.first);
+      SimulatedVm target = start(nodes.second);
+      awaitGroups(nodes.first, List.of(TwoNodes.DISKS));
+      source.assertHas(nodes.copies);
+      nodes.second.running().images.openBase("vm").close();
+      cluster.gateBucket(_ -> false);
+      source.close();
+      TwoNodes.eventually(() -> {
+        try {
+          target.assertHas(nodes.copies);
+        } catch (AccessDeniedException e) {
+          return false;
+        }
+        return nodes.second.log.stream().anyMatch(line -> line.contains("cannot move"));
+      });
+      assertThat(nodes.first.received)
+          .noneMatch(
+              message -> new String(message, StandardCharsets.ISO_8859_1).contains("LAST_COMMIT"));
+
+      cluster.gateBucket(_ -> true);
+
+      awaitOwner(nodes.second);
+    } finally {
+      cluster.gateBucket(_ -> true);
     }
   }
 

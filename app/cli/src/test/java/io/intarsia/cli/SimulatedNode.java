@@ -41,7 +41,11 @@ import java.util.function.Predicate;
 final class SimulatedNode implements LocalClients, AutoCloseable {
   private static final MoveTiming TIMING =
       new MoveTiming(
-          Duration.ofMillis(100), Duration.ZERO, MoveTiming.DEFAULT.hold(), Duration.ofMillis(20));
+          Duration.ofMillis(100),
+          Duration.ZERO,
+          MoveTiming.DEFAULT.hold(),
+          Duration.ofMillis(20),
+          Duration.ofSeconds(2));
 
   final Path file;
   final Queue<String> log = new ConcurrentLinkedQueue<>();

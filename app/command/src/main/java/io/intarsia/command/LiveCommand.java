@@ -127,6 +127,7 @@ final class LiveCommand extends LibraryCommand {
         .put("orphaned", image.isOrphaned())
         .put("usedBy", image.usedBy())
         .put("host", image.host())
+        .put("otherDisks", image.otherDisks())
         .put("gone", image.gone())
         .put("running", image.running())
         .put("state", vm.state())

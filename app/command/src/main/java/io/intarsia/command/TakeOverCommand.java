@@ -29,6 +29,7 @@ final class TakeOverCommand extends LibraryCommand {
     super(
         program,
         "Move a live image to this host from another host in the cluster.",
+        "All disks of a VM move together, whichever of them you name.",
         "If the other host's node is running, it first commits the live image, and nothing is lost.",
         "If that host has failed, the live image resumes from its last commit. The command says how old that is, and"
             + " names a newer backup of the VM if there is one. Uncommitted changes stay on the other host, in a"
@@ -55,17 +56,31 @@ final class TakeOverCommand extends LibraryCommand {
         }
         throw e;
       }
-      if (mayLeaveWrites || !old.mayHaveWrites()) {
-        LeftBehind.report(program, live.get(), before, images.list());
-      }
+      reportMoves(old, mayLeaveWrites, before, images.list());
       LiveImage taken = images.find(live.get());
       Instant state = mayLeaveWrites ? stateTime(library, taken) : null;
       print(
           taken,
+          Objects.equals(old.host(), taken.host()),
           state == null ? null : NewerBackup.age(state),
           mayLeaveWrites && old.mayHaveWrites() ? nameBackup(library, taken, state) : null);
     }
     return ExitStatus.DONE;
+  }
+
+  /** Names the disks that have come along, and says what each has left on the other host. */
+  private void reportMoves(
+      LiveImage old, boolean mayLeaveWrites, List<LiveImage> before, List<LiveImage> after) {
+    for (LiveImage disk : before) {
+      boolean isOther = old.otherDisks().contains(disk.name());
+      if (isOther) {
+        program.note("'%s' belongs to the same VM, and is here too".formatted(disk.name()));
+      }
+      if ((isOther || disk.name().equals(old.name()))
+          && (mayLeaveWrites || !disk.mayHaveWrites())) {
+        LeftBehind.report(program, disk.name(), before, after);
+      }
+    }
   }
 
   /** When a live image had the contents of its base; null if that version is gone. */
@@ -97,7 +112,8 @@ final class TakeOverCommand extends LibraryCommand {
     }
   }
 
-  private void print(LiveImage taken, @Nullable Duration age, @Nullable NewerBackup backup)
+  private void print(
+      LiveImage taken, boolean wasHere, @Nullable Duration age, @Nullable NewerBackup backup)
       throws IOException {
     String state = taken.committedAt() != null ? "its last automatic commit" : taken.base();
     printReport(
@@ -105,7 +121,7 @@ final class TakeOverCommand extends LibraryCommand {
         text ->
             text.line(
                 taken.name()
-                    + ": moved to this host"
+                    + (wasHere ? ": ready on this host" : ": moved to this host")
                     + (state == null ? "" : ", resuming from " + state)
                     + (age == null ? "" : ", which is " + Durations.age(age) + " old")));
   }

@@ -91,6 +91,10 @@ public final class CanonicalRow {
     return new CanonicalRow("version_status").add(id.imageId()).add(id.number()).add(value);
   }
 
+  public static CanonicalRow liveGroup(long live, long recordNumber) {
+    return new CanonicalRow("live_group").add(live).add(recordNumber);
+  }
+
   public static CanonicalRow digest(byte[] object, byte[] sha256) {
     return new CanonicalRow("digest").add(object).add(sha256);
   }

@@ -152,6 +152,9 @@ public interface Catalog extends AutoCloseable {
   /** All live images by name (in the order of its bytes). */
   List<LiveEntry> liveImages() throws CatalogException;
 
+  /** The ids of each VM's live images, if it has several, in ascending order. */
+  List<List<Long>> liveGroups() throws CatalogException;
+
   /**
    * The manifests of all present versions, in the order the versions were added, then those that
    * only live images need.

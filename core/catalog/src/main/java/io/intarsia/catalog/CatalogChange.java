@@ -219,6 +219,16 @@ public sealed interface CatalogChange {
   /** A live image is now backed by a present version with its layers before {@code firstLayer}. */
   record LiveRebased(long id, LiveBase base, long firstLayer) implements CatalogChange {}
 
+  /** These live images leave their groups, and are now all the disks of one VM. */
+  record LiveGrouped(List<Long> ids) implements CatalogChange {
+    public LiveGrouped {
+      ids = List.copyOf(ids);
+    }
+  }
+
+  /** A live image has grown. */
+  record LiveResized(long id, long virtualBytes) implements CatalogChange {}
+
   /** A live image is gone, and its name free. */
   record LiveDiscarded(long id) implements CatalogChange {}
 

@@ -18,4 +18,8 @@ public record LiveEntry(
     Instant created,
     long virtualBytes,
     @Nullable LiveBase base,
-    long firstLayer) {}
+    long firstLayer) {
+  public LiveEntry withSize(long bytes) {
+    return new LiveEntry(id, name, owner, created, bytes, base, firstLayer);
+  }
+}

@@ -382,6 +382,29 @@ public abstract class CatalogContract {
             new LiveEntry(2, "vm-a", "alice", Changes.START, 4096, base, 5));
   }
 
+  @Test
+  void liveImageIsInTheLastGroupThatNamedIt() throws CatalogException {
+    for (String name : List.of("a", "b", "c", "d")) {
+      apply(live(name, null));
+    }
+    assertThat(catalog.liveGroups()).isEmpty();
+    assertRefused(new CatalogChange.LiveGrouped(List.of(1L, 9L)), "no live image 9");
+    apply(new CatalogChange.LiveGrouped(List.of(3L, 2L, 1L)));
+    apply(new CatalogChange.LiveGrouped(List.of(3L, 4L)));
+    assertThat(catalog.liveGroups()).containsExactly(List.of(1L, 2L), List.of(3L, 4L));
+    assertThat(Changes.dump(catalog)).filteredOn(row -> row.startsWith("live_group")).hasSize(4);
+    apply(new LiveDiscarded(1));
+    assertThat(catalog.liveGroups()).containsExactly(List.of(3L, 4L));
+  }
+
+  @Test
+  void liveImageOnlyGrows() throws CatalogException {
+    apply(live("vm", null));
+    apply(new CatalogChange.LiveResized(1, 8192));
+    assertRefused(new CatalogChange.LiveResized(1, 4096), "cannot shrink");
+    assertThat(catalog.liveImages()).extracting(LiveEntry::virtualBytes).containsExactly(8192L);
+  }
+
   private static LiveCreated live(String name, @Nullable LiveBase base) {
     return new LiveCreated(name, "alice", Changes.START, 4096, new byte[64], base);
   }

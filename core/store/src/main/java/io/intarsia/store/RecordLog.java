@@ -39,6 +39,12 @@ public interface RecordLog {
   /** The format of records with the status of a version, which older releases would disregard. */
   int STATUS_VERSION = 10;
 
+  /** The format of records that group or resize live images. */
+  int GROUP_VERSION = 11;
+
+  /** The newest format that this release reads. */
+  int NEWEST_VERSION = GROUP_VERSION;
+
   /** Number of the newest record; 0 if there is none. Outside a commit, this lists the records. */
   long last() throws IOException;
 

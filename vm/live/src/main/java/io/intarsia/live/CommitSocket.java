@@ -101,23 +101,23 @@ final class CommitSocket implements AutoCloseable {
     return path;
   }
 
-  void serve(OpenImage image) {
-    Thread.ofVirtual().name("commit-socket").start(() -> accept(image));
+  void serve(OpenImage image, DiskGroups groups) {
+    Thread.ofVirtual().name("commit-socket").start(() -> accept(image, groups));
   }
 
-  private void accept(OpenImage image) {
+  private void accept(OpenImage image, DiskGroups groups) {
     while (listener.isOpen()) {
       try {
         SocketChannel client = listener.accept();
         clients.add(client);
-        Thread.ofVirtual().name("commit").start(() -> serve(image, client));
+        Thread.ofVirtual().name("commit").start(() -> serve(image, groups, client));
       } catch (IOException e) {
         LockSupport.parkNanos(PAUSE_NANOS); // closed, or the process has too many files open
       }
     }
   }
 
-  private void serve(OpenImage image, SocketChannel client) {
+  private void serve(OpenImage image, DiskGroups groups, SocketChannel client) {
     try (client;
         DataInputStream in = new DataInputStream(Channels.newInputStream(client));
         DataOutputStream out = new DataOutputStream(Channels.newOutputStream(client))) {
@@ -128,7 +128,7 @@ final class CommitSocket implements AutoCloseable {
       if (!request.equals(SEAL)) {
         return;
       }
-      try (SealedImage sealed = image.seal()) {
+      try (SealedImage sealed = image.seal(groups.prepareCommit(image.live()))) {
         out.writeUTF(Integer.toString(sealed.disk().nextLayer()));
         sealed.rebase(ImageReference.parse(in.readUTF()));
         out.writeUTF(DONE);

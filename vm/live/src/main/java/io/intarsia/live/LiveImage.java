@@ -2,6 +2,7 @@ package io.intarsia.live;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param writes null if they are unknown, or the store is not shared
  * @param committedAt when its last automatic commit cut the disk; null unless its base has changes
  *     that are in no version
+ * @param otherDisks the live images that the store has recorded as belonging to the same VM
  */
 public record LiveImage(
     String name,
@@ -30,7 +32,8 @@ public record LiveImage(
     boolean running,
     @Nullable LiveVm vm,
     @Nullable LiveWrites writes,
-    @Nullable Instant committedAt) {
+    @Nullable Instant committedAt,
+    List<String> otherDisks) {
 
   /** A live image in a store that is not shared. */
   public LiveImage(
@@ -39,7 +42,19 @@ public record LiveImage(
       long virtualBytes,
       long writtenBytes,
       @Nullable String usedBy) {
-    this(name, base, virtualBytes, writtenBytes, usedBy, null, false, false, null, null, null);
+    this(
+        name,
+        base,
+        virtualBytes,
+        writtenBytes,
+        usedBy,
+        null,
+        false,
+        false,
+        null,
+        null,
+        null,
+        List.of());
   }
 
   /** The size of its uncommitted writes; null if it is unknown. */

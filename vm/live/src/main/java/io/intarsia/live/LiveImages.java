@@ -8,6 +8,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
+import io.intarsia.library.live.OlderNodesException;
 import io.intarsia.library.live.OrphanedOverlay;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -15,6 +16,7 @@ import io.intarsia.live.overlay.LayeredDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +24,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ public final class LiveImages implements LiveService {
   private final LiveStates states;
   private final OverlayReporter reporter;
   private final Orphans orphans;
+  private final DiskGroups groups;
 
   /** By ID. A closed image still references its caches, so each open evicts the closed ones. */
   private final Map<Long, OpenImage> open = new ConcurrentHashMap<>();
@@ -60,6 +63,16 @@ public final class LiveImages implements LiveService {
     this.states = new LiveStates(library);
     this.reporter = new OverlayReporter(library);
     this.orphans = new Orphans(library, directory);
+    this.groups = new DiskGroups(library, this::newPrivateCommit);
+  }
+
+  /**
+   * Makes commits respect the disks that VMs have open together, even before that is recorded.
+   *
+   * @param vms the names of each connected VM's live images
+   */
+  public void observe(Supplier<Collection<Set<String>>> vms) {
+    groups.observe(vms);
   }
 
   @Override
@@ -110,52 +123,69 @@ public final class LiveImages implements LiveService {
     add(overlay -> records().createEmpty(name, size, overlay));
   }
 
-  /** Writes the record of a new live image on this host, and returns its id. */
+  /** Writes the records of new live images on this host, and returns the first id. */
   private long add(IoConsumer<LiveRecords.Preparation> recording) throws IOException {
     directory.deleteDiscarded(records());
-    AtomicLong created = new AtomicLong();
+    List<Long> created = new ArrayList<>();
     recording.accept((id, size, key) -> {
       directory.create(id, size, key);
-      created.set(id);
+      created.add(id);
     });
-    reporter.send(created.get());
-    return created.get();
+    created.forEach(reporter::send);
+    return created.getFirst();
   }
 
   @Override
   public void resize(String name, long size) throws IOException {
     LiveRecord live = OtherHosts.toOpen(records(), name);
-    byte[] key = records().key(live);
     try (LiveLock _ = LiveLock.take(directory.of(live), name)) {
-      LiveRecord now = records().find(name);
-      long before = LayeredDisk.size(directory.layers(now), now.firstLayer());
-      if (size <= before) {
-        throw new LibraryException(
-            "'" + name + "' is already " + before + " bytes; live images cannot shrink");
-      }
-      if (!LayeredDisk.extend(directory.layers(now), now.firstLayer(), size, key)) {
-        throw new LibraryException(
-            "a commit of '"
-                + name
-                + "' was interrupted; run the commit again, then resize the live image");
-      }
+      LiveRecord now = OtherHosts.toOpen(records(), name);
+      extend(now, size);
+      records().resize(now, size);
+    } catch (OlderNodesException e) {
+      commitPrivately(List.of(name)); // every release takes the size from the base
+    }
+  }
+
+  /** In a cluster, a size that the overlay has but the records lack is accepted again. */
+  private void extend(LiveRecord live, long size) throws IOException {
+    long before = LayeredDisk.size(directory.layers(live), live.firstLayer());
+    if (size == before && size > live.virtualBytes() && live.home() != null) {
+      return;
+    }
+    if (size <= before) {
+      throw new LibraryException(
+          "'" + live.name() + "' is already " + before + " bytes; live images cannot shrink");
+    }
+    if (!LayeredDisk.extend(directory.layers(live), live.firstLayer(), size, records().key(live))) {
+      throw new LibraryException(
+          "a commit of '"
+              + live.name()
+              + "' was interrupted; run the commit again, then resize the live image");
     }
   }
 
   @Override
   public void takeOver(String name) throws IOException {
     if (records().host() != null) {
-      LiveState state = states.find(name);
-      if (new PlannedTakeover(library).tryMove(state.record())) {
+      List<LiveRecord> disks = records().groupOf(records().find(name));
+      if (new PlannedTakeover(library).tryMove(disks)) {
         return;
       }
-      OtherHosts.requireNothingToCommit(records(), state);
+      OtherHosts.requireNothingToCommit(records(), states.of(disks));
     }
     forceTakeOver(name);
   }
 
   @Override
   public void forceTakeOver(String name) throws IOException {
+    LiveRecord live = records().host() == null ? null : records().find(name);
+    if (live != null
+        && live.isHere()
+        && WriterHost.read(library, live.id()) == null
+        && records().groupOf(live).size() > 1) {
+      return; // a script names each disk of a VM, and the first has brought the others
+    }
     add(overlay -> records().takeOver(name, overlay));
   }
 
@@ -240,10 +270,10 @@ public final class LiveImages implements LiveService {
   /** Runs the check while the live image is locked. */
   private WritableDisk open(String name, IoConsumer<LiveRecord> check) throws IOException {
     // A cluster may take hours to deliver the base, during which other images must still open.
+    LiveRecord found = records().find(name);
     try (ByteSource _ =
-        records().find(name).home() != null
-            ? OpenImage.base(library, OtherHosts.toOpen(records(), name))
-            : null) {
+        found.home() != null ? OpenImage.base(library, OtherHosts.toOpen(records(), name)) : null) {
+      LiveLock.awaitCommit(directory.of(found));
       return openLocked(name, check);
     }
   }
@@ -281,11 +311,16 @@ public final class LiveImages implements LiveService {
   }
 
   /** Registers the caller as a user. */
-  private synchronized OpenImage enter(LiveRecord live) throws IOException {
+  private OpenImage enter(LiveRecord live) throws IOException {
+    LiveLock.awaitCommit(directory.of(live));
+    return enterLocked(live);
+  }
+
+  private synchronized OpenImage enterLocked(LiveRecord live) throws IOException {
     open.values().removeIf(OpenImage::isClosed);
     OpenImage image = open.get(live.id());
     if (image == null || !image.enter()) {
-      image = OpenImage.open(library, directory, live);
+      image = OpenImage.open(library, directory, groups, live);
       open.put(live.id(), image);
     }
     return image;
@@ -320,7 +355,8 @@ public final class LiveImages implements LiveService {
 
   /**
    * Stores all that was written to the live images before this call, as of one instant, and makes
-   * it their base. No version is added. In a cluster, this takes effect for all of them or none.
+   * it their base. No version is added. The other disks of their VMs are included. In a cluster,
+   * this takes effect for all of them or none.
    *
    * @throws LibraryException if another process or host has one of them
    */
@@ -333,11 +369,12 @@ public final class LiveImages implements LiveService {
   }
 
   PrivateCommit newPrivateCommit() {
-    return new PrivateCommit(library, this::enter);
+    return new PrivateCommit(library, groups, this::enter);
   }
 
   private SealedImage seal(String name) throws IOException {
     LiveRecord live = OtherHosts.toCommit(records(), directory, name);
+    DiskGroups.Snapshot snapshot = groups.prepareCommit(live);
     OpenImage image;
     try {
       image = enter(live);
@@ -347,9 +384,9 @@ public final class LiveImages implements LiveService {
     try {
       if (image.isShared()) {
         image.announce();
-        return image.seal(); // the commit counts as a user
+        return image.seal(snapshot); // the commit counts as a user
       }
-      try (SealedImage sealed = image.seal()) {
+      try (SealedImage sealed = image.seal(snapshot)) {
         // Opened under the lock, because a node may commit and delete the layers afterwards.
         return OfflineCommit.of(
             library, directory, sealed.live(), sealed.disk().nextLayer(), this::rebase);
@@ -414,6 +451,9 @@ public final class LiveImages implements LiveService {
       OtherHosts.requireUnused(records(), now);
     }
     if (now.isKeptByDiscard()) {
+      if (records().groupOf(live).size() > 1) {
+        records().group(List.of(live)); // the other disks of its VM stay where they are
+      }
       // A takeover renames it with a record that all releases read, so that their gc keeps its
       // base.
       long id = add(overlay -> records().takeOver(live, overlay));

@@ -2,6 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ final class LiveLock implements AutoCloseable {
   private static final Set<Path> HELD = new HashSet<>();
   private static final String LOCK = "lock";
   private static final String OWNER = "owner";
+  private static final String COMMITTING = "committing";
+  private static final Duration MAX_COMMIT_WAIT = Duration.ofHours(12);
+  private static final Duration COMMIT_POLL = Duration.ofMillis(100);
   private static final long MIN_WAIT_MILLIS = 100;
   private static final long MAX_WAIT_MILLIS = 30_000;
 
@@ -34,7 +39,8 @@ final class LiveLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock, waiting for a short-term holder that has not {@link #announce}d itself.
+   * Takes the lock, waiting for an automatic commit, and for a short-term holder that has not
+   * {@link #announce}d itself.
    *
    * @throws LiveInUseException if another process has the image open
    */
@@ -44,6 +50,9 @@ final class LiveLock implements AutoCloseable {
       LiveLock lock = tryTake(directory, name);
       if (lock != null) {
         return lock;
+      }
+      if (awaitCommit(directory)) {
+        start = System.nanoTime();
       }
       long millis = (System.nanoTime() - start) / 1_000_000;
       Owner owner = Owner.read(directory.resolve(OWNER));
@@ -60,6 +69,20 @@ final class LiveLock implements AutoCloseable {
         throw new IOException("interrupted while waiting for " + directory, e);
       }
     }
+  }
+
+  /** Waits while another process has the lock only for an automatic commit; false if none has. */
+  static boolean awaitCommit(Path directory) throws IOException {
+    long deadline = System.nanoTime() + MAX_COMMIT_WAIT.toNanos();
+    boolean hasWaited = false;
+    while (Files.exists(directory.resolve(COMMITTING)) && isTakenByOther(directory)) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new LibraryException("an automatic commit has not finished; see the node's log");
+      }
+      Waits.await("an automatic commit", () -> Thread.sleep(COMMIT_POLL));
+      hasWaited = true;
+    }
+    return hasWaited;
   }
 
   private static @Nullable LiveLock tryTake(Path directory, String name) throws IOException {
@@ -87,6 +110,7 @@ final class LiveLock implements AutoCloseable {
         DirectoryOwner.give(directory.resolve(LOCK));
         if (channel.tryLock() != null) {
           Files.deleteIfExists(directory.resolve(OWNER)); // left by a dead owner
+          Files.deleteIfExists(directory.resolve(COMMITTING));
           HELD.add(directory);
           return new LiveLock(directory, channel);
         }
@@ -136,6 +160,19 @@ final class LiveLock implements AutoCloseable {
     }
   }
 
+  /** Says whether only automatic commits need the lock. Best effort, like {@link #announce}. */
+  void setCommitting(boolean isCommitting) {
+    try {
+      if (isCommitting) {
+        DirectoryOwner.give(Files.write(directory.resolve(COMMITTING), new byte[0]));
+      } else {
+        Files.deleteIfExists(directory.resolve(COMMITTING));
+      }
+    } catch (IOException e) {
+      DebugLog.ignored("cannot announce an automatic commit", e);
+    }
+  }
+
   /** Makes other processes wait for the lock, which is about to be released. */
   void withdraw() throws IOException {
     Files.deleteIfExists(directory.resolve(OWNER));
@@ -146,6 +183,7 @@ final class LiveLock implements AutoCloseable {
     synchronized (HELD) {
       try {
         withdraw();
+        setCommitting(false);
       } finally {
         HELD.remove(directory);
         channel.close();

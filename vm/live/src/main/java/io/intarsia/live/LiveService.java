@@ -41,7 +41,8 @@ public interface LiveService extends AutoCloseable {
 
   /**
    * Moves a live image to this host, starting from its backing version. The other host's
-   * uncommitted writes remain there as a live image with a different name.
+   * uncommitted writes remain there as a live image with a different name. The other disks of its
+   * VM move with it; naming one of them afterwards does nothing.
    *
    * @throws LibraryException if it is already here, is open on the other host, or may have writes
    *     that the other host can still commit

@@ -2,6 +2,7 @@ package io.intarsia.live;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.store.session.OverlayReports;
 import java.io.IOException;
@@ -45,13 +46,18 @@ public final class LiveStates {
         reported.put(report.host() + "/" + report.overlay().live(), report);
       }
     }
+    List<List<LiveRecord>> groups =
+        library.liveRecords().host() == null ? List.of() : library.liveRecords().groups();
     List<LiveState> states = new ArrayList<>();
     for (LiveRecord live : records) {
       LiveRecord.Home home = live.home();
       states.add(
           new LiveState(
               live,
-              describe(live, home == null ? null : reported.get(home.id() + "/" + live.id()))));
+              describe(
+                  live,
+                  home == null ? null : reported.get(home.id() + "/" + live.id()),
+                  LiveRecords.othersOf(live, groups))));
     }
     return states;
   }
@@ -61,7 +67,8 @@ public final class LiveStates {
     return usedBy(live) != null;
   }
 
-  private LiveImage describe(LiveRecord live, OverlayReports.@Nullable Report report)
+  private LiveImage describe(
+      LiveRecord live, OverlayReports.@Nullable Report report, List<LiveRecord> others)
       throws IOException {
     LiveRecord.Base base = live.base();
     LiveRecord.Home home = live.home();
@@ -86,7 +93,8 @@ public final class LiveStates {
         running,
         LiveVm.of(directory.of(live), running),
         writes,
-        base == null || base.changes() == null ? null : base.changes().time());
+        base == null || base.changes() == null ? null : base.changes().time(),
+        others.stream().map(LiveRecord::name).toList());
   }
 
   private static @Nullable Long ageSeconds(

@@ -4,10 +4,12 @@ import io.intarsia.bytes.IoAction;
 import io.intarsia.library.Library;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
+import io.intarsia.library.live.MovedDisk;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Changes the host of a live image whose writes are all committed. Thread-safe. */
+/** Changes the host of live images whose writes are all committed. Thread-safe. */
 public final class Moves {
   private final Library library;
   private final LiveDirectory directory;
@@ -19,27 +21,21 @@ public final class Moves {
     this.reporter = new OverlayReporter(library);
   }
 
-  /**
-   * Moves a live image to this host.
-   *
-   * @param size its present size, which may exceed that of its last commit
-   * @param lastChance runs just before the record is written, and prevents that by failing
-   */
-  public void moveHere(LiveRecord live, Move move, long size, IoAction lastChance)
-      throws IOException {
-    AtomicLong created = new AtomicLong();
+  /** See {@link io.intarsia.library.live.LiveRecords#move}. */
+  public void moveHere(List<MovedDisk> disks, Move move, IoAction lastChance) throws IOException {
+    List<Long> created = new ArrayList<>();
     library
         .liveRecords()
         .move(
-            live,
+            disks,
             move,
-            (id, recordedSize, key) -> {
-              directory.create(id, Math.max(size, recordedSize), key);
-              created.set(id);
-              lastChance.run();
-            });
-    if (move != Move.HAND_OVER) { // otherwise it is reported when it is opened, which is urgent
-      reporter.send(created.get());
+            (id, size, key) -> {
+              directory.create(id, size, key);
+              created.add(id);
+            },
+            lastChance);
+    if (move != Move.HAND_OVER) { // otherwise they are reported when opened, which is urgent
+      created.forEach(reporter::send);
     }
   }
 

@@ -30,6 +30,7 @@ final class OpenImage {
   private volatile LiveRecord live;
   private volatile boolean isClosed;
   private int users = 1;
+  private int automaticCommits;
   private boolean isAnnounced;
 
   private OpenImage(
@@ -48,13 +49,14 @@ final class OpenImage {
   }
 
   /** Throws {@link LiveInUseException} if another process has it open. */
-  static OpenImage open(Library library, LiveDirectory directory, LiveRecord found)
+  static OpenImage open(
+      Library library, LiveDirectory directory, DiskGroups groups, LiveRecord found)
       throws IOException {
     LiveLock lock = LiveLock.take(directory.of(found), found.name());
     try {
       Closeable use = library.liveRecords().use(found);
       try {
-        return open(library, directory, found, lock, use);
+        return open(library, directory, groups, found, lock, use);
       } catch (IOException | RuntimeException e) {
         use.close();
         throw e;
@@ -66,7 +68,12 @@ final class OpenImage {
   }
 
   private static OpenImage open(
-      Library library, LiveDirectory directory, LiveRecord found, LiveLock lock, Closeable use)
+      Library library,
+      LiveDirectory directory,
+      DiskGroups groups,
+      LiveRecord found,
+      LiveLock lock,
+      Closeable use)
       throws IOException {
     // it may have been committed, discarded or taken over before we locked it
     LiveRecord live = library.liveRecords().find(found.name());
@@ -90,7 +97,7 @@ final class OpenImage {
       CommitSocket socket = CommitSocket.open(directory.of(live));
       OpenImage opened = new OpenImage(library, live, lock, use, disk, socket);
       opened.hasOldWrites = hasWrites;
-      socket.serve(opened);
+      socket.serve(opened, groups);
       return opened;
     } catch (IOException | RuntimeException e) {
       disk.close();
@@ -122,8 +129,30 @@ final class OpenImage {
   }
 
   /** Counts the users that read and write the disk, as opposed to committing it. */
-  void addHandles(int count) {
+  synchronized void addHandles(int count) {
     handles.addAndGet(count);
+    if (automaticCommits > 0) {
+      markCommitting();
+    }
+  }
+
+  /** Makes a user an automatic commit, for which commands wait. Closing the result releases it. */
+  synchronized Closeable asAutomaticCommit() {
+    automaticCommits++;
+    markCommitting();
+    return this::endAutomaticCommit;
+  }
+
+  private synchronized void endAutomaticCommit() throws IOException {
+    automaticCommits--;
+    leave();
+    markCommitting();
+  }
+
+  private void markCommitting() {
+    if (users > 0) {
+      lock.setCommitting(automaticCommits > 0 && handles.get() == 0);
+    }
   }
 
   boolean hasHandles() {
@@ -195,14 +224,14 @@ final class OpenImage {
   }
 
   /** Begins a commit, waiting for any that is in progress. */
-  SealedImage seal() throws IOException {
+  SealedImage seal(DiskGroups.Snapshot snapshot) throws IOException {
     if (!enter()) {
       throw new LibraryException("the live image '" + live.name() + "' was just closed; try again");
     }
     committing.acquireUninterruptibly();
     try {
       live = withCurrentName(live);
-      return new Sealed(live, disk.seal());
+      return new Sealed(live, snapshot.take(disk, live));
     } catch (IOException | RuntimeException e) {
       committing.release();
       leave();

@@ -59,7 +59,8 @@ record Orphans(Library library, LiveDirectory directory) {
         false,
         null,
         new LiveWrites(null, null, true),
-        null);
+        null,
+        List.of());
   }
 
   private static long size(LiveRecord live, Path layers) {

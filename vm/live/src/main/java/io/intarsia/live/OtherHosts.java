@@ -7,6 +7,7 @@ import io.intarsia.library.live.LiveRecords;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Resolves live image names when the overlays may be on other hosts. */
@@ -51,15 +52,19 @@ final class OtherHosts {
   }
 
   /** Refuses to leave writes behind that their host can still commit. */
-  static void requireNothingToCommit(LiveRecords records, LiveState seen) throws IOException {
-    LiveRecord live = seen.record();
-    if (live.base() != null
-        && seen.image().mayHaveWrites()
-        && (state(live) == LiveRecord.State.CLOSED || isStopped(records, live))) {
-      throw new LibraryException(
-          writes(seen.image())
-              + ": run 'intarsia commit %s NEW_IMAGE' there first, or use --force to resume from %s without them"
-                  .formatted(live.name(), live.base().description()));
+  static void requireNothingToCommit(LiveRecords records, List<LiveState> disks)
+      throws IOException {
+    for (LiveState seen : disks) {
+      LiveRecord live = seen.record();
+      LiveRecord.Base base = live.base();
+      if ((base != null || disks.size() > 1)
+          && seen.image().mayHaveWrites()
+          && (state(live) == LiveRecord.State.CLOSED || isStopped(records, live))) {
+        throw new LibraryException(
+            writes(seen.image())
+                + ": run 'intarsia commit %s NEW_IMAGE' there first, or use --force to resume from %s without them"
+                    .formatted(live.name(), base == null ? "an empty disk" : base.description()));
+      }
     }
   }
 

@@ -3,14 +3,19 @@ package io.intarsia.live;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.Library;
+import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
+import io.intarsia.library.live.MovedDisk;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A takeover for which the node of the live image's host first commits all writes. */
 record PlannedTakeover(Library library) {
@@ -22,20 +27,21 @@ record PlannedTakeover(Library library) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Returns false if that host has no node to ask.
+   * Moves the disks of a VM. Returns false if their host has no node to ask.
    *
    * @throws LibraryException if a VM uses the live image, or the commit fails
    */
-  boolean tryMove(LiveRecord live) throws IOException {
+  boolean tryMove(List<LiveRecord> disks) throws IOException {
+    LiveRecord live = disks.getFirst();
+    List<Long> ids = disks.stream().map(LiveRecord::id).toList();
     StoreHost here = library.liveRecords().host();
     LiveRecord.Home home = live.home();
     if (here == null
         || home == null
         || home.state() == LiveRecord.State.GONE
-        || (live.isHere() && WriterHost.read(library, live.id()) == null)) {
+        || (live.isHere() && Collections.disjoint(WriterHost.all(library), ids))) {
       return false;
     }
-    List<Long> ids = List.of(live.id());
     try {
       // A frozen host must not keep the command waiting for as long as a commit may take.
       NodeMessage.of(NodeMessage.Type.HAS_CLIENT, here.id(), ids)
@@ -44,15 +50,36 @@ record PlannedTakeover(Library library) {
       DebugLog.ignored("the host of a live image has no node that answers", e);
       return false;
     }
-    long origin = library.liveRecords().origins().of(live);
+    List<MovedDisk> surrendered = new ArrayList<>();
+    LiveOrigins origins = library.liveRecords().origins();
+    for (LiveRecord disk : disks) {
+      Long size = surrender(here, home, disk, origins.of(disk));
+      if (size == null) {
+        return true;
+      }
+      surrendered.add(new MovedDisk(disk, size));
+    }
+    new Moves(library).moveHere(surrendered, Move.COMMITTED, () -> {});
+    try {
+      NodeMessage.of(NodeMessage.Type.MOVED, here.id(), ids).send(here.calls(), home.id(), TIMEOUT);
+    } catch (IOException e) {
+      DebugLog.ignored("the former host will notice the takeover by itself", e);
+    }
+    return true;
+  }
+
+  /** Returns the disk's size, or null if a hand-over has brought it here meanwhile. */
+  private @Nullable Long surrender(
+      StoreHost here, LiveRecord.Home home, LiveRecord live, long origin) throws IOException {
     long deadline = System.nanoTime() + HAND_OVER_TIMEOUT.toNanos();
-    NodeMessage surrender = NodeMessage.of(NodeMessage.Type.SURRENDER, here.id(), ids);
+    NodeMessage surrender =
+        NodeMessage.of(NodeMessage.Type.SURRENDER, here.id(), List.of(live.id()));
     NodeReply reply = surrender.send(here.calls(), home.id(), COMMIT_TIMEOUT);
     while (!reply.isDone()) {
       // This host's own node may be moving it, for a VM that has migrated here.
       LiveRecord now = library.liveRecords().origins().find(origin);
       if (now != null && now.id() != live.id() && now.isHere()) {
-        return true;
+        return null;
       }
       if (reply.status() != NodeReply.Status.TRY_AGAIN || System.nanoTime() - deadline > 0) {
         break;
@@ -60,13 +87,6 @@ record PlannedTakeover(Library library) {
       Waits.await("a hand-over", () -> Thread.sleep(POLL));
       reply = surrender.send(here.calls(), home.id(), COMMIT_TIMEOUT);
     }
-    long size = reply.orThrow().value();
-    new Moves(library).moveHere(live, Move.COMMITTED, size, () -> {});
-    try {
-      NodeMessage.of(NodeMessage.Type.MOVED, here.id(), ids).send(here.calls(), home.id(), TIMEOUT);
-    } catch (IOException e) {
-      DebugLog.ignored("the former host will notice the takeover by itself", e);
-    }
-    return true;
+    return reply.orThrow().value();
   }
 }

@@ -19,11 +19,9 @@ import java.util.TreeMap;
  * running it again stores the same cut, so that an outage does not add a layer for each attempt.
  */
 final class PrivateCommit {
-  /** Other processes wait only briefly for a live image, unless they can ask its owner. */
-  private static final long ANNOUNCED_BYTES = 256L << 20;
-
   private final Library library;
   private final IoFunction<LiveRecord, OpenImage> enter;
+  private final DiskGroups groups;
   private final List<OpenImage> images = new ArrayList<>();
 
   /** The first layer after the cut, by the live image's id; empty before the cut. */
@@ -34,47 +32,60 @@ final class PrivateCommit {
   /**
    * @param enter opens a live image, or adds a user to it
    */
-  PrivateCommit(Library library, IoFunction<LiveRecord, OpenImage> enter) {
+  PrivateCommit(Library library, DiskGroups groups, IoFunction<LiveRecord, OpenImage> enter) {
     this.library = library;
+    this.groups = groups;
     this.enter = enter;
   }
 
-  /** Takes live images of this host. A later attempt ignores those that were not in the cut. */
+  /**
+   * Takes live images of this host, and adds the other disks of their VMs. A later attempt ignores
+   * those that were not in the cut.
+   */
   void run(List<LiveRecord> records) throws IOException {
     Map<Long, LiveRecord> ordered = new TreeMap<>(); // the lock order of overlapping groups
-    records.stream()
+    groups.complete(records).stream()
         .filter(live -> cut.isEmpty() || cut.containsKey(live.id()))
         .forEach(live -> ordered.put(live.id(), live));
     try {
-      lockAndRun(List.copyOf(ordered.values()));
+      enterAndRun(List.copyOf(ordered.values()));
     } finally {
       images.clear();
     }
   }
 
-  private void lockAndRun(List<LiveRecord> records) throws IOException {
+  private void enterAndRun(List<LiveRecord> records) throws IOException {
     if (images.size() == records.size()) {
-      if (cut.isEmpty()) {
-        cut();
-      }
-      List<LayerStack> stacks = new ArrayList<>();
-      try {
-        for (OpenImage image : images) {
-          stacks.add(image.disk().sealed(cut.getOrDefault(image.live().id(), 0)));
-        }
-        store(stacks);
-      } finally {
-        for (LayerStack stack : stacks) {
-          stack.close();
-        }
-      }
+      lockAndRun(0);
       return;
     }
     OpenImage image = enter.apply(records.get(images.size()));
-    try (Closeable _ = image::leave;
-        Closeable _ = image.excludeCommits()) {
+    try (Closeable _ = image.asAutomaticCommit()) {
       images.add(image);
-      lockAndRun(records);
+      enterAndRun(records);
+    }
+  }
+
+  private void lockAndRun(int locked) throws IOException {
+    if (locked < images.size()) {
+      try (Closeable _ = images.get(locked).excludeCommits()) {
+        lockAndRun(locked + 1);
+      }
+      return;
+    }
+    if (cut.isEmpty()) {
+      cut();
+    }
+    List<LayerStack> stacks = new ArrayList<>();
+    try {
+      for (OpenImage image : images) {
+        stacks.add(image.disk().sealed(cut.getOrDefault(image.live().id(), 0)));
+      }
+      store(stacks);
+    } finally {
+      for (LayerStack stack : stacks) {
+        stack.close();
+      }
     }
   }
 
@@ -86,19 +97,20 @@ final class PrivateCommit {
     }
   }
 
+  /** Without a record, other hosts learn of a resize only from the size of the base. */
+  private static boolean hasUnrecordedSize(LiveRecord live, LayerStack stack) {
+    return live.home() != null && stack.size() > live.virtualBytes() && stack.exceedsBase();
+  }
+
   private void store(List<LayerStack> stacks) throws IOException {
-    LiveDirectory directory = new LiveDirectory(library.directory());
     List<Integer> changed = new ArrayList<>();
     List<CutDisk> disks = new ArrayList<>();
     for (int i = 0; i < images.size(); i++) {
       OpenImage image = images.get(i);
       LiveRecord live = image.live();
       LayerStack stack = stacks.get(i);
-      if (stack.nextLayer() >= live.firstLayer() && stack.nextChanged(0) < stack.size()) {
-        if (!image.hasHandles()
-            && LayeredDisk.writtenBytes(directory.layers(live)) > ANNOUNCED_BYTES) {
-          image.announce();
-        }
+      if (stack.nextLayer() >= live.firstLayer()
+          && (stack.nextChanged(0) < stack.size() || hasUnrecordedSize(live, stack))) {
         changed.add(i);
         disks.add(new CutDisk(live, stack, stack, stack.nextLayer()));
       }

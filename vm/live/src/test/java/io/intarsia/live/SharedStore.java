@@ -15,6 +15,7 @@ import io.intarsia.store.session.StoreHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,9 @@ final class SharedStore {
   private final StoreLocation store;
   private final byte[] key = new byte[40];
   private final Set<String> present = ConcurrentHashMap.newKeySet();
+
+  /** The addresses of the nodes that run an earlier release. */
+  volatile List<String> olderNodes = List.of();
 
   /** Creates the store and checks in the image. */
   SharedStore(Path home, CheckInRequest image) throws IOException {
@@ -89,6 +93,11 @@ final class SharedStore {
     @Override
     public Set<String> present() {
       return present;
+    }
+
+    @Override
+    public List<String> olderNodes(int recordVersion) {
+      return olderNodes;
     }
 
     @Override

@@ -10,7 +10,9 @@ import io.intarsia.catalog.CatalogChange.ImageLocked;
 import io.intarsia.catalog.CatalogChange.ImageRenamed;
 import io.intarsia.catalog.CatalogChange.LiveCreated;
 import io.intarsia.catalog.CatalogChange.LiveDiscarded;
+import io.intarsia.catalog.CatalogChange.LiveGrouped;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
+import io.intarsia.catalog.CatalogChange.LiveResized;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.catalog.CatalogChange.LossAccepted;
 import io.intarsia.catalog.CatalogChange.OwnerChanged;
@@ -97,7 +99,9 @@ record ChangeApplier(Database database) {
       case LiveCreated created -> createLive(recordNumber, created);
       case LiveTakenOver taken -> takeOverLive(recordNumber, taken);
       case LiveRebased rebased -> rebaseLive(rebased);
-      case LiveDiscarded discarded -> LiveRows.delete(database, requireLive(discarded.id()).id());
+      case LiveGrouped grouped -> groupLive(recordNumber, grouped);
+      case LiveResized resized -> resizeLive(resized);
+      case LiveDiscarded discarded -> discardLive(discarded.id());
       case RecordLost _ -> LostRecords.insert(database, recordNumber);
       case LossAccepted accepted -> LostRecords.accept(database, accepted.records());
     }
@@ -291,6 +295,27 @@ record ChangeApplier(Database database) {
     requireManifest(rebased.base());
     LiveRows.delete(database, old.id());
     insertCopy(old, old.id(), old.name(), rebased.base(), rebased.firstLayer());
+  }
+
+  private void groupLive(long recordNumber, LiveGrouped grouped) throws CatalogException {
+    for (long id : grouped.ids()) {
+      GroupRows.put(database, requireLive(id).id(), recordNumber);
+    }
+  }
+
+  private void resizeLive(LiveResized resized) throws CatalogException {
+    Schema.CURRENT.migrate(database, Schema.GROUPS);
+    LiveEntry old = requireLive(resized.id());
+    if (resized.virtualBytes() < old.virtualBytes()) {
+      throw refused("the live image " + old.name() + " cannot shrink");
+    }
+    LiveRows.delete(database, old.id());
+    LiveRows.insert(database, old.withSize(resized.virtualBytes()));
+  }
+
+  private void discardLive(long id) throws CatalogException {
+    LiveRows.delete(database, requireLive(id).id());
+    GroupRows.delete(database, id);
   }
 
   private void insertCopy(

@@ -45,7 +45,8 @@ final class Dump implements Catalog.RowCursor {
           new Table(
               Schema.STATUSES,
               StatusRows.SELECT + "ORDER BY s.image_id, s.number",
-              StatusRows::readCanonical));
+              StatusRows::readCanonical),
+          new Table(Schema.GROUPS, GroupRows.SELECT, GroupRows::readCanonical));
 
   private final Database database;
   private int table;

@@ -32,6 +32,7 @@ final class Integrity {
     requireAbsentBefore(database, Schema.DETAILS, "image_detail");
     requireAbsentBefore(database, Schema.LOSSES, "lost_record");
     requireAbsentBefore(database, Schema.STATUSES, "version_status");
+    requireAbsentBefore(database, Schema.GROUPS, "live_group");
     try (Dump dump = new Dump(database)) {
       while (dump.next() != null) {
         // Reading a row verifies it.

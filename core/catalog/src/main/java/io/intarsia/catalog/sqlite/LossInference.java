@@ -9,7 +9,9 @@ import io.intarsia.catalog.CatalogChange.ImageLocked;
 import io.intarsia.catalog.CatalogChange.ImageRenamed;
 import io.intarsia.catalog.CatalogChange.LiveCreated;
 import io.intarsia.catalog.CatalogChange.LiveDiscarded;
+import io.intarsia.catalog.CatalogChange.LiveGrouped;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
+import io.intarsia.catalog.CatalogChange.LiveResized;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.catalog.CatalogChange.LossAccepted;
 import io.intarsia.catalog.CatalogChange.OwnerChanged;
@@ -90,6 +92,11 @@ record LossInference(Database database, long number, Instant time) {
         }
         yield live == null ? null : change;
       }
+      case LiveGrouped(List<Long> ids) -> {
+        List<Long> known = LiveRows.select(database, "").stream().map(LiveEntry::id).toList();
+        yield new LiveGrouped(ids.stream().filter(known::contains).toList());
+      }
+      case LiveResized(long id, _) -> live(id) == null ? null : change;
       case LiveDiscarded(long id) -> live(id) == null ? null : change;
       case LiveTakenOver _, CatalogChange.StatusChanged _, RecordLost _, LossAccepted _ -> change;
     };

@@ -37,7 +37,8 @@ record Schema(String folder, List<String> migrations, int required) {
               "V5__details_and_authors.sql",
               "V6__protected_versions.sql",
               "V7__lost_records.sql",
-              "V8__version_status.sql"),
+              "V8__version_status.sql",
+              "V9__disk_groups.sql"),
           3);
 
   /** The schema that has live images. */
@@ -54,6 +55,9 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** The schema that has the statuses of versions, and automatic pins. */
   static final int STATUSES = 8;
+
+  /** The schema in which live images can be grouped and resized. */
+  static final int GROUPS = 9;
 
   enum State {
     NEW,

@@ -321,6 +321,11 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
+  public synchronized List<List<Long>> liveGroups() throws CatalogException {
+    return GroupRows.groups(database);
+  }
+
+  @Override
   public synchronized List<LiveEntry> liveImages() throws CatalogException {
     List<LiveEntry> images = LiveRows.select(database, "");
     images.sort(Comparator.comparing(LiveEntry::name));

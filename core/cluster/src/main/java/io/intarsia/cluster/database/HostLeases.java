@@ -166,6 +166,11 @@ public final class HostLeases implements StoreHost, OverlayReports {
   }
 
   @Override
+  public List<String> olderNodes(int recordVersion) throws IOException {
+    return new NodeRows(database).older(recordVersion);
+  }
+
+  @Override
   public NodeCalls calls() {
     return calls;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.database;
 
+import io.intarsia.store.RecordLog;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -21,17 +22,18 @@ public record NodeRows(Database database) {
   private static final String RENEW =
       """
       with old as (
-        delete from intarsia_node n where until < now() - interval '7 days' and id <> ? and not %s),
+        delete from intarsia_node n where until < now() - interval '7 days' and id <> ? and not %1$s),
       feed as (delete from intarsia_gone where at < now() - interval '30 days')
       insert into intarsia_node (id, kind, address, state, version, cache_bytes, open_disks,
-        commit_interval, commit_delay, until)
-      values (?, ?, ?, 'active', ?, ?, nullif(?, ''), nullif(?, -1), ?, now() + %s)
+        commit_interval, commit_delay, until, record_version, record_version_until)
+      values (?, ?, ?, 'active', ?, ?, nullif(?, ''), nullif(?, -1), ?, now() + %2$s, %3$s, now() + %2$s)
       on conflict (id) do update set address = excluded.address, state = excluded.state,
         version = excluded.version, cache_bytes = excluded.cache_bytes,
         open_disks = excluded.open_disks, commit_interval = excluded.commit_interval,
-        commit_delay = excluded.commit_delay, until = excluded.until
+        commit_delay = excluded.commit_delay, until = excluded.until,
+        record_version = excluded.record_version, record_version_until = excluded.until
       """
-          .formatted(HAS_OVERLAYS, Leases.VALID);
+          .formatted(HAS_OVERLAYS, Leases.VALID, RecordLog.NEWEST_VERSION);
 
   private static final String LIST =
       """
@@ -156,6 +158,8 @@ public record NodeRows(Database database) {
           connection,
           "update intarsia_node set state = 'stopped', version = '', open_disks = null, commit_interval = null, until = now() + "
               + Leases.VALID
+              + ", record_version_until = now() + "
+              + Leases.VALID
               + " where id = ?",
           id);
     });
@@ -169,6 +173,18 @@ public record NodeRows(Database database) {
   /** All rows, ordered by kind and address; empty if the database has no store. */
   public List<Row> list() throws IOException {
     return read(LIST, Row::read);
+  }
+
+  /** See {@link io.intarsia.store.session.StoreHost#olderNodes}. */
+  List<String> older(int recordVersion) throws IOException {
+    String select =
+        """
+        select address from intarsia_node n where (%s or not %s)
+          and (record_version >= ? and record_version_until >= until) is not true order by address
+        """
+            .formatted(HAS_OVERLAYS, IS_STOPPED);
+    return HostRows.upgrading(
+        database, () -> database.query(select, row -> row.getString(1), recordVersion));
   }
 
   /** The nodes for display, with what they have reported. */

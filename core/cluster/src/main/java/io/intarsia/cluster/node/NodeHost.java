@@ -43,6 +43,11 @@ record NodeHost(HostLeases host, Reachability reachability, NodeCalls calls)
   }
 
   @Override
+  public List<String> olderNodes(int recordVersion) throws IOException {
+    return host.olderNodes(recordVersion);
+  }
+
+  @Override
   public boolean isConnected() {
     return !reachability.isDown();
   }

@@ -43,6 +43,11 @@ record NodeLocation(
   }
 
   @Override
+  public void probe() throws IOException {
+    cluster.probe();
+  }
+
+  @Override
   public void requireOwn(String store) throws IOException {
     cluster.requireOwn(store);
   }

@@ -90,3 +90,6 @@ alter table intarsia_node add column if not exists open_disks text;
 -- The interval of a node's automatic commits, and how long the oldest has been due; in seconds.
 alter table intarsia_node add column if not exists commit_interval bigint;
 alter table intarsia_node add column if not exists commit_delay bigint;
+-- The newest record format that a node or server reads. It is void once an older release has renewed 'until' alone.
+alter table intarsia_node add column if not exists record_version integer;
+alter table intarsia_node add column if not exists record_version_until timestamptz;

@@ -307,7 +307,7 @@ class RecordRepairTest {
   @Test
   void doesNotOverwriteARecordOfANewerRelease() throws IOException {
     byte[] newer = Files.readAllBytes(record(3));
-    LittleEndian.put16(newer, 8, RecordLog.STATUS_VERSION + 1);
+    LittleEndian.put16(newer, 8, RecordLog.NEWEST_VERSION + 1);
     int checksum = isEncrypted ? 56 : 24;
     LittleEndian.put64(newer, checksum, TwinCrc.of(newer, 0, checksum));
     Files.write(record(3), newer);

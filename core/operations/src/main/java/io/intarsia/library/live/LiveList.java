@@ -53,6 +53,16 @@ final class LiveList {
     return records;
   }
 
+  /** The visible disks of each VM that has several, sorted by name. */
+  List<List<LiveRecord>> groups() throws IOException {
+    List<List<Long>> groups = catalog.liveGroups();
+    List<LiveRecord> all = groups.isEmpty() ? List.of() : named(_ -> true);
+    return groups.stream()
+        .map(ids -> all.stream().filter(live -> ids.contains(live.id())).toList())
+        .filter(disks -> !disks.isEmpty())
+        .toList();
+  }
+
   LiveRecord.@Nullable Base base(@Nullable LiveBase base) throws IOException {
     if (base == null) {
       return null;

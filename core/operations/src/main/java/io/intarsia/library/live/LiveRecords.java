@@ -1,6 +1,7 @@
 package io.intarsia.library.live;
 
 import io.intarsia.bytes.Internal;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.session.OverlayReports;
@@ -81,7 +82,8 @@ public interface LiveRecords {
 
   /**
    * Moves a live image from another host to this one, starting from its backing version. The data
-   * written on the other host remains there as a live image with a different name.
+   * written on the other host remains there as a live image with a different name. The other disks
+   * of its VM move with it, so the preparation runs once for each.
    *
    * @throws io.intarsia.library.error.LibraryException if it is already on this host, is open on
    *     the other host, or was created empty and never committed
@@ -93,11 +95,59 @@ public interface LiveRecords {
     takeOver(live.name(), preparation);
   }
 
-  /** Takes over a live image whose writes are all committed. */
+  /**
+   * Takes over the disks of a VM, whose writes are all committed, in one transaction.
+   *
+   * @param disks complete {@linkplain #groups groups}
+   * @param lastChance runs just before the records are written, and prevents that by failing
+   */
   @Internal
-  default void move(LiveRecord live, Move move, Preparation preparation) throws IOException {
-    takeOver(live, preparation);
+  default void move(List<MovedDisk> disks, Move move, Preparation preparation, IoAction lastChance)
+      throws IOException {
+    throw new LibraryException("this store is not shared between hosts");
   }
+
+  /** The disks of each VM that has several. They are on one host, and leave it only together. */
+  @Internal
+  default List<List<LiveRecord>> groups() throws IOException {
+    return List.of();
+  }
+
+  /** A live image, followed by the other disks of its VM. */
+  @Internal
+  default List<LiveRecord> groupOf(LiveRecord live) throws IOException {
+    List<LiveRecord> disks = new ArrayList<>(List.of(live));
+    disks.addAll(othersOf(live, groups()));
+    return disks;
+  }
+
+  /** Picks the other disks of a live image's VM from the result of {@link #groups}. */
+  @Internal
+  static List<LiveRecord> othersOf(LiveRecord live, List<List<LiveRecord>> groups) {
+    return groups.stream()
+        .filter(group -> group.stream().anyMatch(disk -> disk.id() == live.id()))
+        .flatMap(List::stream)
+        .filter(disk -> disk.id() != live.id())
+        .toList();
+  }
+
+  /**
+   * Records that these live images of one host are all the disks of a VM.
+   *
+   * @throws OlderNodesException if a node could not read the record
+   */
+  @Internal
+  default void group(List<LiveRecord> disks) throws IOException {
+    throw new LibraryException("this store is not shared between hosts");
+  }
+
+  /**
+   * Records that a live image has grown, if other hosts need to know.
+   *
+   * @throws OlderNodesException if a node could not read the record
+   */
+  @Internal
+  default void resize(LiveRecord live, long virtualBytes) throws IOException {}
 
   /** Like {@link #list}, with their origins. */
   @Internal
@@ -161,6 +211,10 @@ public interface LiveRecords {
   default Closeable cacheUploads() {
     return () -> {};
   }
+
+  /** Fails within seconds unless a cluster's database and bucket both answer. */
+  @Internal
+  default void probe() throws IOException {}
 
   /**
    * Learns of all records, even one that a dying host was writing, and makes them survive the loss

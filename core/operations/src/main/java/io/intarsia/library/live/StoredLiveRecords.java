@@ -1,11 +1,14 @@
 package io.intarsia.library.live;
 
+import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.LiveCreated;
 import io.intarsia.catalog.CatalogChange.LiveDiscarded;
+import io.intarsia.catalog.CatalogChange.LiveGrouped;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
+import io.intarsia.catalog.CatalogChange.LiveResized;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
@@ -171,25 +174,60 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
 
   @Override
   public void takeOver(LiveRecord live, Preparation preparation) throws IOException {
-    takeOver(live, null, preparation);
+    List<MovedDisk> disks = groupOf(live).stream().map(disk -> new MovedDisk(disk, 0)).toList();
+    takeOver(disks, null, preparation, () -> {});
   }
 
   @Override
-  public void move(LiveRecord live, Move move, Preparation preparation) throws IOException {
-    takeOver(live, move, preparation);
+  public void move(List<MovedDisk> disks, Move move, Preparation preparation, IoAction lastChance)
+      throws IOException {
+    takeOver(disks, move, preparation, lastChance);
   }
 
-  private void takeOver(LiveRecord live, @Nullable Move move, Preparation preparation)
+  private void takeOver(
+      List<MovedDisk> disks, @Nullable Move move, Preparation preparation, IoAction lastChance)
       throws IOException {
-    String name = live.name();
     append((workspace, catalog) -> {
-      LiveEntry entry = requirePresent(workspace.permissions(), catalog, live);
-      if (!LiveNames.of(workspace.permissions(), catalog).shown(entry).equals(name)) {
-        throw new LibraryException(
-            "another host has just taken over the live image '" + name + "'");
-      }
-      return new TakeOver(workspace, catalog).of(entry, move, preparation);
+      List<VersionRecord> records = new TakeOver(workspace, catalog, move).of(disks, preparation);
+      lastChance.run();
+      return records;
     });
+  }
+
+  @Override
+  public List<List<LiveRecord>> groups() throws IOException {
+    return workspaces.call(
+        workspace -> workspace.read(catalog -> new LiveList(workspace, catalog).groups()));
+  }
+
+  @Override
+  public void group(List<LiveRecord> disks) throws IOException {
+    requireNoOlderNodes();
+    change((workspace, catalog) -> {
+      for (LiveRecord live : disks) {
+        requirePresent(workspace.permissions(), catalog, live);
+      }
+      return new LiveGrouped(disks.stream().map(LiveRecord::id).toList());
+    });
+  }
+
+  @Override
+  public void resize(LiveRecord live, long virtualBytes) throws IOException {
+    if (host() != null) {
+      requireNoOlderNodes();
+      change((workspace, catalog) ->
+          new LiveResized(
+              requirePresent(workspace.permissions(), catalog, live).id(), virtualBytes));
+    }
+  }
+
+  private void requireNoOlderNodes() throws IOException {
+    List<String> older =
+        workspaces.call(
+            workspace -> workspace.read(catalog -> OlderNodesException.find(host(), catalog)));
+    if (!older.isEmpty()) {
+      throw new OlderNodesException(older);
+    }
   }
 
   @Override
@@ -327,6 +365,11 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   }
 
   @Override
+  public void probe() throws IOException {
+    workspaces.location().probe();
+  }
+
+  @Override
   public boolean trySync() throws IOException {
     try {
       return workspaces.call(workspace ->
@@ -361,15 +404,17 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   }
 
   private VersionRecord change(Maker<CatalogChange> change) throws IOException {
-    return append((workspace, catalog) -> VersionRecord.of(change.make(workspace, catalog)));
+    return append(
+            (workspace, catalog) -> List.of(VersionRecord.of(change.make(workspace, catalog))))
+        .getFirst();
   }
 
-  private VersionRecord append(Maker<VersionRecord> record) throws IOException {
+  private List<VersionRecord> append(Maker<List<VersionRecord>> records) throws IOException {
     StoreHost host = host();
     if (host != null) {
       host.requireUnique();
     }
     return workspaces.call(
-        workspace -> workspace.commit(null, catalog -> record.make(workspace, catalog)));
+        workspace -> workspace.commitAll(null, catalog -> records.make(workspace, catalog)));
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.library.live;
 
 import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.CatalogChange.LiveGrouped;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
@@ -13,21 +14,66 @@ import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the record that moves a live image from another host to this one. */
-record TakeOver(Workspace workspace, Catalog catalog) {
+/** Builds the records that move a VM's disks to this host. Requires the commit lock. */
+final class TakeOver {
+  private final Workspace workspace;
+  private final Catalog catalog;
+  private final @Nullable Move move;
+  private final LiveHosts hosts;
+  private final Set<String> keptNames = new HashSet<>();
 
-  /** Under the commit lock, so that two hosts cannot both take it. */
-  VersionRecord of(LiveEntry live, @Nullable Move move, Preparation preparation)
-      throws IOException {
+  /** The move is null if writes may be left behind. */
+  TakeOver(Workspace workspace, Catalog catalog, @Nullable Move move) {
+    this.workspace = workspace;
+    this.catalog = catalog;
+    this.move = move;
+    this.hosts = new LiveHosts(workspace, catalog);
+  }
+
+  List<VersionRecord> of(List<MovedDisk> disks, Preparation preparation) throws IOException {
     workspace.permissions().requireLiveImages();
-    LiveHost here = LiveHosts.here(workspace);
-    Home home = new LiveHosts(workspace, catalog).of(live);
-    if (here == null
-        || home == null
-        || (home.state() == LiveRecord.State.HERE && move != Move.COMMITTED)) {
+    List<LiveEntry> entries = new ArrayList<>();
+    for (MovedDisk disk : disks) {
+      entries.add(requireMovable(disk.live()));
+    }
+    requireWholeGroups(entries);
+    // Beside a disk with a base, an empty one was still empty at the VM's last commit.
+    if (move == null && entries.stream().allMatch(live -> live.base() == null)) {
+      throw new LibraryException(
+          "cannot take over the live image '%s': it was created empty and never committed, so all of its data is on host %s"
+              .formatted(entries.getFirst().name(), hostName(entries.getFirst())));
+    }
+    List<VersionRecord> records = new ArrayList<>();
+    List<Long> ids = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      LiveEntry live = entries.get(i);
+      byte[] key = StoredLiveRecords.newKey(workspace);
+      ids.add(catalog.lastRecord() + 1 + i);
+      preparation.prepare(ids.getLast(), Math.max(size(live), disks.get(i).bytes()), key);
+      records.add(record(live, key));
+    }
+    if (ids.size() > 1
+        && OlderNodesException.find(workspace.location().host(), catalog).isEmpty()) {
+      records.add(VersionRecord.of(new LiveGrouped(ids)));
+    }
+    return records;
+  }
+
+  private LiveEntry requireMovable(LiveRecord seen) throws IOException {
+    LiveEntry live = StoredLiveRecords.requirePresent(workspace.permissions(), catalog, seen);
+    if (!LiveNames.of(workspace.permissions(), catalog).shown(live).equals(seen.name())) {
+      throw new LibraryException(
+          "another host has just taken over the live image '" + seen.name() + "'");
+    }
+    Home home = hosts.of(live);
+    if (home == null || (home.state() == LiveRecord.State.HERE && move != Move.COMMITTED)) {
       throw new LibraryException(
           "the live image '" + live.name() + "' is already on this host; no takeover is needed");
     }
@@ -39,25 +85,40 @@ record TakeOver(Workspace workspace, Catalog catalog) {
               + home.host()
               + ": close it there first. If that host has just failed or stopped, try again in 30 seconds");
     }
-    LiveBase base = live.base();
-    if (base == null && move == null) {
-      throw new LibraryException(
-          "cannot take over the live image '"
-              + live.name()
-              + "': it was created empty and never committed, so all of its data is on host "
-              + home.host());
+    return live;
+  }
+
+  private void requireWholeGroups(List<LiveEntry> entries) throws IOException {
+    List<Long> ids = entries.stream().map(LiveEntry::id).toList();
+    for (List<Long> group : catalog.liveGroups()) {
+      for (LiveEntry live : entries) {
+        if (group.contains(live.id()) && !ids.containsAll(group)) {
+          throw new LibraryException(
+              "the live image '%s' cannot move without the other disks of its VM"
+                  .formatted(live.name()));
+        }
+      }
     }
-    byte[] key = StoredLiveRecords.newKey(workspace);
-    String keptAs = freeName(keptName(live.name(), home.host()));
-    preparation.prepare(
-        catalog.lastRecord() + 1, base == null ? live.virtualBytes() : size(live, base), key);
+  }
+
+  private VersionRecord record(LiveEntry live, byte[] key) throws IOException {
+    String keptAs = freeName(keptName(live.name(), hostName(live)));
+    LiveHost here = Objects.requireNonNull(LiveHosts.here(workspace));
     List<String> notes = move == null ? List.of() : move.notes(live.firstLayer());
     return new VersionRecord(
         new LiveTakenOver(live.id(), keptAs, key, here), List.of(), notes, 0, List.of());
   }
 
+  private String hostName(LiveEntry live) throws IOException {
+    return Objects.requireNonNull(hosts.of(live)).host();
+  }
+
   /** The disk may have grown before its last commit. */
-  private long size(LiveEntry live, LiveBase base) throws IOException {
+  private long size(LiveEntry live) throws IOException {
+    LiveBase base = live.base();
+    if (base == null) {
+      return live.virtualBytes();
+    }
     StoredImage image = StoredImage.of(workspace.objects(), Fingerprint.read(base.manifest(), 0));
     return Math.max(live.virtualBytes(), image.disks().get(base.disk()).manifest().size());
   }
@@ -72,7 +133,7 @@ record TakeOver(Workspace workspace, Catalog catalog) {
   /** The name must not belong to an image either, since commits go to the image of that name. */
   private String freeName(String wanted) throws IOException {
     String name = wanted;
-    for (int i = 2; isTaken(name); i++) {
+    for (int i = 2; isTaken(name) || !keptNames.add(name); i++) {
       name = wanted + "-" + i;
     }
     return name;

@@ -93,7 +93,7 @@ public final class RecordFile {
     if (bytes.length < OVERHEAD) {
       throw new DamagedException(key, "the file is truncated");
     }
-    int version = Math.clamp(Magic.version(bytes), RecordLog.VERSION, RecordLog.STATUS_VERSION);
+    int version = Math.clamp(Magic.version(bytes), RecordLog.VERSION, RecordLog.NEWEST_VERSION);
     Magic.check(key, bytes, MAGIC, version, HEADER_CHECKSUM);
     int end = bytes.length - 8;
     if (TwinCrc.of(bytes, 0, end) != LittleEndian.i64(bytes, end)) {

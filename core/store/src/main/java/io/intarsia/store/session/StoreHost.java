@@ -28,6 +28,15 @@ public interface StoreHost {
     return List.of();
   }
 
+  /**
+   * The addresses of the listed nodes and servers that cannot read records of this format, even if
+   * they are stopped or gone. Fails during an outage of the database.
+   */
+  @Internal
+  default List<String> olderNodes(int recordVersion) throws IOException {
+    return List.of();
+  }
+
   /** Null if reports cannot be exchanged. */
   @Internal
   default @Nullable OverlayReports reports() {

@@ -39,6 +39,9 @@ public final class VersionRecordCodec {
   /** First byte: the record has statuses of versions, or an automatic pin. */
   private static final int STATUS_PREFIX = 27;
 
+  /** First byte: the record groups or resizes live images. */
+  private static final int GROUP_PREFIX = 30;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -62,6 +65,8 @@ public final class VersionRecordCodec {
   private static final int LOSS_ACCEPTED = 26;
   private static final int STATUS_CHANGED = 28;
   private static final int DEFAULT_SET_WITH_STATUS = 29;
+  private static final int LIVE_GROUPED = 31;
+  private static final int LIVE_RESIZED = 32;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** Bounds the record's size; further ranges count only towards the total. */
@@ -86,6 +91,9 @@ public final class VersionRecordCodec {
       body.u8(LOSS_PREFIX);
     } else if (StatusChangeCodec.isNeededFor(entry.change())) {
       body.u8(STATUS_PREFIX);
+    } else if (entry.change() instanceof CatalogChange.LiveGrouped
+        || entry.change() instanceof CatalogChange.LiveResized) {
+      body.u8(GROUP_PREFIX);
     }
     RecordAuthor author = entry.author();
     if (author != null) {
@@ -142,6 +150,12 @@ public final class VersionRecordCodec {
           LiveChangeCodec.write(body.u8(LIVE_TAKEN_OVER), taken);
       case CatalogChange.LiveRebased rebased ->
           LiveChangeCodec.write(body.u8(LIVE_REBASED), rebased);
+      case CatalogChange.LiveGrouped grouped -> {
+        body.u8(LIVE_GROUPED).varint(grouped.ids().size());
+        grouped.ids().forEach(body::varint);
+      }
+      case CatalogChange.LiveResized resized ->
+          body.u8(LIVE_RESIZED).varint(resized.id()).varint(resized.virtualBytes());
       case CatalogChange.LiveDiscarded discarded -> body.u8(LIVE_DISCARDED).varint(discarded.id());
       case CatalogChange.AccessChanged changed ->
           DetailChangeCodec.writeGrants(
@@ -173,6 +187,9 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
+    if (first == GROUP_PREFIX) {
+      return RecordLog.GROUP_VERSION;
+    }
     if (first == STATUS_PREFIX) {
       return RecordLog.STATUS_VERSION;
     }
@@ -209,7 +226,8 @@ public final class VersionRecordCodec {
               || prefix == UNDELETE_PREFIX
               || prefix == PROTECTION_PREFIX
               || prefix == LOSS_PREFIX
-              || prefix == STATUS_PREFIX;
+              || prefix == STATUS_PREFIX
+              || prefix == GROUP_PREFIX;
       int first = hasPrefix ? body.u8() : prefix;
       RecordAuthor author =
           first == AUTHORED ? new RecordAuthor(Texts.read(body), readTime(body)) : null;
@@ -243,6 +261,12 @@ public final class VersionRecordCodec {
             case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true);
             case LIVE_TAKEN_OVER -> LiveChangeCodec.readTakenOver(body);
             case LIVE_REBASED -> LiveChangeCodec.readRebased(body);
+            case LIVE_GROUPED ->
+                new CatalogChange.LiveGrouped(
+                    body.list(RecordLog.MAX_PAYLOAD, 1, () -> body.varint(Long.MAX_VALUE)));
+            case LIVE_RESIZED ->
+                new CatalogChange.LiveResized(
+                    body.varint(Long.MAX_VALUE), body.varint(Long.MAX_VALUE));
             case LIVE_DISCARDED -> new CatalogChange.LiveDiscarded(body.varint(Long.MAX_VALUE));
             case ACCESS_CHANGED ->
                 new CatalogChange.AccessChanged(

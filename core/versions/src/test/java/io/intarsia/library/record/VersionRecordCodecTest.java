@@ -219,9 +219,22 @@ class VersionRecordCodecTest {
         .isEqualTo("11" + "12" + "0162" + "0163" + "8001" + "02" + "00" + "00" + "0166" + "0161");
   }
 
+  @Test
+  void groupsAndSizesUseANewerFormatVersion() throws InvalidObjectException {
+    int version = RecordLog.GROUP_VERSION;
+    assertThat(hex(version, new CatalogChange.LiveGrouped(List.of(5L, 128L))))
+        .isEqualTo("1e" + "1f" + "02" + "05" + "8001");
+    assertThat(hex(version, new CatalogChange.LiveResized(5, 128)))
+        .isEqualTo("1e" + "20" + "05" + "8001");
+  }
+
   private static String hostHex(CatalogChange change) throws InvalidObjectException {
+    return hex(RecordLog.HOST_VERSION, change);
+  }
+
+  private static String hex(int version, CatalogChange change) throws InvalidObjectException {
     byte[] encoded = VersionRecordCodec.encode(VersionRecord.of(change));
-    assertThat(VersionRecordCodec.version(encoded)).isEqualTo(RecordLog.HOST_VERSION);
+    assertThat(VersionRecordCodec.version(encoded)).isEqualTo(version);
     assertThat(VersionRecordCodec.decode(encoded).change())
         .usingRecursiveComparison()
         .isEqualTo(change);

@@ -4,6 +4,7 @@ import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
+import io.intarsia.library.live.MovedDisk;
 import io.intarsia.live.Moves;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
@@ -20,8 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One attempt to move the forwarded disks of a VM to this host. The owner commits while the VM
- * runs. Then this node holds the VM's requests, the owner commits the rest, and one record for each
- * disk changes its host. A disk whose record is not written goes back to forwarding.
+ * runs. Then this node holds the VM's requests, the owner commits the rest, and one transaction
+ * changes the host of all disks. If that is not written, they go back to forwarding.
  */
 final class HandOver {
   private static final int MAX_ROUNDS = 6;
@@ -49,10 +50,28 @@ final class HandOver {
     for (IncomingDisk disk : disks) {
       before.add(disk.refresh());
     }
-    node.requireDatabase();
+    node.requireStore();
     for (LiveRecord live : before) {
       node.images().openBase(live.name()).close(); // loads what opening the disk will need
     }
+    converge();
+    requireWholeVm();
+    node.requireStore();
+  }
+
+  private void requireWholeVm() throws IOException {
+    List<Long> ids = before.stream().map(LiveRecord::id).toList();
+    for (LiveRecord live : before) {
+      for (LiveRecord member : node.records().groupOf(live)) {
+        if (!ids.contains(member.id())) {
+          throw new IOException(
+              "'%s' belongs to the same VM, and is not in use here".formatted(member.name()));
+        }
+      }
+    }
+  }
+
+  private void converge() throws IOException {
     long previousNanos = Long.MAX_VALUE;
     for (int round = 0; round < MAX_ROUNDS; round++) {
       long start = System.nanoTime();
@@ -69,19 +88,19 @@ final class HandOver {
   void finish() throws IOException {
     long start = System.nanoTime();
     long deadline = start + longestHold.toNanos();
-    List<IncomingDisk> attempted = new ArrayList<>();
+    // Whichever thread sets it first decides whether the records are attempted.
+    AtomicBoolean isDecided = new AtomicBoolean();
     disks.forEach(disk -> disk.gate().hold());
     try {
       for (IncomingDisk disk : disks) {
         disk.gate().drain(deadline);
       }
       send(NodeMessage.Type.LAST_COMMIT, Duration.ofNanos(deadline - System.nanoTime())).orThrow();
-      for (IncomingDisk disk : disks) {
-        changeHost(disk, deadline, attempted);
-      }
+      changeHost(deadline, isDecided);
     } finally {
+      boolean isAttempted = isDecided.getAndSet(true);
       for (IncomingDisk disk : disks) {
-        if (attempted.contains(disk)) {
+        if (isAttempted) {
           disk.lookAgain(start);
         } else {
           disk.gate().resume();
@@ -96,11 +115,9 @@ final class HandOver {
     return node.ask(before.getFirst(), NodeMessage.of(type, node.host().id(), ids), timeout);
   }
 
-  /** Adds the disk to {@code attempted} unless its record was not written and never will be. */
-  private void changeHost(IncomingDisk disk, long deadlineNanos, List<IncomingDisk> attempted)
-      throws IOException {
-    // Whichever thread sets it first decides whether the record is attempted.
-    AtomicBoolean isDecided = new AtomicBoolean();
+  private void changeHost(long deadlineNanos, AtomicBoolean isDecided) throws IOException {
+    List<MovedDisk> moved =
+        disks.stream().map(disk -> new MovedDisk(disk.live(), disk.size())).toList();
     IoAction lastChance =
         () -> {
           if (isDecided.getAndSet(true)) {
@@ -109,7 +126,7 @@ final class HandOver {
         };
     FutureTask<Boolean> writing =
         new FutureTask<>(() -> {
-          new Moves(node.library()).moveHere(disk.live(), Move.HAND_OVER, disk.size(), lastChance);
+          new Moves(node.library()).moveHere(moved, Move.HAND_OVER, lastChance);
           return true;
         });
     Thread.ofPlatform().daemon().name("hand-over").start(writing);
@@ -119,10 +136,6 @@ final class HandOver {
       throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
     } catch (TimeoutException | InterruptedException e) {
       throw new IOException("the database or the bucket is too slow", e);
-    } finally {
-      if (isDecided.getAndSet(true)) {
-        attempted.add(disk);
-      }
     }
   }
 

@@ -48,12 +48,18 @@ record MoveContext(
   }
 
   /**
-   * A hand-over during an outage would only hold the VM's requests, and leave the owner unable to
-   * admit a writer without the database. Call this after reading the records, which notices one.
+   * Fails unless the database and the bucket answer now. A hand-over during an outage would only
+   * hold the VM's requests, and leave the owner unable to admit a writer.
    */
-  void requireDatabase() throws IOException {
+  void requireStore() throws IOException {
     if (!host.isConnected()) {
       throw new IOException("host " + host.name() + " cannot reach the database");
+    }
+    try {
+      records().probe();
+    } catch (IOException e) {
+      throw new IOException(
+          "host %s cannot reach the store: %s".formatted(host.name(), e.getMessage()), e);
     }
   }
 

@@ -10,12 +10,15 @@ import java.time.Duration;
  * @param settle how long a client must stay before its disks follow it
  * @param hold how long a first hand-over may hold requests
  * @param retry the pause after a first failure
+ * @param detach how long a VM must do without one of its disks before that leaves its group
  */
-public record MoveTiming(Duration inUse, Duration settle, Duration hold, Duration retry) {
+public record MoveTiming(
+    Duration inUse, Duration settle, Duration hold, Duration retry, Duration detach) {
   public static final MoveTiming DEFAULT =
       new MoveTiming(
           Duration.ofSeconds(60),
           Duration.ofSeconds(1),
           Duration.ofSeconds(4),
-          Duration.ofSeconds(2));
+          Duration.ofSeconds(2),
+          Duration.ofSeconds(10));
 }

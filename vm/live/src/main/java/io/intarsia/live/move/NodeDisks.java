@@ -9,6 +9,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.Move;
+import io.intarsia.library.live.MovedDisk;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveState;
 import io.intarsia.live.LiveStates;
@@ -75,6 +76,8 @@ public final class NodeDisks implements AutoCloseable {
         .daemon()
         .name("owned-images")
         .start(() -> Waits.untilInterrupted(this::tidy));
+    images.observe(this::vms);
+    GroupWatch.start(node, timing.detach(), closing);
   }
 
   private void tidy() throws InterruptedException {
@@ -96,11 +99,14 @@ public final class NodeDisks implements AutoCloseable {
     if (live.isHere() || MoveContext.home(live).state() == LiveRecord.State.OPEN) {
       return;
     }
-    LiveState state = new LiveStates(node.library()).of(live);
-    if (state.image().mayHaveWrites() || whyNotForwarded(live) == null) {
+    List<LiveRecord> disks = node.records().groupOf(live);
+    List<LiveState> states = new LiveStates(node.library()).of(disks);
+    if (states.stream().anyMatch(state -> state.image().mayHaveWrites())
+        || whyNotForwarded(live) == null) {
       return;
     }
-    new Moves(node.library()).moveHere(live, Move.COMMITTED, 0, () -> {});
+    List<MovedDisk> moved = disks.stream().map(disk -> new MovedDisk(disk, 0)).toList();
+    new Moves(node.library()).moveHere(moved, Move.COMMITTED, () -> {});
     node.log()
         .accept(
             "took over the live image '%s' from host %s, which reported no uncommitted writes"

@@ -110,7 +110,7 @@ final class OwnedImages {
     for (long id : message.live()) {
       names.add(get(id).record().name());
     }
-    node.requireDatabase();
+    node.requireStore();
     node.images().commitPrivately(names);
     if (message.type() == NodeMessage.Type.LAST_COMMIT) {
       for (long id : message.live()) {

@@ -76,6 +76,11 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return base;
   }
 
+  /** Whether the disk is larger than its base. */
+  public boolean exceedsBase() {
+    return size > base.size();
+  }
+
   public int nextLayer() {
     return nextLayer;
   }
