@@ -86,6 +86,45 @@ class LayersTest {
     assertThat(tree.get("derived").size()).isEqualTo(2);
   }
 
+  private List<String> checkOutNext(int number) throws IOException {
+    Path disk = changed("web" + number + ".raw", "version " + number, 9_000_000);
+    cli.good("checkin", disk, "web");
+    List<String> layers = layers(cli.json("checkout", "web", chain, "--layers"));
+    assertSame(chain.resolve("web@" + number + ".qcow2"), disk);
+    return layers;
+  }
+
+  @Test
+  void extendsChainWhoseVersionsWereRemoved() throws IOException {
+    assertThat(checkOutNext(2)).containsExactly("base@1", "web@1", "web@2");
+    cli.good("remove", "web@1");
+    assertThat(checkOutNext(3)).containsExactly("(base@1)", "(web@1)", "(web@2)", "web@3");
+    Files.delete(chain.resolve("web@2.qcow2"));
+    assertThat(checkOutNext(4)).containsExactly("(base@1)", "web@2", "(web@3)", "web@4");
+    cli.good("remove", "base");
+    assertThat(checkOutNext(5))
+        .containsExactly("(base@1)", "(web@2)", "(web@3)", "(web@4)", "web@5");
+
+    Path bottom = chain.resolve("base@1.qcow2");
+    Tool.run("qemu-io", "-c", "write 0 4k", bottom);
+    cli.refused("is not recognized as the layer for base@1", "checkout", "web", chain, "--layers");
+    Files.delete(bottom);
+    cli.refused("base@1 is no longer available", "checkout", "web", chain, "--layers");
+  }
+
+  @Test
+  void startsNewChainAfter64Layers() throws IOException {
+    Path disk = directory.resolve("small.raw");
+    for (int number = 1; number <= 66; number++) {
+      Files.writeString(disk, "%4096d".formatted(number));
+      cli.good("checkin", disk, "small");
+    }
+    assertThat(layers(cli.json("checkout", "small@64", chain, "--layers"))).hasSize(64);
+    assertThat(layers(cli.json("checkout", "small", chain, "--layers")))
+        .containsExactly("small@65", "small@66");
+    assertSame(chain.resolve("small@66.qcow2"), disk);
+  }
+
   /** A file without a sidecar is read, and matched to a stored version of any name. */
   @Test
   void reusesStoredVersionForBackingFile() throws IOException {

@@ -59,6 +59,11 @@ public final class Qcow2Image extends ContainerImage {
     return name == null ? null : new BackingName(name, header.extensions().backingFormat());
   }
 
+  /** The size of the disk, which is read without opening the backing file. */
+  public static long virtualBytes(ByteSource file) throws IOException {
+    return Qcow2Header.parse(file).virtualSize();
+  }
+
   /** The stored name of a backing file, and its format if stated. */
   public record BackingName(String name, @Nullable String format) {}
 
