@@ -67,6 +67,9 @@ class LiveDirectoryTest {
     Tool.run("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, above);
     cli.good("commit", image, "vm");
     cli.refused("the external file '" + disk, "commit", above, "vm");
+    assertThat(cli.run("clone", "vm", point.resolve("clone.qcow2")).err())
+        .contains("is a raw disk");
+    assertThat(cli.run("clone", "vm", point.resolve("clone.raw")).err()).isEmpty();
     cli.good("umount", point);
     assertThat(Cli.end(server).status()).isZero();
 

@@ -22,18 +22,10 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 final class CheckOutCommand extends LibraryCommand {
-  /** Maps file extensions to formats. */
-  private static final Map<String, String> CONTAINER_SUFFIXES =
-      Map.of(
-          "qcow2", "qcow2", "qcow", "qcow2", "vmdk", "vmdk", "vdi", "vdi", "vhd", "vhd", "vhdx",
-          "vhdx");
-
   private final Argument<ImageReference> image = imageParameter();
 
   private final Argument<String> file =
@@ -158,8 +150,7 @@ final class CheckOutCommand extends LibraryCommand {
 
   /** Warns about a raw disk with a container's extension, which confuses other programs. */
   private void warnAboutExtension() {
-    String name = file.get().toLowerCase(Locale.ROOT);
-    String implied = CONTAINER_SUFFIXES.get(name.substring(name.lastIndexOf('.') + 1));
+    String implied = ImageExtensions.impliedFormat(file.get());
     if (format.isAbsent() && implied != null) {
       program.note(
           "writing '"

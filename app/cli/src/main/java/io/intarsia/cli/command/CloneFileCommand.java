@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.command.CloneCommand;
+import io.intarsia.command.ImageExtensions;
 import io.intarsia.command.Intarsia;
 import io.intarsia.directory.DirectoryFile;
 import io.intarsia.library.LibraryServices;
@@ -42,6 +43,12 @@ final class CloneFileCommand extends CloneCommand {
     VersionSummary version = library.show(ImageReference.parse(image.get())).summary();
     ImageReference base = new ImageReference(version.image(), version.version());
     file.create(base);
+    String implied = ImageExtensions.impliedFormat(live.get());
+    if (implied != null) {
+      program.note(
+          "'%s' is a raw disk despite its name; for a %s image, use 'intarsia checkout --format %s'"
+              .formatted(live.get(), implied, implied));
+    }
     return new LiveImage(live.get(), base.toString(), file.size(), 0, null);
   }
 }
