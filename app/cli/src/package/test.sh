@@ -77,6 +77,7 @@ check_installation() {
   [ "$(stat -c %a "$root/etc/intarsia" "$root/etc/intarsia/nightly.toml" | xargs)" = '755 600' ]
   cmp "$root$1/lib/intarsia/nightly.toml" "$root/etc/intarsia/nightly.toml"
   [ -s "$root$1/share/cockpit/intarsia/manifest.json" ]
+  chroot "$root" test -x /sbin/umount.fuse.intarsia
   for program in $(sed -n 's/^Exec[A-Za-z]*=[+-]*\([^ ]*\).*/\1/p' "$root$1"/lib/systemd/system/intarsia*.service); do
     chroot "$root" test -x "$program" || fail "a unit runs $program, which is not installed"
   done

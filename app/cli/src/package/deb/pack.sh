@@ -11,6 +11,8 @@ install -m 755 -t root/DEBIAN "$here/postinst" "$here/prerm" "$here/postrm"
 install -m 644 -t root/DEBIAN "$here/conffiles"
 install -D -m 644 "$1/lib/intarsia/apparmor" root/etc/apparmor.d/abstractions/libvirt-qemu.d/intarsia
 install -D -m 644 "$here/needrestart.conf" root/etc/needrestart/conf.d/intarsia.conf
+mkdir root/usr/sbin
+ln -s ../lib/intarsia/umount.sh root/usr/sbin/umount.fuse.intarsia
 architecture=$(dpkg --print-architecture)
 case $architecture in
 arm64) qemu='qemu-efi-aarch64, qemu-system-arm' ;;

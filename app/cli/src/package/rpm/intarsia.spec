@@ -40,6 +40,8 @@ mkdir -p '%{buildroot}'
 cp -a '%{tree}' '%{buildroot}/usr'
 mv '%{buildroot}/usr/share/zsh/vendor-completions' '%{buildroot}/usr/share/zsh/site-functions'
 install -D -m 600 '%{tree}/lib/intarsia/nightly.toml' '%{buildroot}/etc/intarsia/nightly.toml'
+mkdir '%{buildroot}/usr/sbin'
+ln -s ../lib/intarsia/umount.sh '%{buildroot}/usr/sbin/umount.fuse.intarsia'
 
 %post
 if [ "$1" = 1 ]; then /usr/lib/intarsia/setup.sh install || :; fi
@@ -65,6 +67,7 @@ fi
 /usr/bin/intarsia
 /usr/lib/intarsia
 /usr/lib/systemd/system/intarsia*
+/usr/sbin/umount.fuse.intarsia
 /usr/share/bash-completion/completions/intarsia
 %dir /usr/share/cockpit
 /usr/share/cockpit/intarsia

@@ -38,6 +38,8 @@ install -D -m 644 -t $prefix/share/cockpit/intarsia share/cockpit/intarsia/*
 for unit in lib/systemd/system/*; do
   sed "s|/usr/lib/intarsia/|$app/|" "$unit" >"$prefix/$unit"
 done
+# umount(8) looks for helpers only in /sbin.
+[ ! -w /sbin ] || ln -sf $app/umount.sh /sbin/umount.fuse.intarsia
 [ ! -d /etc/apparmor.d ] || install -D -m 644 $app/apparmor /etc/apparmor.d/abstractions/libvirt-qemu.d/intarsia
 ! command -v restorecon >/dev/null || restorecon -R $app $prefix/bin/intarsia $prefix/lib/systemd
 $app/setup.sh $step

@@ -14,7 +14,7 @@ fail() {
 # A package that was installed later takes over the services and the AppArmor rule.
 if [ ! -e /usr/lib/intarsia/start.sh ]; then
   $app/setup.sh remove
-  rm -f /etc/apparmor.d/abstractions/libvirt-qemu.d/intarsia
+  rm -f /etc/apparmor.d/abstractions/libvirt-qemu.d/intarsia /sbin/umount.fuse.intarsia
 fi
 cd $prefix
 rm -f bin/intarsia lib/systemd/system/intarsia.service lib/systemd/system/intarsia-store.service lib/systemd/system/intarsia-node.service \

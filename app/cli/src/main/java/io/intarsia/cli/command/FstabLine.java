@@ -25,9 +25,14 @@ public final class FstabLine {
         || CommandType.named(args[0]) != null) {
       return args;
     }
-    List<String> words = new ArrayList<>(List.of("mount", "--background"));
+    List<String> given = List.of(args[options + 1].split(",", -1));
+    if (given.contains(MountOptions.REMOUNT)) {
+      // The other options may come from the mount table, and would cause a misleading error.
+      return new String[] {"mount", OPTIONS, MountOptions.REMOUNT, args[options - 1]};
+    }
+    List<String> words = new ArrayList<>(List.of("mount", "--background", "--unless-mounted"));
     List<String> mountOptions = new ArrayList<>();
-    for (String option : args[options + 1].split(",", -1)) {
+    for (String option : given) {
       if (MountOptions.isKnown(option)) {
         mountOptions.add(option);
       } else {

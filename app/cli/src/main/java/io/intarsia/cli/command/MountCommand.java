@@ -14,6 +14,7 @@ import io.intarsia.directory.storing.BackgroundStorer;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.kernel.MountFlag;
 import io.intarsia.fuse.kernel.ServerProcess;
+import io.intarsia.fuse.kernel.StoreMounts;
 import io.intarsia.fuse.library.LibraryFolder;
 import io.intarsia.fuse.node.Node;
 import io.intarsia.library.LibraryServices;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import picocli.CommandLine.Model.OptionSpec;
 
 final class MountCommand extends LibraryCommand {
   /** Set in the environment of the background process, so that it does not fork again. */
@@ -101,6 +103,13 @@ final class MountCommand extends LibraryCommand {
           "Return once the directory is mounted, and continue in the background. To capture later messages, redirect"
               + " standard error to a file.");
 
+  /** For 'mount -a', which cannot match the store in fstab with the source in the mount table. */
+  private final Argument<Boolean> unlessMounted =
+      flag(
+          OptionSpec.builder("--unless-mounted")
+              .hidden(true)
+              .description("Do nothing if DIR already has this mount of this store."));
+
   MountCommand(Intarsia program) {
     super(
         program,
@@ -133,6 +142,9 @@ final class MountCommand extends LibraryCommand {
 
   @Override
   protected void check() {
+    refuseIf(
+        !options.isAbsent() && options.get().isRemount(),
+        "an Intarsia mount cannot be remounted; unmount it, and mount it with the new options");
     refuseIf(
         writable.get() && second.isAbsent(),
         "--rw requires an image, as in 'mount debian /mnt --rw'");
@@ -174,10 +186,31 @@ final class MountCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    if (mustFork()) {
-      return fork();
-    }
     Path directory = directory(library);
+    try (StoreMounts mounts = new StoreMounts(library.directory(), source())) {
+      if (unlessMounted.get() && mounts.mountPoints().contains(directory)) {
+        return ExitStatus.DONE;
+      }
+      if (mustFork()) {
+        return fork();
+      }
+      if (background.get()) {
+        ServerProcess.lockUntilExit(directory);
+      }
+      return mount(library, directory, mounts);
+    }
+  }
+
+  /** The name of the mount in mount tables. */
+  private String source() {
+    if (live.get()) {
+      return LiveDirectory.MOUNT_SOURCE;
+    }
+    return second.isAbsent() ? "intarsia" : first.get();
+  }
+
+  private int mount(LibraryServices library, Path directory, StoreMounts mounts)
+      throws IOException {
     if (writable.get()) {
       WritableMount.run(
           library,
@@ -194,7 +227,8 @@ final class MountCommand extends LibraryCommand {
       return ExitStatus.DONE;
     }
     if (live.get()) {
-      serveFiles(LocalServices.of(library), directory);
+      LiveDirectoryMount.requireUnused(mounts);
+      serveFiles(LocalServices.of(library), directory, mounts);
       return ExitStatus.DONE;
     }
     String what = second.isAbsent() ? null : first.get();
@@ -217,16 +251,17 @@ final class MountCommand extends LibraryCommand {
         flags.add(MountFlag.READ_ONLY);
       }
       Mount.Options mountOptions =
-          new Mount.Options(
-              what == null ? "intarsia" : what, flags, allowOther.get(), allowOther.get());
+          new Mount.Options(source(), flags, allowOther.get(), allowOther.get());
       try (Mount mount = Mount.of(directory, top, mountOptions, this::report)) {
+        mounts.register(directory);
         serve(mount::awaitEnd, directory);
       }
     }
     return ExitStatus.DONE;
   }
 
-  private void serveFiles(LocalServices library, Path directory) throws IOException {
+  private void serveFiles(LocalServices library, Path directory, StoreMounts mounts)
+      throws IOException {
     BackgroundStorer.Limits limits =
         new BackgroundStorer.Limits(
             storeAfter.orElse(Duration.ofMinutes(5)),
@@ -243,6 +278,7 @@ final class MountCommand extends LibraryCommand {
             LiveDirectory.open(
                 library, effectiveId("uid"), effectiveId("gid"), limits, program::note);
         Mount mount = Mount.of(directory, files.requests(), mountOptions, this::report)) {
+      mounts.register(directory);
       mount.readFarAhead();
       serve(mount::awaitEnd, directory);
     }

@@ -13,6 +13,8 @@ import picocli.CommandLine.TypeConversionException;
  * The comma-separated options of {@code mount -o} and fstab. Later options override earlier ones.
  */
 record MountOptions(List<String> words) {
+  static final String REMOUNT = "remount";
+
   /** Options that mount(8) handles itself, or that are always in effect here. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(
@@ -46,6 +48,7 @@ record MountOptions(List<String> words) {
 
   static boolean isKnown(String word) {
     return word.isEmpty()
+        || word.equals(REMOUNT)
         || WITHOUT_EFFECT.contains(word)
         || word.toLowerCase(Locale.ROOT).startsWith("x-")
         || flag(word) != null;
@@ -60,6 +63,10 @@ record MountOptions(List<String> words) {
 
   private static String opposite(MountFlag flag) {
     return flag == MountFlag.READ_ONLY ? "rw" : flag.option().substring("no".length());
+  }
+
+  boolean isRemount() {
+    return words.contains(REMOUNT);
   }
 
   Set<MountFlag> flags() {

@@ -24,6 +24,7 @@ public enum LibC {
   FCHOWNAT,
   FCNTL,
   FDATASYNC,
+  FLOCK,
   FSETXATTR,
   FSTATFS,
   FSYNC,

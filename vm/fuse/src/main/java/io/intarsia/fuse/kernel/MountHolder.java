@@ -6,46 +6,48 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds who still holds an unmounted file system, such as a container that copied the mount. */
 public final class MountHolder {
   private static final Path PROCESSES = Path.of("/proc");
-  private static final String TABLE = "mountinfo";
 
   private MountHolder() {}
 
-  /** A process that still has {@code source} mounted when this one does not, or null. */
+  /**
+   * A process that has {@code source} mounted when this one does not, or null. The mount may be
+   * that of any store: this is for mounts of earlier releases, which {@link StoreMounts} misses.
+   */
   public static @Nullable String find(String source) throws IOException {
-    Set<String> here = devices(PROCESSES.resolve("self"), source);
+    return MountTable.withSource(MountInfo.TABLE, source).isEmpty()
+        ? find(source, _ -> true)
+        : null;
+  }
+
+  static @Nullable String find(String source, Predicate<MountInfo> isWanted) throws IOException {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
       for (Path process : processes) {
-        if (hasOthers(process, source, here)) {
-          String name = Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1);
-          return "process " + process.getFileName() + " (" + name.strip() + ")";
+        String holder = describe(process, source, isWanted);
+        if (holder != null) {
+          return holder;
         }
       }
     }
     return null;
   }
 
-  private static boolean hasOthers(Path process, String source, Set<String> here) {
+  private static @Nullable String describe(
+      Path process, String source, Predicate<MountInfo> isWanted) {
     try {
-      return !here.containsAll(devices(process, source));
-    } catch (IOException e) {
-      return false; // it has ended, or belongs to another user
-    }
-  }
-
-  private static Set<String> devices(Path process, String source) throws IOException {
-    Set<String> devices = new HashSet<>();
-    for (MountInfo mount : MountInfo.read(process.resolve(TABLE))) {
-      if (mount.type().equals(MountTable.TYPE) && mount.source().equals(source)) {
-        devices.add(mount.device());
+      if (MountTable.withSource(process.resolve("mountinfo"), source).stream()
+          .noneMatch(isWanted)) {
+        return null;
       }
+      String name = Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1);
+      return "process " + process.getFileName() + " (" + name.strip() + ")";
+    } catch (IOException e) {
+      return null; // it has ended, or belongs to another user
     }
-    return devices;
   }
 }

@@ -9,6 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 
 /**
  * C library calls. All share one handle of six integers, because creating a handle takes tens of
@@ -21,6 +22,7 @@ final class Native implements AutoCloseable {
   /** The process that served a mount has died. */
   static final int ENOTCONN = 107;
 
+  private static final int O_CLOEXEC = 02000000;
   private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
   private static final MethodHandle CALL =
       Linker.nativeLinker()
@@ -56,6 +58,11 @@ final class Native implements AutoCloseable {
 
   long write(int descriptor, MemorySegment bytes, long length) {
     return call(LibC.WRITE, descriptor, bytes.address(), length);
+  }
+
+  /** Opens a file or directory that child processes do not inherit. */
+  int openToRead(Path path) {
+    return (int) call(LibC.OPEN, text(path.toString()), O_CLOEXEC);
   }
 
   void closeDescriptor(int descriptor) {

@@ -15,6 +15,8 @@ public final class ServerProcess {
   private static final int SET_IO_FLUSHER = 57;
   private static final int GET_IO_FLUSHER = 58;
   private static final int O_RDWR = 2;
+  private static final int LOCK_SH = 1;
+  private static final int LOCK_NB = 4;
 
   private ServerProcess() {}
 
@@ -68,6 +70,16 @@ public final class ServerProcess {
           LibC.EXECV,
           system.text("/proc/self/exe"),
           pointers.address());
+    }
+  }
+
+  /**
+   * Locks a directory that is about to be mounted on, until this process exits. The packages'
+   * umount helper waits for that lock. If locking fails, it merely does not wait.
+   */
+  public static void lockUntilExit(Path mountPoint) {
+    try (Native system = new Native()) {
+      system.call(LibC.FLOCK, system.openToRead(mountPoint), LOCK_SH | LOCK_NB);
     }
   }
 
