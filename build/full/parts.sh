@@ -189,8 +189,9 @@ openstack_guide() {
   interop/openstack/guide.sh "${OPENSTACK_SYSTEM:-$scratch/openstack}"
 }
 
-package_of_0_6_0() {
-  git archive 5b29ab69 | tar x -C "$1"
+# The variable 'release' is its commit.
+package_of_release() {
+  git archive "$release" | tar x -C "$1"
   (cd "$1" && debian_package "$1")
 }
 
@@ -202,9 +203,11 @@ on_cluster() {
   "interop/cluster/libvirt/$1" "$scratch/cluster" "${@:2}" "$scratch/package/intarsia.deb"
 }
 
+# cluster_upgrade COMMIT
 cluster_upgrade() {
-  once old-package package_of_0_6_0
-  on_cluster upgrade.sh "$scratch/old-package/intarsia.deb"
+  local release=$1
+  once "package-$release" package_of_release
+  on_cluster upgrade.sh "$scratch/package-$release/intarsia.deb"
 }
 
 # cockpit SUITE
@@ -354,6 +357,7 @@ needs="installed:minio $bootstrap systemd-container:systemd-nspawn iproute2:ip p
 cluster='program package app/cli/src/package interop/cluster/libvirt docs/guides/cluster.md docs/guides/nodes.md'
 part cluster/guide "$needs" "$cluster" 'on_cluster guide.sh'
 part cluster/migration "qemu-utils:qemu-img $needs" "$cluster" 'on_cluster migration.sh'
-part cluster/upgrade "commit:5b29ab69 $needs" "$cluster" cluster_upgrade
+part cluster/upgrade "commit:5b29ab69 $needs" "$cluster" 'cluster_upgrade 5b29ab69'
+part cluster/upgrade-0.7.0 "commit:c3eb972b $needs" "$cluster" 'cluster_upgrade c3eb972b'
 
 part simulations maven:mvn tests:core/store 'simulate 30000 5000'

@@ -1,6 +1,6 @@
 #!/bin/bash
-# upgrade.sh SYSTEM OLD.deb NEW.deb: upgrades two hosts of 0.6.0 one after the other, as upgrading.md describes, while a guest on each
-# reads and writes. Both hosts commit at every stage. At the end, the database is recovered from the bucket.
+# upgrade.sh SYSTEM OLD.deb NEW.deb: upgrades two hosts of 0.6.0 or 0.7.0 one after the other, as upgrading.md describes, while a guest
+# on each reads and writes. Both hosts commit at every stage. At the end, the database is recovered from the bucket.
 # shellcheck source=cluster.sh
 . "$(dirname -- "$0")/cluster.sh"
 # shellcheck source=guests.sh

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How live images move between nodes. {@link HandOverSimulationTest} adds random failures. */
 @Tag("daemon")
@@ -345,15 +347,17 @@ class MigrationTest {
     }
   }
 
-  @Test
-  void noRequestIsHeldWhileTheBucketIsDown() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "PUT"})
+  void noRequestIsHeldWhileTheBucketRefuses(String refused) throws Exception {
     try (TwoNodes nodes = new TwoNodes(cluster, home)) {
       SimulatedVm source = start(nodes.first);
       SimulatedVm target = start(nodes.second);
       awaitGroups(nodes.first, List.of(TwoNodes.DISKS));
       source.assertHas(nodes.copies);
+      nodes.first.running().images.commitPrivately(TwoNodes.DISKS);
       nodes.second.running().images.openBase("vm").close();
-      cluster.gateBucket(_ -> false);
+      cluster.gateBucket(request -> !request.contains(refused));
       source.close();
       TwoNodes.eventually(() -> {
         try {
@@ -361,7 +365,7 @@ class MigrationTest {
         } catch (AccessDeniedException e) {
           return false;
         }
-        return nodes.second.log.stream().anyMatch(line -> line.contains("cannot move"));
+        return nodes.second.log.stream().anyMatch(line -> line.contains("cannot use the store"));
       });
       assertThat(nodes.first.received)
           .noneMatch(

@@ -252,6 +252,12 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   }
 
   @Override
+  public void probeWrite() throws IOException {
+    probe();
+    bucket.probeWrite();
+  }
+
+  @Override
   public void probe() throws IOException {
     List<String> objects = rows.sample();
     for (String object : objects) {

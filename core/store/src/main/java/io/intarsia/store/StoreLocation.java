@@ -48,6 +48,10 @@ public interface StoreLocation {
   @Internal
   default void probe() throws IOException {}
 
+  /** Like {@link #probe}, and also checks that the bucket takes new objects. */
+  @Internal
+  default void probeWrite() throws IOException {}
+
   /** The locks and sessions shared by all processes that use the store. */
   Coordination coordination() throws IOException;
 

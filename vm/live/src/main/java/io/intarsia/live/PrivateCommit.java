@@ -97,11 +97,6 @@ final class PrivateCommit {
     }
   }
 
-  /** Without a record, other hosts learn of a resize only from the size of the base. */
-  private static boolean hasUnrecordedSize(LiveRecord live, LayerStack stack) {
-    return live.home() != null && stack.size() > live.virtualBytes() && stack.exceedsBase();
-  }
-
   private void store(List<LayerStack> stacks) throws IOException {
     List<Integer> changed = new ArrayList<>();
     List<CutDisk> disks = new ArrayList<>();
@@ -109,8 +104,7 @@ final class PrivateCommit {
       OpenImage image = images.get(i);
       LiveRecord live = image.live();
       LayerStack stack = stacks.get(i);
-      if (stack.nextLayer() >= live.firstLayer()
-          && (stack.nextChanged(0) < stack.size() || hasUnrecordedSize(live, stack))) {
+      if (stack.nextLayer() >= live.firstLayer() && stack.nextChanged(0) < stack.size()) {
         changed.add(i);
         disks.add(new CutDisk(live, stack, stack, stack.nextLayer()));
       }

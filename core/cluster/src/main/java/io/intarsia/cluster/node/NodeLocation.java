@@ -48,6 +48,11 @@ record NodeLocation(
   }
 
   @Override
+  public void probeWrite() throws IOException {
+    cluster.probeWrite();
+  }
+
+  @Override
   public void requireOwn(String store) throws IOException {
     cluster.requireOwn(store);
   }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,6 +35,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 
 /** Objects in an S3 bucket. Unique names make eventual consistency safe. Thread-safe. */
 public final class Bucket implements AutoCloseable {
@@ -121,16 +123,30 @@ public final class Bucket implements AutoCloseable {
   }
 
   private void put(String object, Payload payload) throws IOException {
+    service.call("writing " + object, payload.length(), upload(object, payload));
+  }
+
+  private S3Service.Call<PutObjectResponse> upload(String object, Payload payload) {
     PutObjectRequest request =
         PutObjectRequest.builder()
             .bucket(name)
             .key(prefix + object)
             .contentMD5(payload.md5())
             .build();
-    service.call(
-        "writing " + object,
-        payload.length(),
-        (s3, watch) -> s3.putObject(request, payload.body(watch)));
+    return (s3, watch) -> s3.putObject(request, payload.body(watch));
+  }
+
+  /** Writes and deletes a small object. Fails within seconds if the bucket does not take it. */
+  public void probeWrite() throws IOException {
+    String object = "probes/" + UUID.randomUUID();
+    service.once("writing " + object, upload(object, Payload.of(new byte[1])));
+    try {
+      service.once(
+          "deleting " + object,
+          (s3, _) -> s3.deleteObject(request -> request.bucket(name).key(prefix + object)));
+    } catch (IOException e) {
+      DebugLog.ignored("cannot delete a probe", e);
+    }
   }
 
   /**

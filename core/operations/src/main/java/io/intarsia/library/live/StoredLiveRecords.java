@@ -365,8 +365,12 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   }
 
   @Override
-  public void probe() throws IOException {
-    workspaces.location().probe();
+  public void probe(boolean writes) throws IOException {
+    if (writes) {
+      workspaces.location().probeWrite();
+    } else {
+      workspaces.location().probe();
+    }
   }
 
   @Override

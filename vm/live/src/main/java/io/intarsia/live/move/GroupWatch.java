@@ -121,7 +121,7 @@ final class GroupWatch {
               .toList();
     }
     for (Set<Long> ids : due) {
-      node.requireStore(); // or the record would wait for the bucket under the commit lock
+      node.requireWritableStore();
       node.records().group(select(here, ids));
     }
     return due.isEmpty() && pending.isEmpty() && unused.isEmpty();

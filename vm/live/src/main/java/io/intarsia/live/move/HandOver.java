@@ -24,13 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * runs. Then this node holds the VM's requests, the owner commits the rest, and one transaction
  * changes the host of all disks. If that is not written, they go back to forwarding.
  */
-final class HandOver {
-  private static final int MAX_ROUNDS = 6;
-
-  /** After a commit this short, the next one is mostly overhead. */
-  private static final Duration SHORT_COMMIT = Duration.ofMillis(400);
-
-  /** The owner goes on after this, and the next attempt waits for it. */
+final class HandOver implements AutoCloseable {
+  /** The owner goes on after this, and the next commit waits for it. */
   private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(10);
 
   private final MoveContext node;
@@ -55,8 +50,7 @@ final class HandOver {
       node.images().openBase(live.name()).close(); // loads what opening the disk will need
     }
     converge();
-    requireWholeVm();
-    node.requireStore();
+    node.requireWritableStore();
   }
 
   private void requireWholeVm() throws IOException {
@@ -72,15 +66,25 @@ final class HandOver {
   }
 
   private void converge() throws IOException {
-    long previousNanos = Long.MAX_VALUE;
-    for (int round = 0; round < MAX_ROUNDS; round++) {
+    Convergence convergence =
+        new Convergence(
+            disks.stream().map(IncomingDisk::throttle).toList(), longestHold.dividedBy(3));
+    while (!node.isStopping().get() && disks.stream().allMatch(IncomingDisk::isUsed)) {
       long start = System.nanoTime();
-      send(NodeMessage.Type.COMMIT, COMMIT_TIMEOUT).orThrow();
-      long nanos = System.nanoTime() - start;
-      if (nanos < SHORT_COMMIT.toNanos() || nanos > previousNanos * 0.8) {
+      boolean isCommitted = commit(NodeMessage.Type.COMMIT, COMMIT_TIMEOUT);
+      Duration took = Duration.ofNanos(System.nanoTime() - start);
+      requireWholeVm(); // only now, since an unused disk leaves its group once it is committed
+      if (convergence.isReachedAfter(took) && isCommitted) {
         return;
       }
-      previousNanos = nanos;
+      if (convergence.isSlowing()) {
+        disks
+            .getFirst()
+            .logOnce(
+                "slowing the VM of '%s' until it has moved, because it writes faster than host %s can commit"
+                    .formatted(
+                        before.getFirst().name(), MoveContext.home(before.getFirst()).host()));
+      }
     }
   }
 
@@ -90,12 +94,15 @@ final class HandOver {
     long deadline = start + longestHold.toNanos();
     // Whichever thread sets it first decides whether the records are attempted.
     AtomicBoolean isDecided = new AtomicBoolean();
-    disks.forEach(disk -> disk.gate().hold());
+    disks.forEach(IncomingDisk::hold);
     try {
       for (IncomingDisk disk : disks) {
         disk.gate().drain(deadline);
       }
-      send(NodeMessage.Type.LAST_COMMIT, Duration.ofNanos(deadline - System.nanoTime())).orThrow();
+      if (!commit(NodeMessage.Type.LAST_COMMIT, Duration.ofNanos(deadline - System.nanoTime()))) {
+        throw new IOException(
+            "the last commit took more than %d s".formatted(longestHold.toSeconds()));
+      }
       changeHost(deadline, isDecided);
     } finally {
       boolean isAttempted = isDecided.getAndSet(true);
@@ -108,6 +115,27 @@ final class HandOver {
       }
     }
     Thread.ofVirtual().name("moved").start(this::tellOwner);
+  }
+
+  /** Lets the VM write at full speed again. */
+  @Override
+  public void close() {
+    disks.forEach(disk -> disk.throttle().lift());
+  }
+
+  /** Returns false if the owner is still at it after the timeout. */
+  private boolean commit(NodeMessage.Type type, Duration timeout) throws IOException {
+    long start = System.nanoTime();
+    try {
+      send(type, timeout).orThrow();
+      return true;
+    } catch (IOException e) {
+      if (System.nanoTime() - start < timeout.toNanos()) {
+        throw e;
+      }
+      DebugLog.ignored("the owner has not finished its commit", e);
+      return false;
+    }
   }
 
   private NodeReply send(NodeMessage.Type type, Duration timeout) throws IOException {

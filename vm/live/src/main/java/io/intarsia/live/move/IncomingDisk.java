@@ -23,10 +23,12 @@ final class IncomingDisk {
   private final long origin;
   private final long size;
   private final RequestGate gate;
+  private final WriteThrottle throttle = new WriteThrottle();
   private volatile LiveRecord live;
   private volatile long dueNanos;
   private int users = 1;
   private int failures;
+  private int holds;
 
   /** When the last hand-over that attempted its record began to hold requests; null before. */
   private volatile @Nullable Long heldSinceNanos;
@@ -59,6 +61,10 @@ final class IncomingDisk {
 
   RequestGate gate() {
     return gate;
+  }
+
+  WriteThrottle throttle() {
+    return throttle;
   }
 
   byte[] firstSector() throws IOException {
@@ -175,6 +181,17 @@ final class IncomingDisk {
   synchronized void postpone(Duration pause) {
     failures++;
     dueNanos = System.nanoTime() + pause.toNanos();
+  }
+
+  /** Holds the requests for a hand-over. */
+  synchronized void hold() {
+    holds++;
+    gate.hold();
+  }
+
+  /** How many hand-overs have got as far as holding requests. */
+  synchronized int holds() {
+    return holds;
   }
 
   synchronized int failures() {

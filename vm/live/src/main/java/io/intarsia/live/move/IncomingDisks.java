@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class IncomingDisks {
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** Each failed attempt doubles the limit, which stays below a guest's own timeout of 30 s. */
+  /** Each failed hold doubles the limit, which stays below a guest's own timeout of 30 s. */
   private static final int MAX_HOLD_DOUBLINGS = 2;
 
   private static final int MAX_PAUSE_DOUBLINGS = 6;
@@ -101,12 +101,11 @@ final class IncomingDisks {
     }
     int failures = leader.failures();
     String owner = MoveContext.home(leader.live()).host();
-    try {
-      HandOver handOver =
-          new HandOver(
-              node,
-              disks,
-              timing.hold().multipliedBy(1L << Math.min(failures, MAX_HOLD_DOUBLINGS)));
+    try (HandOver handOver =
+        new HandOver(
+            node,
+            disks,
+            timing.hold().multipliedBy(1L << Math.min(leader.holds(), MAX_HOLD_DOUBLINGS)))) {
       handOver.precopy();
       if (!node.isStopping().get()) {
         whileUsed(disks, handOver::finish);

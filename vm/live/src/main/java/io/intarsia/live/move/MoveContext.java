@@ -52,14 +52,23 @@ record MoveContext(
    * hold the VM's requests, and leave the owner unable to admit a writer.
    */
   void requireStore() throws IOException {
+    probe(false);
+  }
+
+  /** Also fails if the bucket refuses writes, since a record would then hold the commit lock. */
+  void requireWritableStore() throws IOException {
+    probe(true);
+  }
+
+  private void probe(boolean writes) throws IOException {
     if (!host.isConnected()) {
       throw new IOException("host " + host.name() + " cannot reach the database");
     }
     try {
-      records().probe();
+      records().probe(writes);
     } catch (IOException e) {
       throw new IOException(
-          "host %s cannot reach the store: %s".formatted(host.name(), e.getMessage()), e);
+          "host %s cannot use the store: %s".formatted(host.name(), e.getMessage()), e);
     }
   }
 

@@ -82,6 +82,7 @@ final class MovingDisk implements WritableDisk {
         disk -> disk.write(offset, source, sourceOffset, length),
         owner -> owner.write(offset, source, sourceOffset, length),
         null);
+    incoming.throttle().afterWrite(length);
   }
 
   @Override

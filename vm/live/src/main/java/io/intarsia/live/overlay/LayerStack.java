@@ -76,11 +76,6 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return base;
   }
 
-  /** Whether the disk is larger than its base. */
-  public boolean exceedsBase() {
-    return size > base.size();
-  }
-
   public int nextLayer() {
     return nextLayer;
   }
