@@ -183,10 +183,11 @@ nfs_in_fips_mode() {
   KERNEL_ARGUMENTS=fips=1 on_kvm_host ./nfs.sh
 }
 
-openstack_guide() {
+# on_openstack SCRIPT
+on_openstack() {
   [ "$(uname -m)" = x86_64 ] || skip 'needs x86-64'
   [ -n "${OPENSTACK_SYSTEM:-}" ] || once openstack interop/openstack/cloud/system.sh
-  interop/openstack/guide.sh "${OPENSTACK_SYSTEM:-$scratch/openstack}"
+  "interop/openstack/$1" "${OPENSTACK_SYSTEM:-$scratch/openstack}"
 }
 
 # The variable 'release' is its commit.
@@ -331,8 +332,10 @@ part teams/local "$bootstrap osv" 'program interop/teams interop/builders' 'prog
 part teams/guide "$bootstrap osv guestfs-tools:virt-customize jq:jq kmod:depmod systemd:systemctl" \
   'program package app/cli/src/package interop/teams interop/builders interop/openstack/transcript.py docs/guides/teams.md' teams_guide
 
-part openstack "$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl" \
-  'program interop/openstack interop/src/test/resources/dpkg-system.sh app/cli/src/package/move-from-glance docs/guides/openstack.md' 'program openstack_guide'
+needs="$bootstrap binutils:ld grub-efi-amd64-bin:/usr/lib/grub/x86_64-efi iproute2:ip jq:jq mtools:mcopy openssl:openssl"
+cloud='program interop/openstack interop/src/test/resources/dpkg-system.sh'
+part openstack "$needs" "$cloud app/cli/src/package/move-from-glance docs/guides/openstack.md" 'program on_openstack guide.sh'
+part directory/openstack "$needs" "$cloud" 'program on_openstack directory.sh'
 
 hosts='program interop/hosts app/cli/src/package/intarsia app/cli/src/package/apparmor'
 part hosts/lint shellcheck:shellcheck interop/hosts 'shellcheck -x interop/hosts/*.sh'

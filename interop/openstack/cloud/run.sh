@@ -2,6 +2,7 @@
 # run.sh DIR COMMAND...: starts a new cloud from the system that system.sh installed in DIR, and runs a command of this host beside it.
 #
 # The cloud has Keystone, Glance, Placement, Nova with emulated QEMU, and Cinder. VMs have no network.
+# CLOUD_SERVICES may name only some of glance, nova and cinder.
 # It runs in private namespaces with only a loopback device, named 'controller', and ends with the command. DIR/root is not changed.
 # The services' logs remain in DIR/logs.
 #
@@ -13,6 +14,7 @@ system=$(realpath "$1")
 [ $$ = 1 ] || exec unshare --mount --net --pid --ipc --uts --fork --kill-child --mount-proc "$0" "$@"
 work=$system/run
 root=$work/root
+read -ra services <<<"${CLOUD_SERVICES:-glance nova cinder}"
 
 mount_system() {
   mount --mkdir -t tmpfs -o mode=755 cloud "$work"
@@ -57,6 +59,6 @@ environment=(
   "OS_CACERT=$PWD/server.pem"
 )
 echo "starting the cloud; its logs are in $system/logs"
-env -i "${environment[@]}" HOME=/root chroot "$root" /opt/cloud/start.sh >"$system/logs/start.log" 2>&1 ||
+env -i "${environment[@]}" HOME=/root chroot "$root" /opt/cloud/start.sh "${services[@]}" >"$system/logs/start.log" 2>&1 ||
   { tail -n 30 "$system/logs/start.log" >&2 && exit 1; }
 env -i "${environment[@]}" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} "${@:2}"

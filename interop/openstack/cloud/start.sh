@@ -1,5 +1,5 @@
 #!/bin/bash
-# Creates the databases, and starts the cloud's services. Runs in the cloud's system.
+# start.sh SERVICE...: creates the databases, and starts Keystone and these services. Runs in the cloud's system.
 set -euo pipefail
 cd -- "$(dirname -- "$0")"
 . ./wait.sh
@@ -76,7 +76,7 @@ mkdir /run/cloud
 start_database
 daemon rabbitmq env RABBITMQ_NODENAME=rabbit@localhost RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS='+S 1 +sbwt none' /usr/lib/rabbitmq/bin/rabbitmq-server
 starting=()
-for service in keystone glance nova cinder; do
+for service in keystone "$@"; do
   "start_$service" &
   starting+=($!)
 done
