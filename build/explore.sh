@@ -16,10 +16,11 @@ seconds=$(($(echo "$duration" | sed 's/s//; s/m/ * 60/; s/h/ * 3600/')))
 results=target/explore
 
 # Each search, with its share of the time in percent. Its function prints the command for one round.
-searches='store:20 fuzz:35 random:15 soak:20 nights:10'
+searches='store:20 fuzz:30 random:15 soak:15 nights:10 moves:10'
 
 store() { echo "./check SimulationTest -Dintarsia.seed=$seed -Dintarsia.runs=500"; }
 nights() { echo "./check NightsSimulationTest -Dintarsia.long=true -Dintarsia.nights=$(clamp $((seconds / 60)) 20 400) -Dintarsia.seed=$seed"; }
+moves() { echo "./check HandOverSimulationTest -Dintarsia.runs=200 -Dintarsia.seed=$seed"; }
 soak() { echo "./check SoakTest -Dintarsia.soak=$(clamp $((seconds / 600)) 1 20) -Dintarsia.seed=$seed"; }
 
 # One fuzz test for each processor. A later round resumes from the corpus, and replays failing inputs.

@@ -38,7 +38,7 @@ class NbdReconnectTest {
           unix, , , a@1, rename a b; checkin TWO a, 01, 02
           unix, , , a, remove a@1; checkin TWO a, error, 02
           unix, , , live/vm, commit vm b, 01, 01
-          unix, , , live/vm, discard vm; checkin TWO a; clone a vm, error, 02
+          unix, , , live/vm, discard --force vm; checkin TWO a; clone a vm, error, 02
           """)
   void aClientGetsTheDiskThatItHadOrAnError(
       String socket,

@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.WritableDisk;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +56,7 @@ class MigrationTest {
   private static SimulatedVm migrateWithoutHandOver(TwoNodes nodes) throws IOException {
     nodes.second.gate = event -> !event.equals("reply LAST_COMMIT");
     SimulatedVm vm = start(nodes.second);
-    nodes.writeWhenFree(vm, 1, 1);
+    nodes.write(vm, 1, 1);
     return vm;
   }
 
@@ -69,12 +69,10 @@ class MigrationTest {
       nodes.write(source, 0, 1);
 
       assertThat(target.read("vm", 0, 512)).isEqualTo(Arrays.copyOf(nodes.copy("vm"), 512));
-      assertThatThrownBy(() -> target.read("vm", 512, 512)).hasMessageContaining("running twice");
-      assertThatThrownBy(() -> nodes.write(target, 0, 2)).isInstanceOf(AccessDeniedException.class);
       assertThat(nodes.run(nodes.second, "takeover", "vm").err()).contains("in use on host");
 
       source.close();
-      nodes.writeWhenFree(target, 1, 3);
+      nodes.write(target, 1, 3);
       awaitOwner(nodes.second);
       nodes.first.kill();
       nodes.write(target, 2, 4);
@@ -109,15 +107,15 @@ class MigrationTest {
             reads.addAndGet(event.equals("reply READ") ? 1 : 0);
             return !event.equals("send COMMIT");
           };
-      SimulatedVm vm = start(nodes.second);
-      nodes.writeWhenFree(vm, 1, 1);
+      WritableDisk disk = nodes.second.running().disks.open("vm"); // no server in this process
+      disk.write(0, nodes.copy("vm"), 0, 1);
       nodes.first.stop();
       nodes.first.loseCache();
       nodes.first.restart();
-      nodes.write(vm, 2, 2); // opens the disks
+      disk.write(0, nodes.copy("vm"), 0, 1); // opens the disk
       cluster.gateBucket(request -> !request.contains("packs/") || reads.get() >= 3);
 
-      assertThat(vm.read("vm", 0, nodes.copy("vm").length)).isEqualTo(nodes.copy("vm"));
+      assertThat(disk.read(0, nodes.copy("vm").length)).isEqualTo(nodes.copy("vm"));
 
       assertThat(reads).hasValueGreaterThan(3);
     } finally {
@@ -161,13 +159,13 @@ class MigrationTest {
             return outageEnds.join();
           };
       SimulatedVm source = start(nodes.second);
-      nodes.writeWhenFree(source, 1, 1);
+      nodes.write(source, 1, 1);
       stuck.await();
       SimulatedVm target = start(nodes.first);
 
       source.close();
 
-      nodes.writeWhenFree(target, 2, 2);
+      nodes.write(target, 2, 2);
       outageEnds.complete(true);
       target.assertHas(nodes.copies);
     } finally {
@@ -192,7 +190,7 @@ class MigrationTest {
       assertThat(nodes.first.received)
           .noneMatch(
               message -> new String(message, StandardCharsets.ISO_8859_1).contains("LAST_COMMIT"));
-      nodes.writeWhenFree(back, 1, 1);
+      nodes.write(back, 1, 1);
       back.assertHas(nodes.copies);
     }
   }
@@ -253,7 +251,7 @@ class MigrationTest {
     try (TwoNodes nodes = new TwoNodes(cluster, home)) {
       migrateWithoutHandOver(nodes);
       assertThat(nodes.run(nodes.first, "takeover", "vm").err()).contains("in use on host");
-      declareDead(nodes, nodes.second);
+      nodes.declareDead(nodes.second);
       assertThatThrownBy(() -> start(nodes.first)).hasMessageContaining("takeover");
 
       for (String disk : TwoNodes.DISKS) {
@@ -266,7 +264,7 @@ class MigrationTest {
   }
 
   @Test
-  void aVmStartsWithoutItsFormerHostOnlyIfAllWasCommitted() throws Exception {
+  void aVmStartsWithoutItsStoppedHostOnlyIfAllWasCommitted() throws Exception {
     try (TwoNodes nodes = new TwoNodes(cluster, home)) {
       for (String disk : TwoNodes.DISKS) { // as two VMs
         try (SimulatedVm vm = new SimulatedVm(nodes.first, List.of(disk))) {
@@ -274,8 +272,8 @@ class MigrationTest {
         }
       }
       nodes.first.running().images.commitPrivately(List.of("vm"));
-      TwoNodes.eventually(() -> !nodes.second.running().images.find("vm").mayHaveWrites());
-      declareDead(nodes, nodes.first);
+      nodes.first.shutDown();
+      nodes.expireLeases(nodes.first);
 
       new SimulatedVm(nodes.second, List.of("vm")).assertHas(nodes.copies);
       assertThatThrownBy(() -> new SimulatedVm(nodes.second, List.of("data")))
@@ -300,7 +298,7 @@ class MigrationTest {
       nodes.write(vm, 1, 1);
       nodes.first.running().images.commit("data", "saved", null, Progress.none());
       vm.write("vm", 1, 2, nodes.copy("vm").clone());
-      declareDead(nodes, nodes.first);
+      nodes.declareDead(nodes.first);
 
       Run takeover = nodes.run(nodes.second, "takeover", "vm");
 
@@ -360,11 +358,7 @@ class MigrationTest {
       cluster.gateBucket(request -> !request.contains(refused));
       source.close();
       TwoNodes.eventually(() -> {
-        try {
-          target.assertHas(nodes.copies);
-        } catch (AccessDeniedException e) {
-          return false;
-        }
+        target.assertHas(nodes.copies);
         return nodes.second.log.stream().anyMatch(line -> line.contains("cannot use the store"));
       });
       assertThat(nodes.first.received)
@@ -377,17 +371,5 @@ class MigrationTest {
     } finally {
       cluster.gateBucket(_ -> true);
     }
-  }
-
-  private static void declareDead(TwoNodes nodes, SimulatedNode host)
-      throws SQLException, IOException {
-    host.stop();
-    String id = host.id();
-    nodes.sql(
-        """
-        delete from intarsia_lock where to_hex(token) = '%1$s';
-        update intarsia_node set until = now() - interval '1 hour' where to_hex(id) = '%1$s'
-        """
-            .formatted(id));
   }
 }

@@ -5,13 +5,13 @@ import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +31,18 @@ final class TwoNodes implements AutoCloseable {
   /** What the disks must contain. */
   final Map<String, byte[]> copies = new HashMap<>();
 
+  private final TestCluster cluster;
+  private final Duration inUse;
   private final String store;
   private final Path home;
 
   TwoNodes(TestCluster cluster, Path home) throws IOException, SQLException {
+    this(cluster, home, Duration.ofSeconds(1));
+  }
+
+  TwoNodes(TestCluster cluster, Path home, Duration inUse) throws IOException, SQLException {
+    this.cluster = cluster;
+    this.inUse = inUse;
     this.home = home;
     this.store = cluster.create();
     byte[] template = new byte[BLOCKS * SimulatedVm.BLOCK_BYTES];
@@ -45,8 +53,8 @@ final class TwoNodes implements AutoCloseable {
     Path disk = Files.write(home.resolve("disk.raw"), template);
     Run.good(home, "--store", setUp, "init");
     Run.good(home, "--store", setUp, "checkin", disk.toString(), "web");
-    first = new SimulatedNode(cluster, store, home.resolve("first"));
-    second = new SimulatedNode(cluster, store, home.resolve("second"));
+    first = addNode("first");
+    second = addNode("second");
     first.running().images.create("vm", new ImageReference("web", 1), null, null);
     first.running().images.createEmpty("data", template.length);
   }
@@ -62,16 +70,30 @@ final class TwoNodes implements AutoCloseable {
     }
   }
 
-  /** Like {@link #write}, for a VM that has to wait for another to leave. */
-  void writeWhenFree(SimulatedVm vm, int block, int value) throws IOException {
-    eventually(() -> {
-      try {
-        write(vm, block, value);
-        return true;
-      } catch (AccessDeniedException e) {
-        return false;
-      }
-    });
+  /** The caller must close it. */
+  SimulatedNode addNode(String name) throws IOException, SQLException {
+    return new SimulatedNode(cluster, store, home.resolve(name), inUse);
+  }
+
+  /** Kills a node, and saves waiting for its leases to expire. */
+  void declareDead(SimulatedNode host) throws SQLException, IOException {
+    host.stop();
+    expireLeases(host);
+    expireLocks();
+  }
+
+  void expireLeases(SimulatedNode host) throws SQLException {
+    sql(
+        """
+        delete from intarsia_lock where to_hex(token) = '%1$s';
+        update intarsia_node set until = now() - interval '1 hour' where to_hex(id) = '%1$s'
+        """
+            .formatted(host.id()));
+  }
+
+  /** Saves waiting for the locks that could not be released. */
+  void expireLocks() throws SQLException {
+    sql("delete from intarsia_lock where name not like '%/%'");
   }
 
   /** Runs a command on a host. */

@@ -18,7 +18,7 @@ final class DiscardCommand extends LibraryCommand {
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Discard a live image that may have changes, although its host is gone. They are kept under another name.");
+          "Discard a live image although a client may reconnect to it, or although its host is gone and may have changes, which are then kept under another name.");
 
   DiscardCommand(Intarsia program) {
     super(

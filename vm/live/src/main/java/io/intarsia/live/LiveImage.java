@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param name follows the rules of image names; exported as {@code live/NAME}
  * @param base the backing version, {@code NAME@V}; null if it started empty and has no version yet
  * @param writtenBytes space used by its overlay; 0 if that is {@linkplain #knownBytes unknown}
- * @param usedBy the process that has it open, such as {@code process 4711 (intarsia nbd)}
+ * @param usedBy the process that has it open, such as {@code process 4711 (intarsia nbd)}, or a
+ *     client that may reconnect
  * @param host the host with the overlay; null unless the store is shared
  * @param gone whether that host has sent no recent heartbeat
  * @param running whether {@code intarsia run} has a VM running on it on this host

@@ -140,6 +140,7 @@ public final class LiveImages implements LiveService {
     LiveRecord live = OtherHosts.toOpen(records(), name);
     try (LiveLock _ = LiveLock.take(directory.of(live), name)) {
       LiveRecord now = OtherHosts.toOpen(records(), name);
+      new AbsentUsers(library).requireNone(now, "shut down its VM first");
       extend(now, size);
       records().resize(now, size);
     } catch (OlderNodesException e) {
@@ -440,7 +441,7 @@ public final class LiveImages implements LiveService {
     }
     LiveRecord live = OtherHosts.toDiscard(records(), name);
     if (live.isHere()) {
-      discardHere(live, seen);
+      discardHere(live, seen, isForced && seen == null);
       return;
     }
     LiveState now = states.of(live);
@@ -458,18 +459,22 @@ public final class LiveImages implements LiveService {
       // base.
       long id = add(overlay -> records().takeOver(live, overlay));
       discardHere(
-          new LiveRecord(id, name, live.owner(), live.virtualBytes(), live.base(), 0), null);
+          new LiveRecord(id, name, live.owner(), live.virtualBytes(), live.base(), 0), null, true);
     } else {
       records().discard(live);
       reporter.forget(live.id());
     }
   }
 
-  private void discardHere(LiveRecord live, @Nullable String seen) throws IOException {
+  private void discardHere(LiveRecord live, @Nullable String seen, boolean ignoresClients)
+      throws IOException {
     try (LiveLock _ =
         directory.exists(live) ? LiveLock.take(directory.of(live), live.name()) : null) {
       if (seen != null) {
         states.of(live).require(seen); // under the lock: no VM writes from here on
+      }
+      if (!ignoresClients) {
+        new AbsentUsers(library).requireNone(live, "shut down its VM first, or use --force");
       }
       records().discard(live);
       directory.delete(directory.of(live));

@@ -5,6 +5,8 @@ import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.store.session.OverlayReports;
+import io.intarsia.store.session.StoreHost;
+import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -12,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads live images' files, so long lists should query only the rows shown. Thread-safe. */
@@ -48,27 +52,70 @@ public final class LiveStates {
     }
     List<List<LiveRecord>> groups =
         library.liveRecords().host() == null ? List.of() : library.liveRecords().groups();
+    Set<String> unstopped =
+        records.stream().anyMatch(LiveStates::isGone) ? unstoppedNodes() : Set.of();
+    AbsentUsers users = new AbsentUsers(library);
     List<LiveState> states = new ArrayList<>();
     for (LiveRecord live : records) {
       LiveRecord.Home home = live.home();
+      OverlayReports.Report report =
+          home == null ? null : reported.get(home.id() + "/" + live.id());
+      boolean isVoid =
+          report != null
+              && report.overlay().bytes() == 0
+              && isGone(live)
+              && unstopped.contains(report.host());
       states.add(
           new LiveState(
               live,
-              describe(
-                  live,
-                  home == null ? null : reported.get(home.id() + "/" + live.id()),
-                  LiveRecords.othersOf(live, groups))));
+              describe(live, isVoid ? null : report, LiveRecords.othersOf(live, groups), users)));
     }
     return states;
   }
 
-  /** Whether a process on any host has it open, judging by its lock alone. */
+  private static boolean isGone(LiveRecord live) {
+    return live.home() != null && live.home().state() == LiveRecord.State.GONE;
+  }
+
+  /** The hosts that may have started VMs since their last report, as only a node can. */
+  private Set<String> unstoppedNodes() throws IOException {
+    StoreHost host = library.liveRecords().host();
+    return host == null
+        ? Set.of()
+        : host.nodes().stream()
+            .filter(node -> node.isNode() && !node.isStopped())
+            .map(StoreNode::id)
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether another host has reported its live images as unused and fully committed, and has no
+   * node, or one that stopped in order.
+   */
+  public boolean isVouchedFor(List<LiveRecord> disks) throws IOException {
+    Set<String> unstopped = unstoppedNodes();
+    for (LiveRecord live : disks) {
+      LiveRecord.Home home = live.home();
+      if (home == null
+          || live.isHere()
+          || home.state() == LiveRecord.State.OPEN
+          || unstopped.contains(home.id())) {
+        return false;
+      }
+    }
+    return of(disks).stream().noneMatch(state -> state.image().mayHaveWrites());
+  }
+
+  /** Whether a process on any host has it open, or a client may reconnect to it. */
   public boolean isOpen(LiveRecord live) throws IOException {
-    return usedBy(live) != null;
+    return usedBy(live, new AbsentUsers(library)) != null;
   }
 
   private LiveImage describe(
-      LiveRecord live, OverlayReports.@Nullable Report report, List<LiveRecord> others)
+      LiveRecord live,
+      OverlayReports.@Nullable Report report,
+      List<LiveRecord> others,
+      AbsentUsers users)
       throws IOException {
     LiveRecord.Base base = live.base();
     LiveRecord.Home home = live.home();
@@ -87,7 +134,7 @@ public final class LiveStates {
         base == null || !base.hasVersion() ? null : base.name(),
         sizeOf(live),
         bytes,
-        usedBy(live),
+        usedBy(live, users),
         home == null ? null : home.host(),
         home != null && home.state() == LiveRecord.State.GONE,
         running,
@@ -127,12 +174,12 @@ public final class LiveStates {
     }
   }
 
-  private @Nullable String usedBy(LiveRecord live) throws IOException {
+  private @Nullable String usedBy(LiveRecord live, AbsentUsers users) throws IOException {
     LiveRecord.Home home = live.home();
     if (home != null && home.state() == LiveRecord.State.OPEN) {
       return "a process on that host";
     }
     Owner owner = LiveLock.owner(directory.of(live));
-    return owner == null ? null : owner.toString();
+    return owner == null ? users.of(live) : owner.toString();
   }
 }

@@ -30,6 +30,7 @@ public final class LiveWatch implements Closeable {
 
   private final Library library;
   private final Consumer<String> warnings;
+  private final OverlayReporter reporter;
   private final Closeable presence;
   private final CountDownLatch closing = new CountDownLatch(1);
   private List<String> warned = List.of();
@@ -37,7 +38,8 @@ public final class LiveWatch implements Closeable {
   private LiveWatch(Library library, Consumer<String> warnings) throws IOException {
     this.library = library;
     this.warnings = warnings;
-    this.presence = new OverlayReporter(library).attend();
+    this.reporter = new OverlayReporter(library);
+    this.presence = reporter.attend();
   }
 
   /** Fails on a cloned host. */
@@ -121,6 +123,10 @@ public final class LiveWatch implements Closeable {
   @Override
   public void close() throws IOException {
     closing.countDown();
-    presence.close();
+    try (presence) {
+      reporter.sendLast();
+    } catch (IOException e) {
+      DebugLog.ignored("cannot send the last report on the live images", e);
+    }
   }
 }

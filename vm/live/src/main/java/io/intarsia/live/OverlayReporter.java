@@ -1,6 +1,7 @@
 package io.intarsia.live;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.overlay.LayeredDisk;
 import io.intarsia.live.overlay.OverlayFiles;
 import io.intarsia.store.session.OverlayReports;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,9 @@ final class OverlayReporter {
   private final Library library;
   private final LiveDirectory directory;
   private final Map<Long, Measurement> slow = new ConcurrentHashMap<>();
+
+  /** The live images that a client may still use when this process has ended. */
+  private volatile Set<Long> awaited = Set.of();
 
   private record Measurement(OverlayFiles files, long bytes, long dueNanos) {
     boolean holdsFor(OverlayFiles now) {
@@ -71,6 +76,23 @@ final class OverlayReporter {
     }
   }
 
+  /** The last report of a server. It vouches for no live image that a client may come back to. */
+  void sendLast() throws IOException {
+    OverlayReports reports = reports();
+    if (reports == null) {
+      return;
+    }
+    AbsentUsers users = new AbsentUsers(library);
+    Set<Long> used = new HashSet<>();
+    for (LiveRecord live : library.liveRecords().list()) {
+      if (users.of(live) != null) {
+        used.add(live.id());
+      }
+    }
+    awaited = used;
+    reports.send(this::measureAll);
+  }
+
   void forget(long id) throws IOException {
     OverlayReports reports = reports();
     if (reports != null) {
@@ -89,7 +111,7 @@ final class OverlayReporter {
   }
 
   private Overlay measure(long id, @Nullable Measurement earlier) throws IOException {
-    boolean isOpen = LiveLock.owner(directory.of(id)) != null;
+    boolean isOpen = awaited.contains(id) || LiveLock.owner(directory.of(id)) != null;
     OverlayFiles files = OverlayFiles.of(LiveDirectory.layers(directory.of(id)));
     Instant lastWrite = files.lastWrite();
     if (lastWrite == null) {

@@ -25,6 +25,7 @@ record PlannedTakeover(Library library) {
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration GONE_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Moves the disks of a VM. Returns false if their host has no node to ask.
@@ -38,14 +39,17 @@ record PlannedTakeover(Library library) {
     LiveRecord.Home home = live.home();
     if (here == null
         || home == null
-        || home.state() == LiveRecord.State.GONE
         || (live.isHere() && Collections.disjoint(WriterHost.all(library), ids))) {
       return false;
     }
     try {
-      // A frozen host must not keep the command waiting for as long as a commit may take.
+      // A frozen host must not keep the command waiting for as long as a commit may take. One that
+      // seems gone may only have lost the database.
       NodeMessage.of(NodeMessage.Type.HAS_CLIENT, here.id(), ids)
-          .send(here.calls(), home.id(), TIMEOUT);
+          .send(
+              here.calls(),
+              home.id(),
+              home.state() == LiveRecord.State.GONE ? GONE_TIMEOUT : TIMEOUT);
     } catch (IOException e) {
       DebugLog.ignored("the host of a live image has no node that answers", e);
       return false;

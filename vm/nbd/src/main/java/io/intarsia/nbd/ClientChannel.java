@@ -1,5 +1,7 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.linux.SocketHangUp;
+import io.intarsia.live.client.Peer;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -25,6 +27,7 @@ final class ClientChannel implements Closeable {
   private static final int TLS_RECORD_BYTES = 16 << 10;
 
   private final SocketChannel channel;
+  private final SocketHangUp hangUp;
   private final ReentrantLock sending = new ReentrantLock();
   private Input input;
   private DataInputStream in;
@@ -35,6 +38,7 @@ final class ClientChannel implements Closeable {
 
   ClientChannel(SocketChannel channel) {
     this.channel = channel;
+    this.hangUp = new SocketHangUp(channel);
     this.input = new Input(Channels.newInputStream(channel));
     this.in = new DataInputStream(input);
   }
@@ -144,6 +148,11 @@ final class ClientChannel implements Closeable {
 
   private static boolean hasElapsed(long since, long nanos) {
     return since != 0 && System.nanoTime() - since > nanos;
+  }
+
+  /** Whether either side has ended the connection, even if some input is still unread. */
+  boolean hasEnded() {
+    return hangUp.hasHappened();
   }
 
   /** Ends the connection at once; threads that read or send get an exception. */

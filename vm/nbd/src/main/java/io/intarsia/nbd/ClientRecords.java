@@ -4,23 +4,20 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.security.MessageDigests;
+import io.intarsia.live.client.ClientFile;
+import io.intarsia.live.client.Peer;
 import io.intarsia.live.move.LocalClients;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -35,19 +32,22 @@ public final class ClientRecords implements LocalClients {
   private static final long FOREVER = Long.MAX_VALUE;
   private static final Duration AFTER_CLOSE = Duration.ofMinutes(10);
   private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
-  private static final int NAME_BYTES = 16;
-  private static final int MAX_FILE_BYTES = 1 << 14;
+
+  /** Takes the place of the disk of a client that has lost its claim. */
+  private static final String REFUSED = "refused";
 
   private final Path directory;
   private final InstantSource clock;
   private final Consumer<String> log;
   private final Map<Key, Use> connected = new HashMap<>();
+
+  /** How often the clients of each disk were refused, by its ID. */
+  private final Map<String, Integer> refusals = new HashMap<>();
+
   private long nextSweepMillis;
 
   /** A client, and the export name that it asked for. */
   record Key(Peer peer, String name) {}
-
-  private record Saved(Peer peer, String diskId, long expiresMillis) {}
 
   /** The expiry is the one that the connections that have already ended require. */
   private record Use(String diskId, int connections, long expiresMillis) {}
@@ -70,18 +70,27 @@ public final class ClientRecords implements LocalClients {
 
   private @Nullable Use use(Key key) throws IOException {
     Use use = connected.get(key);
-    Saved saved = use == null ? read(file(key)) : null;
-    return saved == null ? use : new Use(saved.diskId, 0, saved.expiresMillis);
+    ClientFile saved = use == null ? read(file(key)) : null;
+    return saved == null ? use : new Use(saved.diskId(), 0, saved.expiresMillis());
   }
 
-  /** Call it before the client can read, because the server may be killed at any time. */
-  synchronized void connect(Key key, String diskId) throws IOException {
+  /** Whether the client has lost its claim to a live image. */
+  boolean isRefused(Key key) throws IOException {
+    return REFUSED.equals(diskId(key));
+  }
+
+  /**
+   * Call it before the client can read, because the server may be killed at any time. Returns a
+   * number that differs from that of all clients of this disk that were refused before.
+   */
+  synchronized int connect(Key key, String diskId) throws IOException {
     sweep();
     Use use = Objects.requireNonNullElse(use(key), new Use(diskId, 0, 0));
     if (use.connections == 0 && use.expiresMillis != FOREVER) {
       save(key, diskId, FOREVER);
     }
-    connected.put(key, new Use(diskId, use.connections + 1, use.expiresMillis));
+    connected.put(key, new Use(use.diskId, use.connections + 1, use.expiresMillis));
+    return refusals.getOrDefault(diskId, 0);
   }
 
   /** An orderly end does not cancel an earlier interruption, which may have been another VM's. */
@@ -94,7 +103,8 @@ public final class ClientRecords implements LocalClients {
               key.peer.process().isEmpty() ? clock.millis() + AFTER_CLOSE.toMillis() : FOREVER;
           case INTERRUPTED -> FOREVER;
         };
-    long expiresMillis = Math.max(use.expiresMillis, neededMillis);
+    boolean isForgotten = use.diskId.equals(REFUSED) && key.peer.process().isEmpty();
+    long expiresMillis = isForgotten ? 0 : Math.max(use.expiresMillis, neededMillis);
     if (use.connections > 1) {
       connected.put(key, new Use(use.diskId, use.connections - 1, expiresMillis));
     } else if (expiresMillis != FOREVER) {
@@ -102,16 +112,29 @@ public final class ClientRecords implements LocalClients {
     }
   }
 
+  /** An unknown process stays refused only while it is connected, since others share its key. */
+  @Override
+  public synchronized void refuse(long origin) {
+    String diskId = ClientFile.liveId(origin);
+    refusals.merge(diskId, 1, Integer::sum);
+    connected.replaceAll((key, use) -> {
+      if (!use.diskId.equals(diskId)) {
+        return use;
+      }
+      save(key, REFUSED, key.peer.process().isEmpty() ? 0 : FOREVER);
+      return new Use(REFUSED, use.connections, 0);
+    });
+  }
+
   /** Includes the clients of other servers that use the same directory. */
   @Override
   public synchronized boolean has(long origin) throws IOException {
-    String diskId = LibraryExports.liveId(origin);
+    String diskId = ClientFile.liveId(origin);
     if (connected.values().stream().anyMatch(use -> use.diskId.equals(diskId))) {
       return true;
     }
-    for (Path file : files()) {
-      Saved saved = read(file);
-      if (saved != null && saved.diskId.equals(diskId) && !saved.peer.hasEnded()) {
+    for (ClientFile client : ClientFile.ofLiveImages(directory, clock.millis())) {
+      if (client.uses(origin)) {
         return true;
       }
     }
@@ -122,7 +145,7 @@ public final class ClientRecords implements LocalClients {
   public synchronized Collection<Set<Long>> disksByClient() {
     Map<Peer, Set<Long>> disks = new HashMap<>();
     connected.forEach((key, use) -> {
-      Long origin = LibraryExports.origin(use.diskId);
+      Long origin = ClientFile.origin(use.diskId);
       if (origin != null) {
         disks.computeIfAbsent(key.peer, _ -> new HashSet<>()).add(origin);
       }
@@ -130,25 +153,10 @@ public final class ClientRecords implements LocalClients {
     return disks.values();
   }
 
-  private List<Path> files() throws IOException {
-    List<Path> files = new ArrayList<>();
-    if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> entries =
-          Files.newDirectoryStream(directory, "[0-9a-f]".repeat(2 * NAME_BYTES))) {
-        entries.forEach(files::add);
-      }
-    }
-    return files;
-  }
-
   Path file(Key key) {
-    byte[] text = (lines(key.peer) + key.name).getBytes(StandardCharsets.UTF_8);
+    byte[] text = (key.peer.lines() + key.name).getBytes(StandardCharsets.UTF_8);
     return directory.resolve(
-        HexFormat.of().formatHex(MessageDigests.sha256().digest(text), 0, NAME_BYTES));
-  }
-
-  private static String lines(Peer peer) {
-    return peer.server() + "\n" + peer.host() + "\n" + peer.process() + "\n";
+        HexFormat.of().formatHex(MessageDigests.sha256().digest(text), 0, ClientFile.NAME_BYTES));
   }
 
   /** Only warns if it fails, because a full store must stay readable. */
@@ -161,7 +169,9 @@ public final class ClientRecords implements LocalClients {
       boolean outlivesHost = !key.peer.isLocal();
       DirectoryOwner.createDirectories(directory);
       AtomicFile.write(
-          file(key), lines(key.peer) + diskId + "\n" + expiresMillis + "\n", outlivesHost);
+          file(key),
+          new ClientFile(file(key), key.peer, diskId, expiresMillis).text(),
+          outlivesHost);
       if (outlivesHost) {
         DirectoryBlobs.syncDirectory(directory);
       }
@@ -172,22 +182,8 @@ public final class ClientRecords implements LocalClients {
     }
   }
 
-  /** Null if the file is missing or has expired, or if a power failure left it incomplete. */
-  private @Nullable Saved read(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return null;
-    }
-    try (InputStream in = Files.newInputStream(file)) {
-      List<String> lines =
-          new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8).lines().toList();
-      long expiresMillis = lines.size() < 5 ? 0 : Long.parseLong(lines.get(4));
-      return expiresMillis <= clock.millis()
-          ? null
-          : new Saved(
-              new Peer(lines.get(0), lines.get(1), lines.get(2)), lines.get(3), expiresMillis);
-    } catch (NoSuchFileException | NumberFormatException e) {
-      return null;
-    }
+  private @Nullable ClientFile read(Path file) throws IOException {
+    return ClientFile.read(file, clock.millis());
   }
 
   /** Deletes obsolete files, including those of servers that never returned. */
@@ -197,9 +193,9 @@ public final class ClientRecords implements LocalClients {
     }
     nextSweepMillis = clock.millis() + SWEEP_INTERVAL.toMillis();
     try {
-      for (Path file : files()) {
-        Saved saved = read(file);
-        if (saved == null || saved.peer.hasEnded()) {
+      for (Path file : ClientFile.list(directory)) {
+        ClientFile saved = read(file);
+        if (saved == null || saved.peer().hasEnded()) {
           Files.deleteIfExists(file);
         }
       }

@@ -13,6 +13,7 @@ import io.intarsia.library.view.DiskNames;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
+import io.intarsia.live.client.ClientFile;
 import io.intarsia.live.move.NodeDisks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -117,16 +118,7 @@ public final class LibraryExports implements Exports {
   }
 
   private static Disk disk(LiveRecord image, LiveOrigins origins) {
-    return new Disk(LIVE + image.name(), liveId(origins.of(image)));
-  }
-
-  static String liveId(long origin) {
-    return LIVE + origin;
-  }
-
-  /** The inverse of {@link #liveId}; null for the disk of a version. */
-  static @Nullable Long origin(String id) {
-    return id.startsWith(LIVE) ? Long.valueOf(id.substring(LIVE.length())) : null;
+    return new Disk(LIVE + image.name(), ClientFile.liveId(origins.of(image)));
   }
 
   @Override

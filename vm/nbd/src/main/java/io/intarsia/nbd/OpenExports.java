@@ -18,15 +18,18 @@ final class OpenExports {
   private final Exports exports;
   private final @Nullable ClientRecords records;
   private final Consumer<String> log;
-  private final Map<Exports.Disk, Shared> open = new HashMap<>();
+  private final Map<Sharing, Shared> open = new HashMap<>();
 
-  private final Set<Exports.Disk> opening = new HashSet<>();
+  private final Set<Sharing> opening = new HashSet<>();
 
   /** A refused client keeps retrying; log it only once. */
   private String logged = "";
 
+  /** Clients share a disk, but not with those that were refused before they connected. */
+  record Sharing(Exports.Disk disk, int refusals) {}
+
   /** One connection's use of an export. The key is null if the server records no clients. */
-  record Handle(Export export, Exports.Disk disk, ClientRecords.@Nullable Key key) {}
+  record Handle(Export export, Sharing sharing, ClientRecords.@Nullable Key key) {}
 
   OpenExports(Exports exports, @Nullable ClientRecords records, Consumer<String> log) {
     this.exports = exports;
@@ -55,8 +58,8 @@ final class OpenExports {
   /** Acquires an export (empty name: the only one) for a client, which must {@link #release} it. */
   Handle acquire(String name, ClientChannel wire) throws IOException {
     if (records == null) {
-      Exports.Disk disk = exports.resolve(name);
-      return new Handle(share(name, disk, wire.client()), disk, null);
+      Sharing sharing = new Sharing(exports.resolve(name), 0);
+      return new Handle(share(name, sharing, wire.client()), sharing, null);
     }
     return acquire(records, new ClientRecords.Key(wire.peer(), name), wire.client());
   }
@@ -66,17 +69,32 @@ final class OpenExports {
     if (records.diskId(key) == null) {
       exports.prepare(key.name());
     }
-    Exports.Disk disk = assign(records, key);
+    Sharing sharing = assign(records, key);
+    Handle handle;
     try {
-      return new Handle(share(key.name(), disk, client), disk, key);
+      handle = new Handle(share(key.name(), sharing, client), sharing, key);
     } catch (IOException | RuntimeException e) {
       records.disconnect(key, Disconnect.REQUESTED);
       throw e;
     }
+    if (records.isRefused(key)) { // meanwhile, together with the other clients of the disk
+      release(handle, Disconnect.REQUESTED);
+      throw refusal(records, key);
+    }
+    return handle;
   }
 
-  private synchronized Exports.Disk assign(ClientRecords records, ClientRecords.Key key)
+  private synchronized IOException refusal(ClientRecords records, ClientRecords.Key key) {
+    String problem = "this client has lost its claim to '%s' to another VM".formatted(key.name());
+    logOnce("refused a client: " + problem, records, key);
+    return new IOException(problem);
+  }
+
+  private synchronized Sharing assign(ClientRecords records, ClientRecords.Key key)
       throws IOException {
+    if (records.isRefused(key)) {
+      throw refusal(records, key);
+    }
     String id = records.diskId(key);
     Exports.Disk disk = id == null ? exports.resolve(key.name()) : exports.find(key.name(), id);
     if (disk == null) {
@@ -92,8 +110,7 @@ final class OpenExports {
           records,
           key);
     }
-    records.connect(key, disk.id());
-    return disk;
+    return new Sharing(disk, records.connect(key, disk.id()));
   }
 
   private boolean isCurrent(String name, Exports.Disk disk) {
@@ -119,40 +136,40 @@ final class OpenExports {
   }
 
   /** Opens the disk outside the lock, because that may have to wait for a remote store. */
-  private Export share(String name, Exports.Disk disk, String client) throws IOException {
-    Export export = joinOrClaim(disk);
+  private Export share(String name, Sharing sharing, String client) throws IOException {
+    Export export = joinOrClaim(sharing);
     if (export != null) {
       return export;
     }
     try {
-      export = open(name, disk);
+      export = open(name, sharing.disk);
       return export;
     } finally {
-      endOpening(disk, export, client);
+      endOpening(sharing, export, client);
     }
   }
 
-  private synchronized void endOpening(Exports.Disk disk, @Nullable Export export, String client) {
+  private synchronized void endOpening(Sharing sharing, @Nullable Export export, String client) {
     if (export != null) {
-      open.put(disk, new Shared(export, client));
+      open.put(sharing, new Shared(export, client));
     }
-    opening.remove(disk);
+    opening.remove(sharing);
     notifyAll();
   }
 
   /** Returns null if the caller is to open the disk. */
-  private synchronized @Nullable Export joinOrClaim(Exports.Disk disk) throws IOException {
-    while (opening.contains(disk)) {
-      Waits.await(disk.name(), this::wait);
+  private synchronized @Nullable Export joinOrClaim(Sharing sharing) throws IOException {
+    while (opening.contains(sharing)) {
+      Waits.await(sharing.disk.name(), this::wait);
     }
-    Shared shared = open.get(disk);
+    Shared shared = open.get(sharing);
     if (shared == null) {
-      opening.add(disk);
+      opening.add(sharing);
       return null;
     } else if (shared.export.isSingle()) {
       throw new IOException(
           "the export '"
-              + disk.name()
+              + sharing.disk.name()
               + "' is in use by "
               + shared.client
               + ", and --single allows only one client");
@@ -177,20 +194,22 @@ final class OpenExports {
 
   /** Closes the export after its last client, without blocking other clients. */
   void release(Handle handle, Disconnect how) {
+    boolean isLast =
+        isLast(handle.sharing); // first, so that a disk without clients cannot be joined
     if (records != null && handle.key != null) {
       records.disconnect(handle.key, how);
     }
-    if (isLast(handle.disk)) {
+    if (isLast) {
       handle.export.close();
     }
   }
 
-  private synchronized boolean isLast(Exports.Disk disk) {
-    Shared shared = open.get(disk);
+  private synchronized boolean isLast(Sharing sharing) {
+    Shared shared = open.get(sharing);
     if (shared == null || --shared.users > 0) {
       return false;
     }
-    open.remove(disk);
+    open.remove(sharing);
     return true;
   }
 }

@@ -3,6 +3,8 @@ package io.intarsia.nbd;
 import io.intarsia.library.Library;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
+import io.intarsia.live.client.ClientFile;
+import io.intarsia.live.client.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -14,7 +16,7 @@ public final class ServedLiveImage {
 
   /** Where the servers of a writable store record their clients. */
   public static Path clientDirectory(Library library) {
-    return library.directory().resolve("locks/nbd");
+    return ClientFile.directory(library.directory());
   }
 
   /**
@@ -32,7 +34,7 @@ public final class ServedLiveImage {
             .diskId(new ClientRecords.Key(peer, export));
     LiveOrigins origins = library.liveRecords().origins();
     return origins.images().stream()
-        .filter(live -> ("live/" + origins.of(live)).equals(id))
+        .filter(live -> ClientFile.liveId(origins.of(live)).equals(id))
         .findAny()
         .orElse(null);
   }

@@ -1,6 +1,7 @@
 package io.intarsia.nbd;
 
 import io.intarsia.bytes.DiskCopy;
+import io.intarsia.live.move.Requester;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -56,12 +57,28 @@ final class Transmission {
     this.handler = new RequestHandler(session, wire, copied);
   }
 
-  /** Returns once the client has disconnected and all its requests are answered. */
+  /** Returns once the client has disconnected and all its requests are answered or dropped. */
   void run() throws InterruptedException {
-    serveAsLeader();
-    followers.incrementAndGet();
-    help();
+    Requester.serve(
+        this::hasDisconnected,
+        () -> {
+          serveAsLeader();
+          followers.incrementAndGet();
+          help();
+        });
     threads.awaitAdvanceInterruptibly(threads.arriveAndDeregister());
+  }
+
+  /** Asks the socket, since all threads may be waiting, with further requests still unread. */
+  private boolean hasDisconnected() {
+    if (!wire.hasEnded()) {
+      return false;
+    }
+    if (!leadership.hasEnded()) {
+      disconnect = Disconnect.CLOSED;
+      leadership.end();
+    }
+    return true;
   }
 
   /** Valid once {@link #run} has returned. */
@@ -241,7 +258,7 @@ final class Transmission {
 
   private void runHelper() {
     try {
-      help();
+      Requester.serve(this::hasDisconnected, this::help);
     } finally {
       endHelper();
     }

@@ -3,6 +3,7 @@ package io.intarsia.nbd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.backup.JobProcess;
+import io.intarsia.live.client.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -28,7 +28,7 @@ public final class SocketPeers {
   private static final int SO_LINGER = 13;
   private static final int SO_PEERCRED = 17;
 
-  /** A linger time that no other socket has. Unix sockets ignore the option. */
+  /** A linger time that no other socket has. It matters only while a socket is being closed. */
   private static final int MARK_SECONDS = 54_321;
 
   /** A listing of the TCP sockets can skip one while others are being closed. */
@@ -58,20 +58,22 @@ public final class SocketPeers {
     return 0;
   }
 
-  /**
-   * The JDK reveals neither the PID nor the descriptor, so the socket is marked and searched for.
-   */
-  private static synchronized long unixPeer(SocketChannel channel) throws IOException {
+  private static long unixPeer(SocketChannel channel) throws IOException {
+    return option(descriptor(channel), SO_PEERCRED)[0];
+  }
+
+  /** The JDK does not reveal it, so the socket is marked and searched for. -1 if not found. */
+  static synchronized int descriptor(SocketChannel channel) throws IOException {
     channel.setOption(StandardSocketOptions.SO_LINGER, MARK_SECONDS);
     try (DirectoryStream<Path> links = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
       for (Path link : links) {
         int descriptor = Integer.parseInt(String.valueOf(link.getFileName()));
         int[] linger = option(descriptor, SO_LINGER);
         if (linger[0] != 0 && linger[1] == MARK_SECONDS) {
-          return option(descriptor, SO_PEERCRED)[0];
+          return descriptor;
         }
       }
-      return 0;
+      return -1;
     } finally {
       channel.setOption(StandardSocketOptions.SO_LINGER, -1);
     }

@@ -56,7 +56,7 @@ public record NodeRows(Database database) {
         running.open_disks,
         extract(epoch from now() - beat)::bigint,
         case when bytes > 0 then bytes
-          when reported > beat - %2$s and (open is not true or reported > now() - %2$s) then 0 end,
+          when n.state <> 'gone' and reported > beat - %2$s and (open is not true or reported > now() - %2$s) then 0 end,
         extract(epoch from now() - since)::bigint, running.commit_interval, running.commit_delay
       from (%1$s) n left join intarsia_host using (id) left join written on host = id
         left join intarsia_node running on running.id = n.id and running.until >= now()
@@ -165,9 +165,14 @@ public record NodeRows(Database database) {
     });
   }
 
-  /** Deletes a row. The reports on its host's live images remain. */
+  /**
+   * Deletes a row. Its host's reports remain, except those of no writes that it did not vouch for.
+   */
   public void remove(long id) throws IOException {
-    database.update("delete from intarsia_node where id = ?", id);
+    database.update(
+        "with node as (delete from intarsia_node where id = ? returning *) delete from intarsia_overlay using node where host = id and bytes = 0 and not "
+            + IS_STOPPED,
+        id);
   }
 
   /** All rows, ordered by kind and address; empty if the database has no store. */

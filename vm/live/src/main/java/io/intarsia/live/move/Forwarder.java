@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a writer's requests to the owner of a live image, and repeats them for as long as a VM
- * waits. The owner makes each write durable. Thread-safe.
+ * Sends a writer's requests to the owner of a live image, and repeats them for as long as their
+ * client is connected. The owner makes each write durable. Thread-safe.
  */
 final class Forwarder {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
@@ -90,7 +90,7 @@ final class Forwarder {
         .run(
             _ -> attempt(request),
             e ->
-                e instanceof LostException || node.isAbandoned()
+                e instanceof LostException || Requester.hasDisconnected() || node.isAbandoned()
                     ? Retrying.Reaction.FAIL
                     : Retrying.Reaction.REPEAT,
             e -> e)
@@ -99,6 +99,7 @@ final class Forwarder {
 
   private NodeReply attempt(NodeMessage request) throws IOException {
     Session current = session();
+    Requester.requireConnected();
     long number = request.type() == NodeMessage.Type.READ ? 0 : current.writes.getAndIncrement();
     try {
       NodeReply reply =
@@ -120,7 +121,7 @@ final class Forwarder {
     }
     NodeReply reply;
     try {
-      reply = node.acquire(live);
+      reply = node.acquire(live, Duration.ZERO);
     } catch (IOException e) {
       throw unavailable(e);
     }

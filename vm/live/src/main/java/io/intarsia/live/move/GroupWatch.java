@@ -113,6 +113,9 @@ final class GroupWatch {
     pending = new HashMap<>();
     plan.splits(kept).forEach(part -> pending.put(part, before.getOrDefault(part, nowNanos)));
     List<Set<Long>> due = plan.joins();
+    for (Set<Long> ids : due) {
+      align(select(here, ids));
+    }
     if (due.isEmpty()) {
       due =
           pending.entrySet().stream()
@@ -125,6 +128,14 @@ final class GroupWatch {
       node.records().group(select(here, ids));
     }
     return due.isEmpty() && pending.isEmpty() && unused.isEmpty();
+  }
+
+  /** Disks that have arrived one by one were committed at different instants. */
+  private void align(List<LiveRecord> disks) throws IOException {
+    if (!hasWarned && disks.stream().anyMatch(LiveRecord::hasAutomaticCommit)) {
+      node.requireStore();
+      node.images().commitPrivately(disks.stream().map(LiveRecord::name).toList());
+    }
   }
 
   private GroupPlan plan(Uses uses, LiveOrigins origins, List<LiveRecord> here) throws IOException {

@@ -3,6 +3,7 @@ package io.intarsia.live.move;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.live.Move;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class IncomingDisk {
   private final MoveContext node;
   private final OwnedImages owned;
+  private final StoppedOwners stopped;
   private final MoveTiming timing;
   private final long origin;
   private final long size;
@@ -36,14 +38,21 @@ final class IncomingDisk {
   private String logged = "";
 
   /** The caller is its first user. */
-  IncomingDisk(MoveContext node, OwnedImages owned, LiveRecord live, long origin, MoveTiming timing)
+  IncomingDisk(
+      MoveContext node,
+      OwnedImages owned,
+      StoppedOwners stopped,
+      LiveRecord live,
+      long origin,
+      MoveTiming timing)
       throws IOException {
     this.node = node;
     this.owned = owned;
+    this.stopped = stopped;
     this.live = live;
     this.origin = origin;
     this.timing = timing;
-    this.gate = new RequestGate(node, timing.inUse());
+    this.gate = new RequestGate(node);
     this.size = describe().value();
   }
 
@@ -75,13 +84,12 @@ final class IncomingDisk {
     for (LiveRecord asked = live; ; asked = live) {
       try {
         return asked.isHere()
-            ? owned.get(asked.id()).describe(node.host().id())
-            : require(
+            ? owned.get(asked.id()).describe(node.self())
+            : Denial.require(
                 node.ask(
-                    asked,
-                    node.message(NodeMessage.Type.DESCRIBE, asked.id()),
-                    MoveContext.DISK_TIMEOUT));
-      } catch (OwnedImage.GoneException e) {
+                    asked, node.signed(NodeMessage.Type.DESCRIBE, asked), MoveContext.DISK_TIMEOUT),
+                asked.name());
+      } catch (Denial.GoneException e) {
         if (refresh().id() == asked.id()) {
           throw e;
         }
@@ -89,21 +97,13 @@ final class IncomingDisk {
     }
   }
 
-  private NodeReply require(NodeReply reply) throws IOException {
-    return switch (reply.status()) {
-      case GONE -> throw new OwnedImage.GoneException(live.name());
-      case IN_USE -> throw new OwnedImage.InUseException(reply.reason());
-      default -> reply.orThrow();
-    };
-  }
-
   /** Looks up where the disk is now. */
   LiveRecord refresh() throws IOException {
     LiveRecord before = live;
     LiveRecord now = node.records().origins().find(origin);
     if (now == null) {
-      IOException lost = new OwnedImage.GoneException(before.name());
-      gate.fail(lost);
+      IOException lost = new Denial.GoneException(before.name());
+      gate.change(new Route.Failed(lost));
       throw lost;
     }
     if (!now.name().equals(before.name())) {
@@ -116,38 +116,69 @@ final class IncomingDisk {
     return now;
   }
 
-  /** Tries once to get the right to use the disk. */
-  void tryToAcquire() {
+  /**
+   * Tries once to get the right to use the disk.
+   *
+   * @throws Denial if this host's clients must be refused
+   */
+  void tryToAcquire() throws Denial {
+    long askedNanos = System.nanoTime();
+    Duration waited = gate.longestWait();
     try {
-      acquire();
-    } catch (OwnedImage.InUseException e) {
-      gate.setInUse(e.getMessage());
+      acquire(waited);
+    } catch (Denial.InUseException e) {
+      long sinceNanos =
+          e.isConfirmed() && gate.route() instanceof Route.InUse known
+              ? known.sinceNanos()
+              : System.nanoTime();
+      gate.change(new Route.InUse(sinceNanos));
+      if (Math.min(waited.toNanos(), askedNanos - sinceNanos) > timing.inUse().toNanos()) {
+        throw e;
+      }
+    } catch (Denial.OvertakenException e) {
+      throw e;
     } catch (IOException e) {
-      gate.setInUse(null);
+      gate.change(new Route.Asking());
       logOnce("cannot use the live image '%s' yet: %s".formatted(live.name(), e.getMessage()));
     }
   }
 
-  private void acquire() throws IOException {
+  private void acquire(Duration waited) throws IOException {
     LiveRecord asked = live;
     try {
       if (asked.isHere()) {
-        gate.useHere(owned.get(asked, origin).useHere());
-        reportHandOver();
+        useHere(owned.get(asked, origin).useHere(waited));
       } else {
-        long session = require(node.acquire(asked)).value();
-        if (heldSinceNanos == null) {
-          dueNanos = System.nanoTime() + timing.settle().toNanos();
-        }
-        gate.forwardTo(new Forwarder(node, asked, session));
+        forward(asked, Denial.require(node.acquire(asked, waited), asked.name()).value());
       }
-    } catch (OwnedImage.InUseException e) {
+    } catch (Denial.InUseException | Denial.OvertakenException e) {
       throw e;
     } catch (IOException e) {
-      if (refresh().id() == asked.id()) {
-        throw e;
+      LiveRecord now = refresh();
+      if (now.id() == asked.id()) {
+        if (!stopped.hasVouched(now)) {
+          throw e;
+        }
+        stopped.takeOver(now, Move.HAND_OVER);
+        refresh();
       }
     }
+  }
+
+  private void useHere(WritableDisk disk) throws IOException {
+    if (gate.change(new Route.Local(disk))) {
+      reportHandOver();
+    } else {
+      disk.close();
+    }
+  }
+
+  private void forward(LiveRecord asked, long session) throws IOException {
+    stopped.requireUnmoved(asked);
+    if (heldSinceNanos == null) {
+      dueNanos = System.nanoTime() + timing.settle().toNanos();
+    }
+    gate.change(new Route.Forwarding(new Forwarder(node, asked, session)));
   }
 
   synchronized void logOnce(String text) {
@@ -168,7 +199,7 @@ final class IncomingDisk {
     } catch (IOException e) {
       DebugLog.ignored("cannot look up a live image after its hand-over", e);
     } finally {
-      gate.forwardTo(null);
+      gate.change(new Route.Asking());
     }
   }
 
@@ -209,9 +240,14 @@ final class IncomingDisk {
     }
   }
 
-  /** Adds a user; false if the last one has left. */
+  /** Whether its clients are waiting for the right to use it. */
+  boolean isPending() {
+    return isUsed() && gate.route() instanceof Route.Pending;
+  }
+
+  /** Adds a user; false if the last one has left, or they were refused. */
   synchronized boolean enter() {
-    if (users == 0) {
+    if (!isUsed()) {
       return false;
     }
     users++;
@@ -219,7 +255,7 @@ final class IncomingDisk {
   }
 
   synchronized boolean isUsed() {
-    return users > 0;
+    return users > 0 && !(gate.route() instanceof Route.Refused);
   }
 
   /** The last user closes the disk, or gives it back to its owner. */
@@ -229,13 +265,12 @@ final class IncomingDisk {
         return;
       }
     }
-    WritableDisk local = gate.local();
-    Forwarder forwarder = gate.forwarder();
-    if (local != null) {
-      local.close();
-    } else if (forwarder != null && !node.clients().has(origin)) {
+    Route last = gate.route();
+    if (last instanceof Route.Local local) {
+      local.disk().close();
+    } else if (last instanceof Route.Remote remote && !node.clients().has(origin)) {
       try {
-        forwarder.release();
+        remote.forwarder().release();
       } catch (IOException e) {
         DebugLog.ignored("cannot release a forwarded live image", e);
       }

@@ -29,27 +29,29 @@ final class IncomingDisks {
 
   private final MoveContext node;
   private final OwnedImages owned;
+  private final StoppedOwners stopped;
   private final MoveTiming timing;
   private final Map<Long, IncomingDisk> byOrigin = new ConcurrentHashMap<>();
 
   /** Those that a hand-over has taken. */
   private final Set<IncomingDisk> claimed = new HashSet<>();
 
-  IncomingDisks(MoveContext node, OwnedImages owned, MoveTiming timing) {
+  IncomingDisks(MoveContext node, OwnedImages owned, StoppedOwners stopped, MoveTiming timing) {
     this.node = node;
     this.owned = owned;
+    this.stopped = stopped;
     this.timing = timing;
   }
 
   /** Null unless that disk is arriving, or has arrived and is still open. */
-  @Nullable WritableDisk join(long origin) {
+  synchronized @Nullable WritableDisk join(long origin) {
     IncomingDisk incoming = byOrigin.get(origin);
     return incoming != null && incoming.enter() ? new MovingDisk(incoming) : null;
   }
 
   /** Fails if the live image's owner cannot describe it. */
   WritableDisk open(LiveRecord live, long origin) throws IOException {
-    IncomingDisk incoming = new IncomingDisk(node, owned, live, origin, timing);
+    IncomingDisk incoming = new IncomingDisk(node, owned, stopped, live, origin, timing);
     synchronized (this) {
       WritableDisk joined = join(origin);
       if (joined != null) {
@@ -74,22 +76,50 @@ final class IncomingDisks {
     return incoming != null && incoming.isUsed() && incoming.gate().local() == null;
   }
 
+  /** Whether a disk's clients are waiting for those of another host to leave. */
+  boolean isWaiting(long origin) {
+    IncomingDisk incoming = byOrigin.get(origin);
+    return incoming != null && incoming.isUsed() && incoming.gate().route() instanceof Route.InUse;
+  }
+
   private void drive(IncomingDisk incoming) {
     RequestGate gate = incoming.gate();
     try {
       while (incoming.isUsed() && !node.isStopping().get()) {
-        if (gate.isPending()) {
-          whileUsed(List.of(incoming), incoming::tryToAcquire);
-          gate.awaitChange();
-        } else if (gate.forwarder() == null) {
-          return;
-        } else {
-          handOverIfDue(incoming);
+        switch (gate.route()) {
+          case Route.Pending _ -> {
+            whileUsed(List.of(incoming), () -> acquire(incoming));
+            gate.awaitChange();
+          }
+          case Route.Remote _ -> handOverIfDue(incoming);
+          case Route.Final _ -> {
+            return;
+          }
         }
       }
     } catch (IOException | RuntimeException e) {
       node.log().accept("live/" + incoming.live().name() + ": " + e.getMessage());
-      gate.fail(new IOException(e));
+      gate.change(new Route.Failed(new IOException(e)));
+    }
+  }
+
+  private void acquire(IncomingDisk incoming) {
+    try {
+      incoming.tryToAcquire();
+    } catch (Denial e) {
+      refuse(incoming, e.getMessage() + "; is the same VM running twice?");
+    }
+  }
+
+  /** The VM loses all its claims, since it is probably paused and makes no further request. */
+  private synchronized void refuse(IncomingDisk denied, String reason) {
+    List<IncomingDisk> disks = disksOfVm(denied);
+    denied.gate().change(new Route.Refused(reason));
+    node.clients().refuse(denied.origin());
+    for (IncomingDisk disk : disks) {
+      if (disk.isUsed() && disk.gate().refuseIfInUse(reason)) {
+        node.clients().refuse(disk.origin());
+      }
     }
   }
 
@@ -123,23 +153,29 @@ final class IncomingDisks {
 
   /** Takes the disks that the leader's clients have on the same owner, unless that is too early. */
   private synchronized List<IncomingDisk> claimVm(IncomingDisk leader) {
-    Set<Long> origins = new TreeSet<>(Set.of(leader.origin()));
-    node.clients().disksByClient().stream()
-        .filter(disks -> disks.contains(leader.origin()))
-        .forEach(origins::addAll);
     String owner = MoveContext.home(leader.live()).id();
     List<IncomingDisk> disks =
-        origins.stream()
-            .flatMap(origin -> Stream.ofNullable(byOrigin.get(origin)))
+        disksOfVm(leader).stream()
             .filter(disk -> MoveContext.home(disk.live()).id().equals(owner))
             .toList();
-    if (disks.stream().anyMatch(claimed::contains)) {
+    if (disks.stream().anyMatch(disk -> claimed.contains(disk) || disk.isPending())) {
       return List.of();
     }
     List<IncomingDisk> taken =
-        disks.stream().filter(disk -> disk.gate().forwarder() != null && disk.isUsed()).toList();
+        disks.stream()
+            .filter(disk -> disk.gate().route() instanceof Route.Remote && disk.isUsed())
+            .toList();
     claimed.addAll(taken);
     return taken;
+  }
+
+  /** The incoming disks of a disk's clients, including that one. */
+  private List<IncomingDisk> disksOfVm(IncomingDisk disk) {
+    Set<Long> origins = new TreeSet<>(Set.of(disk.origin()));
+    node.clients().disksByClient().stream()
+        .filter(disks -> disks.contains(disk.origin()))
+        .forEach(origins::addAll);
+    return origins.stream().flatMap(origin -> Stream.ofNullable(byOrigin.get(origin))).toList();
   }
 
   private synchronized void release(List<IncomingDisk> disks) {

@@ -5,6 +5,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.LiveImages;
+import io.intarsia.live.WriterHost;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import io.intarsia.store.session.NodeCalls;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -81,10 +83,33 @@ record MoveContext(
     return message.send(calls, home(live).id(), timeout);
   }
 
-  /** Asks to become the writer of another host's live image. */
-  NodeReply acquire(LiveRecord live) throws IOException {
-    byte[] name = host.name().getBytes(StandardCharsets.UTF_8);
-    return ask(live, message(NodeMessage.Type.ACQUIRE, live.id()).withData(name), DISK_TIMEOUT);
+  /**
+   * Asks to become the writer of another host's live image.
+   *
+   * @param waited how long the oldest request has waited for that
+   */
+  NodeReply acquire(LiveRecord live, Duration waited) throws IOException {
+    return ask(
+        live, signed(NodeMessage.Type.ACQUIRE, live).withRange(0, waited.toNanos()), DISK_TIMEOUT);
+  }
+
+  /** A message whose data is this host's name. */
+  NodeMessage signed(NodeMessage.Type type, LiveRecord live) {
+    return message(type, live.id()).withData(host.name().getBytes(StandardCharsets.UTF_8));
+  }
+
+  WriterHost self() {
+    return new WriterHost(host.id(), host.name());
+  }
+
+  boolean isThis(WriterHost other) {
+    return other.host().equals(host.id());
+  }
+
+  /** Whether another host's heartbeats have ended. During a database outage, that is unknown. */
+  boolean isGone(WriterHost other) throws IOException {
+    Set<String> present = host.present();
+    return present.contains(host.id()) && !present.contains(other.host());
   }
 
   static LiveRecord.Home home(LiveRecord live) {

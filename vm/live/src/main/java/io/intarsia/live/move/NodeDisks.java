@@ -8,12 +8,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveOrigins;
 import io.intarsia.library.live.LiveRecord;
-import io.intarsia.library.live.Move;
-import io.intarsia.library.live.MovedDisk;
 import io.intarsia.live.LiveImages;
-import io.intarsia.live.LiveState;
-import io.intarsia.live.LiveStates;
-import io.intarsia.live.Moves;
 import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import io.intarsia.store.error.ClusterException;
@@ -34,7 +29,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The live images of all hosts, for the clients of one node. Another host's live image is forwarded
@@ -43,10 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class NodeDisks implements AutoCloseable {
   private static final Duration TIDY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration HAND_OVER_WAIT = Duration.ofMinutes(4);
+
+  /** For the source of a migration that has just ended, and whose disconnect is yet to be seen. */
+  private static final Duration SOURCE_WAIT = Duration.ofSeconds(2);
+
   private static final Duration POLL = Duration.ofMillis(200);
 
   private final MoveContext node;
-  private final boolean isListening;
+  private final NewClients newClients;
   private final OwnedImages owned;
   private final IncomingDisks incoming;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -69,9 +67,10 @@ public final class NodeDisks implements AutoCloseable {
     this.node =
         new MoveContext(
             library, images, host, calls, clients, log, new AtomicBoolean(), new AtomicBoolean());
-    this.isListening = isListening;
     this.owned = new OwnedImages(node);
-    this.incoming = new IncomingDisks(node, owned, timing);
+    StoppedOwners stopped = new StoppedOwners(node);
+    this.incoming = new IncomingDisks(node, owned, stopped, timing);
+    this.newClients = new NewClients(node, owned, incoming, stopped, isListening);
     Thread.ofPlatform()
         .daemon()
         .name("owned-images")
@@ -91,40 +90,11 @@ public final class NodeDisks implements AutoCloseable {
   }
 
   /**
-   * Takes a live image over for a new client if it cannot be forwarded, provided that it is closed
-   * and known to have no uncommitted writes. A client that reconnects must get its former disk.
+   * Call this for a new client before it counts as one, but not for one that reconnects. It may
+   * take the live image over, or refuse the client.
    */
   public void prepare(String name) throws IOException {
-    LiveRecord live = node.records().find(name);
-    if (live.isHere() || MoveContext.home(live).state() == LiveRecord.State.OPEN) {
-      return;
-    }
-    List<LiveRecord> disks = node.records().groupOf(live);
-    List<LiveState> states = new LiveStates(node.library()).of(disks);
-    if (states.stream().anyMatch(state -> state.image().mayHaveWrites())
-        || whyNotForwarded(live) == null) {
-      return;
-    }
-    List<MovedDisk> moved = disks.stream().map(disk -> new MovedDisk(disk, 0)).toList();
-    new Moves(node.library()).moveHere(moved, Move.COMMITTED, () -> {});
-    node.log()
-        .accept(
-            "took over the live image '%s' from host %s, which reported no uncommitted writes"
-                .formatted(name, MoveContext.home(live).host()));
-  }
-
-  /** Null if the live image's owner answers. */
-  private @Nullable String whyNotForwarded(LiveRecord live) {
-    if (!isListening) {
-      return "this node has no --listen";
-    }
-    try {
-      node.ask(
-          live, node.message(NodeMessage.Type.HAS_CLIENT, live.id()), MoveContext.POLL_TIMEOUT);
-      return null;
-    } catch (IOException e) {
-      return String.valueOf(e.getMessage());
-    }
+    newClients.prepare(name);
   }
 
   /** Opens a live image of any host for a client, which must already count as one. */
@@ -142,12 +112,12 @@ public final class NodeDisks implements AutoCloseable {
     }
     if (live.isHere()) {
       try {
-        return owned.get(live, origin).useHere();
-      } catch (OwnedImage.InUseException e) {
+        return owned.get(live, origin).useHere(Duration.ZERO);
+      } catch (Denial.InUseException e) {
         DebugLog.event("a client must wait: {}", e);
       }
     } else {
-      String problem = whyNotForwarded(live);
+      String problem = newClients.whyNotForwarded(live);
       if (problem != null) {
         try {
           return node.images().open(name);
@@ -177,16 +147,17 @@ public final class NodeDisks implements AutoCloseable {
       boolean isUsed = node.clients().has(message.first()) || incoming.isUsed(message.first());
       return isUsed ? NodeReply.of(NodeReply.Status.IN_USE, "") : NodeReply.DONE;
     } catch (IOException e) {
-      return node.isStopping().get()
-          ? stopping
+      if (node.isStopping().get()) {
+        return stopping;
+      }
+      return e instanceof Denial denial
+          ? denial.reply()
           : NodeReply.of(status(e, message.type()), String.valueOf(e.getMessage()));
     }
   }
 
   private static NodeReply.Status status(IOException failure, NodeMessage.Type request) {
     return switch (failure) {
-      case OwnedImage.GoneException _ -> NodeReply.Status.GONE;
-      case OwnedImage.InUseException _ -> NodeReply.Status.IN_USE;
       // This node's reads wait like a VM's only once its own disk server has started.
       case ClusterException _ when request.isFromGuest() -> NodeReply.Status.TRY_AGAIN;
       default -> Errno.isFull(failure) ? NodeReply.Status.NO_SPACE : NodeReply.Status.FAILED;
@@ -209,7 +180,11 @@ public final class NodeDisks implements AutoCloseable {
 
   /** Gives VMs that have migrated away time to take their disks along, before this node stops. */
   public void awaitHandOvers() throws IOException {
-    long deadline = System.nanoTime() + HAND_OVER_WAIT.toNanos();
+    long start = System.nanoTime();
+    while (owned.isAnyWanted() && System.nanoTime() - start < SOURCE_WAIT.toNanos()) {
+      Waits.await("a hand-over", () -> Thread.sleep(POLL));
+    }
+    long deadline = start + HAND_OVER_WAIT.toNanos();
     List<String> waiting = owned.forwarded();
     if (!waiting.isEmpty()) {
       node.log().accept("waiting for other hosts to take over " + String.join(", ", waiting));

@@ -1,7 +1,6 @@
 package io.intarsia.live.move;
 
 import io.intarsia.bytes.WritableDisk;
-import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.live.WriterHost;
@@ -9,15 +8,14 @@ import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * Decides which host's clients may use one of this host's live images. A host keeps that right for
- * as long as it has a client: it never expires, so an outage cannot create a second writer.
- * Thread-safe.
+ * as long as it has a client: it never expires, so an outage cannot create a second writer. It then
+ * passes to the first of the {@link Claims}. Thread-safe.
  */
 final class OwnedImage {
   /** QEMU reads this much of a disk before the VM runs, to guess its geometry. */
@@ -29,98 +27,138 @@ final class OwnedImage {
   private final long id;
   private final long origin;
   private final String name;
+  private final Claims claims;
+  private final DiskUse use = new DiskUse();
 
-  /** These two change only under the monitor. */
-  private volatile @Nullable WriterHost writer;
-
-  private volatile @Nullable ForwardingSession session;
-
-  /** Whether the writer may have written the record that takes the live image over. */
-  private volatile boolean mayHaveMoved;
-
-  /** Counts the times that a writer was admitted. */
-  private volatile long grants;
-
-  /** The live image has left this host, or was discarded. */
-  static final class GoneException extends IOException {
-    GoneException(String name) {
-      super("the live image '" + name + "' was taken over or discarded");
-    }
-  }
-
-  /** Another host's client uses the live image. */
-  static final class InUseException extends IOException {
-    InUseException(String message) {
-      super(message);
-    }
-  }
+  /** Changes only under the monitor, which is never held while another host is asked. */
+  private final WriteRight right;
 
   OwnedImage(MoveContext node, LiveRecord live, long origin) throws IOException {
     this.node = node;
     this.id = live.id();
     this.origin = origin;
     this.name = live.name();
-    this.writer = WriterHost.read(node.library(), id);
-    this.mayHaveMoved = writer != null;
+    this.claims = new Claims(node, origin);
+    this.right = new WriteRight(node, id, this::requireUnmoved);
   }
 
-  /** Opens it for a client of this host. */
-  WritableDisk useHere() throws IOException {
-    releaseIfUnused();
+  /**
+   * Opens it for a client of this host.
+   *
+   * @param waited how long that client's oldest request has waited
+   */
+  WritableDisk useHere(Duration waited) throws IOException {
+    long sinceNanos = System.nanoTime() - waited.toNanos();
+    WriterHost self = node.self();
+    boolean isConfirmed = review(self.host());
     synchronized (this) {
-      requireNoOtherWriter(node.host().id());
-      return open();
+      admit(self, waited.isZero(), sinceNanos, isConfirmed);
+      right.giveToOwner();
+      claims.remove(self.host());
+      return use.track(self.host(), open());
     }
   }
 
-  /** Makes another host the writer, and ends its previous session. Returns the new one. */
-  long grant(WriterHost asker) throws IOException {
+  /** Like {@link #useHere}, for another host. Ends its previous session, and returns a new one. */
+  long grant(WriterHost asker, Duration waited) throws IOException {
+    long sinceNanos = System.nanoTime() - waited.toNanos();
+    boolean isConfirmed = isWrittenBy(asker.host()) || review(asker.host());
+    synchronized (this) {
+      admit(asker, waited.isZero(), sinceNanos, isConfirmed);
+      long session = right.giveTo(asker, () -> use.track(asker.host(), open()));
+      claims.remove(asker.host());
+      return session;
+    }
+  }
+
+  /** Fails unless it is that host's turn. */
+  private void admit(WriterHost asker, boolean isIdle, long sinceNanos, boolean isConfirmed)
+      throws IOException {
+    if (!isIdle && use.hasOtherWritten(asker.host(), sinceNanos)) {
+      claims.remove(asker.host());
+      throw new Denial.OvertakenException(
+          "another host has written to the live image '%s' while a request was waiting"
+              .formatted(name));
+    }
+    List<WriterHost> ahead = ahead(asker.host());
     if (!isWrittenBy(asker.host())) {
-      releaseIfUnused();
+      claims.add(asker);
     }
-    synchronized (this) {
-      requireNoOtherWriter(asker.host());
-      if (writer == null) {
-        requireNoClient();
+    if (!ahead.isEmpty()) {
+      throw new Denial.InUseException(ahead.getFirst(), name, isConfirmed);
+    }
+  }
+
+  /** The writer and the claimants that a host has to wait for. */
+  private synchronized List<WriterHost> ahead(String host) throws IOException {
+    followLocalClients();
+    List<WriterHost> ahead = new ArrayList<>();
+    if (!isWrittenBy(host)) {
+      writer().ifPresent(ahead::add);
+      ahead.addAll(claims.before(host));
+    }
+    return ahead;
+  }
+
+  /** This host's clients stand in line like any other, even those that have yet to reconnect. */
+  private void followLocalClients() throws IOException {
+    WriterHost self = node.self();
+    if (!use.isOpenFor(self.host()) && !node.clients().has(origin)) {
+      claims.remove(self.host());
+      if (right.access() instanceof Access.Local) {
+        right.free();
       }
-      requireUnmoved();
-      ForwardingSession next = new ForwardingSession(open());
-      try {
-        endSession();
-        if (writer == null) {
-          asker.write(node.library(), id);
-        }
-      } catch (IOException e) {
-        next.end();
-        throw e;
-      }
-      writer = asker;
-      session = next;
-      grants++;
-      return next.id();
+    } else if (right.access() instanceof Access.Remote || !mayTakeHere()) {
+      claims.add(self);
+    } else {
+      right.giveToOwner();
+      claims.remove(self.host());
     }
   }
 
-  private void requireNoOtherWriter(String host) throws IOException {
-    WriterHost current = writer;
-    if (current != null && !current.host().equals(host)) {
-      throw new InUseException(current.inUse(name));
-    }
+  private boolean mayTakeHere() {
+    return right.access() instanceof Access.Local || claims.before(node.host().id()).isEmpty();
   }
 
-  private void requireNoClient() throws IOException {
-    if (node.clients().has(origin)) {
-      throw new InUseException(new WriterHost(node.host().id(), node.host().name()).inUse(name));
-    }
+  /**
+   * Ends the rights and claims ahead of a host whose clients have left. Returns false if one of
+   * those hosts did not answer.
+   */
+  private boolean review(String host) throws IOException {
+    boolean isConfirmed = pollWriter() != ClientPoll.UNANSWERED;
+    return claims.confirmBefore(host) && isConfirmed;
   }
 
-  boolean isWrittenBy(String host) {
-    WriterHost current = writer;
-    return current != null && current.host().equals(host);
+  /** Call this before a new client of this host counts as one, so that it inherits no right. */
+  synchronized void expectClient() throws IOException {
+    followLocalClients();
   }
 
-  @Nullable WriterHost writer() {
-    return writer;
+  /** Whether a client of this host has it open, or has left and is still being cleaned up. */
+  boolean isOpenHere() {
+    return use.isOpenFor(node.host().id());
+  }
+
+  private Optional<WriterHost> writer() {
+    return switch (right.access()) {
+      case Access.Free _ -> Optional.empty();
+      case Access.Local _ -> Optional.of(node.self());
+      case Access.Remote remote -> Optional.of(remote.writer());
+    };
+  }
+
+  private boolean isWrittenBy(String host) {
+    return writer().filter(writer -> writer.host().equals(host)).isPresent();
+  }
+
+  /** Whether another host is the writer, or is about to be. */
+  boolean isMovingTo(String host) {
+    return !host.equals(node.host().id())
+        && (isWrittenBy(host) || (right.access() instanceof Access.Free && claims.has(host)));
+  }
+
+  Access access() {
+    return right.access();
   }
 
   String name() {
@@ -131,7 +169,7 @@ final class OwnedImage {
   LiveRecord record() throws IOException {
     LiveRecord live = node.records().origins().find(origin);
     if (live == null || live.id() != id) {
-      throw new GoneException(name);
+      throw new Denial.GoneException(name);
     }
     return live;
   }
@@ -140,35 +178,53 @@ final class OwnedImage {
     return node.images().openForNode(record());
   }
 
-  /** Returns its size and first sector, which any host may read. */
-  NodeReply describe(String asker) throws IOException {
-    WriterHost current = writer;
-    if (current != null && !current.host().equals(asker) && isGone(current)) {
+  /**
+   * Puts a host in line, and returns the size and the first sector. A refusal here fails a
+   * migration and leaves the VM running, whereas its next host would have to wait.
+   */
+  NodeReply describe(WriterHost asker) throws IOException {
+    if (pollWriter() == ClientPoll.UNANSWERED
+        && right.access() instanceof Access.Remote remote
+        && !isWrittenBy(asker.host())
+        && node.isGone(remote.writer())) {
       throw new LibraryException(
-          current.inUse(name)
+          remote.writer().inUse(name)
               + ", which is not responding; if that host has failed, run 'intarsia takeover %s'"
                   .formatted(name));
     }
+    claims.confirmAll();
     try (WritableDisk disk = open()) {
-      // A failed migration leaves the VM running, whereas its next host would have to wait.
-      if (mayHaveMoved && !isWrittenBy(asker) && !node.host().isConnected()) {
+      if (right.mayHaveMoved() && !isWrittenBy(asker.host()) && !node.host().isConnected()) {
         throw new LibraryException(
             "the live image '%s' is in the middle of a move; try again when the database is back"
                 .formatted(name));
       }
+      enqueue(asker);
       return NodeReply.done(disk.size(), disk.read(0, (int) Math.min(disk.size(), SECTOR_BYTES)));
     }
   }
 
-  /** During a database outage, not even this host is present. */
-  private boolean isGone(WriterHost current) throws IOException {
-    Set<String> present = node.host().present();
-    return present.contains(node.host().id()) && !present.contains(current.host());
+  /** Nothing tells a migration's destination from a copy of the VM, so only one may wait. */
+  private synchronized void enqueue(WriterHost asker) throws IOException {
+    boolean isInLine = claims.has(asker.host()) && !node.isThis(asker);
+    List<WriterHost> ahead = ahead(asker.host());
+    if (ahead.size() > 1 && !isInLine) {
+      throw new LibraryException(alreadyClaimed(name, ahead.getLast()));
+    }
+    if (!isWrittenBy(asker.host())) {
+      claims.add(asker);
+    }
+  }
+
+  static String alreadyClaimed(String name, WriterHost claimant) {
+    return "the live image '%s' is in use, and a client on host %s is already waiting for it; if that is a second copy of the VM, stop it"
+        .formatted(name, claimant.name());
   }
 
   NodeReply execute(NodeMessage request) throws IOException {
-    ForwardingSession current = session;
-    return current == null ? ForwardingSession.ENDED : current.execute(request);
+    return right.access() instanceof Access.InSession current
+        ? current.session().execute(request)
+        : ForwardingSession.ENDED;
   }
 
   /** Lets the writer take it over, now that all is committed. */
@@ -176,96 +232,85 @@ final class OwnedImage {
     if (!isWrittenBy(host)) {
       throw new LibraryException("the live image '" + name + "' is not forwarded to that host");
     }
-    mayHaveMoved = true;
+    right.allowMove();
   }
 
   /** Under the commit lock, the record of a hand-over either exists or can no longer appear. */
   private void requireUnmoved() throws IOException {
-    if (mayHaveMoved) {
-      if (!node.records().trySync()) {
-        throw new IOException(
-            "the live image '%s' may have moved, which only the database and the bucket can tell"
-                .formatted(name));
-      }
-      record();
+    if (!node.records().trySync()) {
+      throw new IOException(
+          "the live image '%s' may have moved, which only the database and the bucket can tell"
+              .formatted(name));
     }
+    record();
   }
 
   /** Commits and closes it for a takeover, and returns its size. A dead writer stays recorded. */
   long surrender() throws IOException {
-    releaseIfUnused();
+    boolean isSilent = pollWriter() == ClientPoll.UNANSWERED;
+    claims.confirmAll();
     synchronized (this) {
-      WriterHost current = writer;
-      if (current == null) {
-        requireNoClient();
-      } else if (!isGone(current)) {
-        throw new InUseException(current.inUse(name));
+      List<WriterHost> users = ahead(Claims.NOBODY);
+      if (isSilent
+          && right.access() instanceof Access.Remote remote
+          && node.isGone(remote.writer())) {
+        right.suspend();
+      } else if (!users.isEmpty()) {
+        throw new Denial.InUseException(users.getFirst(), name, !isSilent);
       }
-      endSession();
     }
     try (WritableDisk disk = open()) {
+      node.requireStore();
       node.images().commitPrivately(List.of(record().name()));
       return disk.size();
     }
   }
 
-  /** Whether a running host still has to take it over. */
-  boolean isForwarded() throws IOException {
-    WriterHost current = writer;
-    return current != null && session != null && !isGone(current);
+  /** Whether a running host has it, or is about to get it, and has yet to take it over. */
+  boolean isLeaving() throws IOException {
+    return switch (right.access()) {
+      case Access.InSession current -> !node.isGone(current.writer());
+      case Access.Free _ -> claims.isActive();
+      case Access.Local _, Access.Suspended _ -> false;
+    };
+  }
+
+  /** Whether another host is asking for it. */
+  boolean isWanted() {
+    return claims.isActive();
   }
 
   /** Catches a writer that could not say that it was done, because its node was restarted. */
   void releaseIfIdle() throws IOException {
-    ForwardingSession current = session;
-    if (current == null || current.idleTime().compareTo(IDLE) > 0) {
-      releaseIfUnused();
+    if (!(right.access() instanceof Access.InSession current)
+        || current.session().idleTime().compareTo(IDLE) > 0) {
+      pollWriter();
     }
   }
 
-  private void releaseIfUnused() throws IOException {
-    long seen = grants;
-    WriterHost current = writer;
-    if (current == null) {
-      return;
+  /** Asks another host that is the writer for its clients, and frees the disk if it has none. */
+  private ClientPoll pollWriter() throws IOException {
+    if (!(right.access() instanceof Access.Remote asked)) {
+      return ClientPoll.ABSENT;
     }
-    NodeReply reply;
-    try {
-      reply =
-          node.message(NodeMessage.Type.HAS_CLIENT, origin)
-              .send(node.calls(), current.host(), MoveContext.POLL_TIMEOUT);
-    } catch (IOException e) {
-      DebugLog.ignored("cannot ask the writer of a live image", e);
-      return;
+    ClientPoll answer = ClientPoll.of(node, asked.writer(), origin);
+    if (answer == ClientPoll.ABSENT) {
+      synchronized (this) {
+        if (right.access().equals(asked)) { // otherwise a new client has got a session
+          right.free();
+        }
+      }
     }
-    if (reply.isDone()) {
-      release(() -> grants == seen);
-    }
+    return answer;
   }
 
-  void release(long sessionId) throws IOException {
-    release(() -> {
-      ForwardingSession current = session;
-      return current != null && current.id() == sessionId;
-    });
-  }
-
-  private synchronized void release(BooleanSupplier isCurrent) throws IOException {
-    if (writer == null || !isCurrent.getAsBoolean()) {
-      return;
+  synchronized void release(long sessionId) throws IOException {
+    if (right.access() instanceof Access.InSession current && current.session().id() == sessionId) {
+      right.free();
     }
-    endSession();
-    requireUnmoved();
-    WriterHost.delete(node.library(), id);
-    writer = null;
-    mayHaveMoved = false;
   }
 
   synchronized void endSession() throws IOException {
-    ForwardingSession current = session;
-    session = null;
-    if (current != null) {
-      current.end();
-    }
+    right.suspend();
   }
 }

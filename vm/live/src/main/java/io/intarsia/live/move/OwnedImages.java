@@ -10,6 +10,7 @@ import io.intarsia.live.protocol.NodeMessage;
 import io.intarsia.live.protocol.NodeReply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ final class OwnedImages {
     this.node = node;
   }
 
-  /** Throws {@link OwnedImage.GoneException} unless the live image is on this host. */
+  /** Throws {@link Denial.GoneException} unless the live image is on this host. */
   OwnedImage get(long id) throws IOException {
     OwnedImage known = images.get(id);
     if (known != null) {
@@ -45,7 +46,7 @@ final class OwnedImages {
         return get(live, origins.of(live));
       }
     }
-    throw new OwnedImage.GoneException("number " + id);
+    throw new Denial.GoneException("number " + id);
   }
 
   synchronized OwnedImage get(LiveRecord live, long origin) throws IOException {
@@ -60,10 +61,10 @@ final class OwnedImages {
   /** Answers any message but {@code HAS_CLIENT}. */
   NodeReply answer(NodeMessage message) throws IOException {
     return switch (message.type()) {
-      case DESCRIBE -> get(message.first()).describe(message.sender());
+      case DESCRIBE -> get(message.first()).describe(sender(message));
       case ACQUIRE -> {
-        String name = new String(message.data(), StandardCharsets.UTF_8);
-        long session = get(message.first()).grant(new WriterHost(message.sender(), name));
+        long session =
+            get(message.first()).grant(sender(message), Duration.ofNanos(message.length()));
         yield NodeReply.done(session, new byte[0]);
       }
       case RELEASE -> {
@@ -81,11 +82,17 @@ final class OwnedImages {
     };
   }
 
+  /** Release 0.7.0 sends its name only with {@code ACQUIRE}. */
+  private static WriterHost sender(NodeMessage message) {
+    String name = new String(message.data(), StandardCharsets.UTF_8);
+    return new WriterHost(message.sender(), name.isEmpty() ? message.sender() : name);
+  }
+
   private static NodeReply surrender(OwnedImage image, String asker) throws IOException {
     try {
       return NodeReply.done(image.surrender(), new byte[0]);
-    } catch (OwnedImage.InUseException e) {
-      if (!image.isWrittenBy(asker)) {
+    } catch (Denial.InUseException e) {
+      if (!image.isMovingTo(asker)) {
         throw e;
       }
       return NodeReply.of(
@@ -98,11 +105,16 @@ final class OwnedImages {
   List<String> forwarded() throws IOException {
     List<String> names = new ArrayList<>();
     for (OwnedImage image : images.values()) {
-      if (image.isForwarded()) {
+      if (image.isLeaving()) {
         names.add(image.name());
       }
     }
     return names;
+  }
+
+  /** Whether another host is asking for one of them. */
+  boolean isAnyWanted() {
+    return images.values().stream().anyMatch(OwnedImage::isWanted);
   }
 
   private NodeReply commit(NodeMessage message) throws IOException {
@@ -124,9 +136,8 @@ final class OwnedImages {
   Collection<Set<String>> namesByWriter() {
     Map<String, Set<String>> names = new HashMap<>();
     for (OwnedImage image : images.values()) {
-      WriterHost writer = image.writer();
-      if (writer != null) {
-        names.computeIfAbsent(writer.host(), _ -> new HashSet<>()).add(image.name());
+      if (image.access() instanceof Access.Remote remote) {
+        names.computeIfAbsent(remote.writer().host(), _ -> new HashSet<>()).add(image.name());
       }
     }
     return names.values();

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a disk's requests to where it currently is. They wait while another host's client uses it,
+ * Sends a disk's requests along its {@link Route}. They wait while another host's client uses it,
  * and during a hand-over. Thread-safe.
  */
 final class RequestGate {
@@ -23,24 +25,17 @@ final class RequestGate {
   private static final long RETRY_MILLIS = 500;
 
   private final MoveContext node;
-  private final Duration inUseTimeout;
 
-  /** Once it is set, it never changes. */
-  private volatile @Nullable WritableDisk local;
+  /** Changes only under the monitor. */
+  private volatile Route route = new Route.Asking();
 
-  private @Nullable Forwarder forwarder;
-  private boolean isHeld;
+  /** When each waiting request arrived, oldest first. */
+  private final Queue<Long> waiting = new ArrayDeque<>();
+
   private int inFlight;
-  private int waiting;
 
-  /** Names the other host, if the last attempt to get the disk found one using it. */
-  private @Nullable String inUse;
-
-  private @Nullable IOException failure;
-
-  RequestGate(MoveContext node, Duration inUseTimeout) {
+  RequestGate(MoveContext node) {
     this.node = node;
-    this.inUseTimeout = inUseTimeout;
   }
 
   /**
@@ -51,99 +46,95 @@ final class RequestGate {
   void run(
       IoConsumer<WritableDisk> here, IoConsumer<Forwarder> there, @Nullable IoAction whileInUse)
       throws IOException {
-    Forwarder remote = local == null ? enter(whileInUse != null) : null;
-    WritableDisk disk = local;
-    if (remote != null) {
-      try {
-        there.accept(remote);
-      } finally {
-        leave();
+    switch (route instanceof Route.Local ? route : enter(whileInUse != null)) {
+      case Route.Local local -> here.accept(local.disk());
+      case Route.Remote remote -> {
+        try {
+          there.accept(remote.forwarder());
+        } finally {
+          leave();
+        }
       }
-    } else if (disk != null) {
-      here.accept(disk);
-    } else {
-      Objects.requireNonNull(whileInUse).run();
+      case Route.Pending _ -> Objects.requireNonNull(whileInUse).run();
+      case Route.Refused refused -> throw new AccessDeniedException(null, null, refused.reason());
+      case Route.Failed failed ->
+          throw new IOException(failed.cause().getMessage(), failed.cause());
     }
   }
 
-  /** Returns null if the disk is here, or is in use and that will do. */
-  private synchronized @Nullable Forwarder enter(boolean acceptsInUse) throws IOException {
-    long start = System.nanoTime();
-    waiting++;
-    notifyAll();
-    try {
-      while (local == null && (inUse == null || !acceptsInUse)) {
-        if (failure != null) {
-          throw new IOException(failure.getMessage(), failure);
+  private synchronized Route enter(boolean acceptsInUse) throws IOException {
+    if (mustWait(acceptsInUse)) {
+      long start = System.nanoTime();
+      waiting.add(start);
+      notifyAll();
+      try {
+        while (mustWait(acceptsInUse)) {
+          if (System.nanoTime() - start > Retrying.VM_TIMEOUT.toNanos() || node.isAbandoned()) {
+            throw new ClosedChannelException();
+          }
+          Waits.await("a live image", () -> wait(POLL_MILLIS));
+          Requester.requireConnected();
         }
-        if (forwarder != null && !isHeld) {
-          inFlight++;
-          return forwarder;
-        }
-        Duration waited = Duration.ofNanos(System.nanoTime() - start);
-        if (inUse != null && waited.compareTo(inUseTimeout) > 0) {
-          throw new AccessDeniedException(null, null, inUse + "; is the same VM running twice?");
-        }
-        if (waited.compareTo(Retrying.VM_TIMEOUT) > 0 || node.isAbandoned()) {
-          throw new ClosedChannelException();
-        }
-        Waits.await("a live image", () -> wait(POLL_MILLIS));
+      } finally {
+        waiting.remove(start);
       }
-      return null;
-    } finally {
-      waiting--;
     }
+    if (route instanceof Route.Forwarding) {
+      inFlight++;
+    }
+    return route;
+  }
+
+  private boolean mustWait(boolean acceptsInUse) {
+    return switch (route) {
+      case Route.Asking _, Route.Held _ -> true;
+      case Route.InUse _ -> !acceptsInUse;
+      case Route.Forwarding _, Route.Final _ -> false;
+    };
   }
 
   private synchronized void leave() {
     inFlight--;
-    if (isHeld) {
+    if (route instanceof Route.Held) {
       notifyAll();
     }
   }
 
+  Route route() {
+    return route;
+  }
+
+  /** Null unless the disk is here. */
   @Nullable WritableDisk local() {
-    return local;
+    return route instanceof Route.Local local ? local.disk() : null;
   }
 
-  synchronized @Nullable Forwarder forwarder() {
-    return forwarder;
+  /** How long the oldest waiting request has waited; zero if there is none. */
+  synchronized Duration longestWait() {
+    Long oldest = waiting.peek();
+    return oldest == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - oldest);
   }
 
-  /** Whether requests have nowhere to go yet. */
-  synchronized boolean isPending() {
-    return local == null && forwarder == null && failure == null;
-  }
-
-  synchronized void useHere(WritableDisk disk) {
-    local = disk;
-    notifyAll();
-  }
-
-  /** Null makes requests wait. */
-  synchronized void forwardTo(@Nullable Forwarder next) {
-    forwarder = next;
-    inUse = null;
-    isHeld = false;
-    notifyAll();
-  }
-
-  /** Null if it is unknown who uses the disk. */
-  synchronized void setInUse(@Nullable String reason) {
-    if (!Objects.equals(inUse, reason)) {
-      inUse = reason;
-      notifyAll();
+  /** Returns false, and changes nothing, if the state is final. */
+  synchronized boolean change(Route next) {
+    if (route instanceof Route.Final) {
+      return false;
     }
+    route = next;
+    notifyAll();
+    return true;
   }
 
-  synchronized void fail(IOException cause) {
-    failure = cause;
-    forwardTo(null);
+  /** Refuses all requests if another host has the disk, and returns whether it has. */
+  synchronized boolean refuseIfInUse(String reason) {
+    return route instanceof Route.InUse && change(new Route.Refused(reason));
   }
 
-  /** Holds new requests until {@link #resume} or {@link #forwardTo}. */
+  /** Holds new requests until {@link #resume} or {@link #change}. */
   synchronized void hold() {
-    isHeld = true;
+    if (route instanceof Route.Forwarding forwarding) {
+      change(new Route.Held(forwarding.forwarder()));
+    }
   }
 
   /** Waits for the forwarded requests until a {@link System#nanoTime} deadline. */
@@ -158,15 +149,16 @@ final class RequestGate {
   }
 
   synchronized void resume() {
-    isHeld = false;
-    notifyAll();
+    if (route instanceof Route.Held held) {
+      change(new Route.Forwarding(held.forwarder()));
+    }
   }
 
   /** Pauses between attempts to get the disk, briefly if a request is waiting for it. */
   @SuppressWarnings("WaitNotInLoop") // the caller looks at the state again
   synchronized void awaitChange() {
-    if (isPending()) {
-      Waits.untilInterrupted(() -> wait(waiting > 0 ? URGENT_RETRY_MILLIS : RETRY_MILLIS));
+    if (route instanceof Route.Pending) {
+      Waits.untilInterrupted(() -> wait(waiting.isEmpty() ? RETRY_MILLIS : URGENT_RETRY_MILLIS));
     }
   }
 }

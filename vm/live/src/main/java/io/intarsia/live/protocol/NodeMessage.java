@@ -34,9 +34,12 @@ public record NodeMessage(
 
   /** The names are part of the protocol. */
   public enum Type {
-    /** Returns the size and the first sector. */
+    /** Puts the sender, whose name is the data, in line. Returns the size and the first sector. */
     DESCRIBE,
-    /** Makes the sender, whose name is the data, the writer. Returns a new session. */
+    /**
+     * Makes the sender, whose name is the data, the writer. The length is how long its oldest
+     * request has waited, in nanoseconds. Returns a new session.
+     */
     ACQUIRE,
     /** The writer has no client left. */
     RELEASE,

@@ -12,7 +12,7 @@ import java.nio.file.FileSystemException;
 /**
  * A node's answer to a {@link NodeMessage}.
  *
- * @param value a size or a session
+ * @param value a size or a session; with {@code IN_USE}, 1 if that client's host did not answer
  * @param data what was read or, unless the status is {@code DONE}, the reason
  */
 public record NodeReply(Status status, long value, byte[] data) {
@@ -23,6 +23,8 @@ public record NodeReply(Status status, long value, byte[] data) {
     DONE,
     /** A client on another host than the sender's uses the disk. */
     IN_USE,
+    /** Another host has written since the sender's oldest request began to wait. */
+    OVERTAKEN,
     /** The node no longer has the live image. */
     GONE,
     /** The session has ended, the node is stopping, or a guest has to wait for the store. */

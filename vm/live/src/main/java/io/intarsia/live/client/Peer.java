@@ -1,4 +1,4 @@
-package io.intarsia.nbd;
+package io.intarsia.live.client;
 
 import io.intarsia.bytes.linux.SocketPeers;
 import io.intarsia.library.backup.JobProcess;
@@ -17,10 +17,10 @@ import java.nio.file.Path;
  * @param process a {@link JobProcess} identity; empty if unknown, so that such clients of one host
  *     count as one
  */
-record Peer(String server, String host, String process) {
+public record Peer(String server, String host, String process) {
   private static final String LOCAL = "boot ";
 
-  static Peer of(SocketChannel channel) throws IOException {
+  public static Peer of(SocketChannel channel) throws IOException {
     long pid = SocketPeers.pid(channel);
     String host =
         channel.getRemoteAddress() instanceof InetSocketAddress remote
@@ -31,7 +31,7 @@ record Peer(String server, String host, String process) {
   }
 
   /** A process on this host that is connected to a Unix socket. */
-  static Peer ofLocal(Path socket, long pid) throws IOException {
+  public static Peer ofLocal(Path socket, long pid) throws IOException {
     return new Peer(server(socket), thisHost(), JobProcess.of(pid));
   }
 
@@ -56,12 +56,26 @@ record Peer(String server, String host, String process) {
     }
   }
 
-  boolean isLocal() {
+  /** The first three lines of its records. */
+  public String lines() {
+    return server + "\n" + host + "\n" + process + "\n";
+  }
+
+  /** As in {@code process 4711}. */
+  public String description() {
+    String[] words = process.split(" ", -1);
+    if (words.length > 2) {
+      return "process " + words[2];
+    }
+    return isLocal() ? "a local NBD client" : "an NBD client at " + host;
+  }
+
+  public boolean isLocal() {
     return host.startsWith(LOCAL);
   }
 
   /** Whether it is certain never to reconnect. */
-  boolean hasEnded() throws IOException {
+  public boolean hasEnded() throws IOException {
     return isLocal() && (!host.equals(LOCAL + JobProcess.bootId()) || JobProcess.hasEnded(process));
   }
 }
