@@ -253,7 +253,6 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   @Override
   public void probeWrite() throws IOException {
-    probe();
     bucket.probeWrite();
   }
 

@@ -48,7 +48,7 @@ public interface StoreLocation {
   @Internal
   default void probe() throws IOException {}
 
-  /** Like {@link #probe}, and also checks that the bucket takes new objects. */
+  /** Checks within seconds that a cluster's bucket takes new objects. */
   @Internal
   default void probeWrite() throws IOException {}
 

@@ -13,7 +13,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 
 /** A second process that works on the live image "vm". It reopens the store for each task. */
 final class OtherProcess {
@@ -42,11 +44,16 @@ final class OtherProcess {
   /**
    * Returns the task's result or error message.
    *
-   * @param task "open", "commit", or "hold", which keeps the image open until "release"
+   * @param task "open", "commit", "resize", or "hold", which keeps the image open until "release"
    */
   String run(Path store, String task) throws IOException {
     process.getOutputStream().write((task + " " + store + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();
+    return nextLine();
+  }
+
+  /** The result of a task that has first answered "waiting". */
+  String nextLine() throws IOException {
     return Objects.requireNonNull(process.inputReader(UTF_8).readLine(), "the process died");
   }
 
@@ -63,9 +70,22 @@ final class OtherProcess {
     }
   }
 
+  private static void reportWaiting(Thread main) {
+    while (!Arrays.toString(main.getStackTrace()).matches(".*Waits.*awaitCommit.*")) {
+      LockSupport.parkNanos(10_000_000);
+    }
+    System.out.println("waiting");
+  }
+
   private static String perform(String task, Path store, BufferedReader tasks) throws IOException {
     try (Library library = Libraries.open(store);
         LiveImages images = new LiveImages(library)) {
+      if (task.equals("resize")) {
+        Thread main = Thread.currentThread();
+        Thread.ofPlatform().daemon().start(() -> reportWaiting(main));
+        images.resize("vm", 1 << 20);
+        return "resized";
+      }
       if (task.equals("commit")) {
         CheckInResult version = images.commit("vm", null, null, Progress.none());
         return version == null ? "nothing" : version.image() + "@" + version.version();

@@ -43,11 +43,6 @@ record NodeLocation(
   }
 
   @Override
-  public void probe() throws IOException {
-    cluster.probe();
-  }
-
-  @Override
   public void probeWrite() throws IOException {
     cluster.probeWrite();
   }

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class Bucket implements AutoCloseable {
   private static final long PART_BYTES = 64L << 20;
 
   private static final int PARALLEL_DELETIONS = 16;
+
+  /** A bucket that is slower than this could not complete a hand-over either. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
   /** First byte of a part, and length of the whole object. */
   private static final Pattern CONTENT_RANGE = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d+|\\*)");
@@ -139,12 +143,17 @@ public final class Bucket implements AutoCloseable {
   /** Writes and deletes a small object. Fails within seconds if the bucket does not take it. */
   public void probeWrite() throws IOException {
     String object = "probes/" + UUID.randomUUID();
-    service.once("writing " + object, upload(object, Payload.of(new byte[1])));
+    service.once("writing " + object, PROBE_TIMEOUT, upload(object, Payload.of(new byte[1])));
+    Thread.ofVirtual().name("probe").start(() -> deleteProbe(object));
+  }
+
+  private void deleteProbe(String object) {
     try {
       service.once(
           "deleting " + object,
+          PROBE_TIMEOUT,
           (s3, _) -> s3.deleteObject(request -> request.bucket(name).key(prefix + object)));
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       DebugLog.ignored("cannot delete a probe", e);
     }
   }

@@ -59,7 +59,12 @@ final class S3Service implements AutoCloseable {
 
   /** Sends a request without waiting for an outage to end. */
   <T> T once(String what, Call<T> call) throws IOException {
-    return attempt(what, SHORT_TIMEOUT, call).run(() -> false);
+    return once(what, SHORT_TIMEOUT, call);
+  }
+
+  /** The same, for a service that may stall for that long. */
+  <T> T once(String what, Duration stall, Call<T> call) throws IOException {
+    return attempt(what, stall, call).run(() -> false);
   }
 
   private static Duration transferTime(long bytes) {

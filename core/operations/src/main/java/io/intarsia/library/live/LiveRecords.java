@@ -212,13 +212,9 @@ public interface LiveRecords {
     return () -> {};
   }
 
-  /**
-   * Fails within seconds unless a cluster's database and bucket both answer.
-   *
-   * @param writes whether the bucket must also take a new object
-   */
+  /** Fails within seconds unless a cluster's bucket takes a new object. */
   @Internal
-  default void probe(boolean writes) throws IOException {}
+  default void probe() throws IOException {}
 
   /**
    * Learns of all records, even one that a dying host was writing, and makes them survive the loss

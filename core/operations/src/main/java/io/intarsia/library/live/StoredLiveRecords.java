@@ -365,12 +365,8 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   }
 
   @Override
-  public void probe(boolean writes) throws IOException {
-    if (writes) {
-      workspaces.location().probeWrite();
-    } else {
-      workspaces.location().probe();
-    }
+  public void probe() throws IOException {
+    workspaces.location().probeWrite();
   }
 
   @Override

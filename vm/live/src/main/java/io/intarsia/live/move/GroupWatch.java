@@ -40,7 +40,7 @@ final class GroupWatch {
   /** When each pending split was first seen. */
   private Map<Set<Long>, Long> pending = Map.of();
 
-  private boolean hasWarned;
+  private boolean seesOlderNodes;
 
   /**
    * @param clients the origins of each client's disks
@@ -66,8 +66,8 @@ final class GroupWatch {
       try {
         poll();
       } catch (OlderNodesException e) {
-        if (!hasWarned) {
-          hasWarned = true;
+        if (!seesOlderNodes) {
+          seesOlderNodes = true;
           node.log().accept("cannot record which disks belong to one VM yet: " + e.getMessage());
         }
       } catch (IOException | RuntimeException e) {
@@ -126,14 +126,15 @@ final class GroupWatch {
     for (Set<Long> ids : due) {
       node.requireWritableStore();
       node.records().group(select(here, ids));
+      seesOlderNodes = false;
     }
     return due.isEmpty() && pending.isEmpty() && unused.isEmpty();
   }
 
   /** Disks that have arrived one by one were committed at different instants. */
   private void align(List<LiveRecord> disks) throws IOException {
-    if (!hasWarned && disks.stream().anyMatch(LiveRecord::hasAutomaticCommit)) {
-      node.requireStore();
+    if (!seesOlderNodes && disks.stream().anyMatch(LiveRecord::hasAutomaticCommit)) {
+      node.requireWritableStore();
       node.images().commitPrivately(disks.stream().map(LiveRecord::name).toList());
     }
   }

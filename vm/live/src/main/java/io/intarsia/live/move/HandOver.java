@@ -45,7 +45,7 @@ final class HandOver implements AutoCloseable {
     for (IncomingDisk disk : disks) {
       before.add(disk.refresh());
     }
-    node.requireStore();
+    node.requireDatabase();
     for (LiveRecord live : before) {
       node.images().openBase(live.name()).close(); // loads what opening the disk will need
     }

@@ -49,25 +49,21 @@ record MoveContext(
     return library.liveRecords();
   }
 
-  /**
-   * Fails unless the database and the bucket answer now. A hand-over during an outage would only
-   * hold the VM's requests, and leave the owner unable to admit a writer.
-   */
-  void requireStore() throws IOException {
-    probe(false);
-  }
-
-  /** Also fails if the bucket refuses writes, since a record would then hold the commit lock. */
-  void requireWritableStore() throws IOException {
-    probe(true);
-  }
-
-  private void probe(boolean writes) throws IOException {
+  /** Call this after reading the records, which notices an outage. */
+  void requireDatabase() throws IOException {
     if (!host.isConnected()) {
       throw new IOException("host " + host.name() + " cannot reach the database");
     }
+  }
+
+  /**
+   * Fails unless the database answers and the bucket takes an object now. During an outage, a
+   * record would keep the commit lock, and a hand-over the VM's requests.
+   */
+  void requireWritableStore() throws IOException {
+    requireDatabase();
     try {
-      records().probe(writes);
+      records().probe();
     } catch (IOException e) {
       throw new IOException(
           "host %s cannot use the store: %s".formatted(host.name(), e.getMessage()), e);

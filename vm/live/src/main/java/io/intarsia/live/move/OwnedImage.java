@@ -260,7 +260,7 @@ final class OwnedImage {
       }
     }
     try (WritableDisk disk = open()) {
-      node.requireStore();
+      node.requireWritableStore();
       node.images().commitPrivately(List.of(record().name()));
       return disk.size();
     }

@@ -122,7 +122,7 @@ final class OwnedImages {
     for (long id : message.live()) {
       names.add(get(id).record().name());
     }
-    node.requireStore();
+    node.requireDatabase();
     node.images().commitPrivately(names);
     if (message.type() == NodeMessage.Type.LAST_COMMIT) {
       for (long id : message.live()) {
