@@ -1,6 +1,7 @@
 #!/bin/sh
-# auto-commits.sh [COUNT...] [--old PROGRAM]: what a cluster costs after that many automatic commits and a gc (20 and 2000 by default).
-# With the program of release 0.6.0, it also checks that its gc keeps the commits, and that it can take the live image over.
+# auto-commits.sh [--days N] [--commits N] [--mib N] [--run-kib N] [--old PROGRAM]: what a cluster with the default settings costs
+# while a VM rewrites a scattered 5% of its disk each day. With the program of an earlier release, that one refills the database,
+# runs gc and verify, and takes the live image over.
 # Needs PostgreSQL, minio and qemu-img.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)

@@ -1,4 +1,4 @@
-"""The measurements of auto-commits.sh, each on a new cluster of PostgreSQL and MinIO on loopback."""
+"""The measurements of auto-commits.sh, on a new cluster of PostgreSQL and MinIO on loopback."""
 import argparse
 import glob
 import os
@@ -16,8 +16,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from statistics import median
 
-DISK_BYTES = 32 << 20
-SAMPLES = 9
+DAILY_SHARE = 0.05
 POSTGRES = max(glob.glob("/usr/lib/postgresql/*/bin"))
 AS_POSTGRES = ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--"] if os.getuid() == 0 else []
 
@@ -112,31 +111,62 @@ directory = "{self.work / name}"
         """S3 requests and SQL round trips since the last call."""
         return self.s3.take(), self.sql.take()
 
-    def used_mib(self) -> tuple[float, float]:
-        """In the bucket, and in the database's values."""
-        bucket = sum(file.stat().st_size for file in (self.work / "s3/images").rglob("*") if file.is_file())
-        values = run(f"{POSTGRES}/psql", "-h", "127.0.0.1", "-p", str(self.database), "-U", "intarsia", "-At", "postgres",
-                     "-c", "select sum(length(key) + length(bytes)) from intarsia_value")
-        return bucket / 2**20, int(values) / 2**20
+    def query(self, statement: str) -> str:
+        return run(f"{POSTGRES}/psql", "-h", "127.0.0.1", "-p", str(self.database), "-U", "intarsia", "-qAt", "postgres", "-c", statement)
+
+    def stored_bytes(self) -> int:
+        return sum(file.stat().st_size for file in (self.work / "s3/images").rglob("*") if file.is_file())
+
+    def objects(self, folder: str = "") -> int:
+        return len(list((self.work / "s3/images" / folder).rglob("xl.meta")))
+
+    def pass_day(self) -> None:
+        """Only the retention depends on the clock. gc does not run at the same second each night, so a day is a little short."""
+        self.query("update intarsia_deleted set at = at - interval '23 hours 50 minutes'")
 
 
-def commit(cluster: Cluster, java: str, host: Path, counts: list[int]) -> list[tuple[int, int, float]]:
-    """The requests and seconds of each batch of commits."""
-    results = []
+Cost = tuple[int, int, float]
+
+
+def show(name: str, value: object) -> None:
+    print(f"| {name} | {value} |", flush=True)
+
+
+def show_cost(job: str, samples: list[Cost]) -> None:
+    s3, sql, seconds = map(median, zip(*samples))
+    show(job, f"{s3:,.0f} S3 requests, {sql:,.0f} SQL round trips, {seconds:.2f} s")
+
+
+def age(cluster: Cluster, java: str, given: argparse.Namespace) -> None:
+    """Fills the disk and then rewrites it. Stops before the last night's gc."""
+    runs = given.mib * 1024 // given.run_kib
+    choice = random.Random(1)
     with running(java, "--enable-native-access=ALL-UNNAMED", "-Xmx512m", "-XX:+UseSerialGC", "io.intarsia.benchmarks.ManyCommits",
-                 host, cluster.work / "disk", str(sum(counts))) as writer:
-        assert writer.stdin and writer.stdout
-        for count in counts:
+                 cluster.host("first"), cluster.work / "disk", str(given.run_kib << 10)) as writer:
+        def send(*words: object) -> Cost:
+            assert writer.stdin and writer.stdout
             cluster.requests()
-            print(count, file=writer.stdin, flush=True)
+            print(*words, file=writer.stdin, flush=True)
             seconds = float(writer.stdout.readline())
-            results.append((*cluster.requests(), seconds))
+            return *cluster.requests(), seconds
+
+        send(*range(runs))
+        ratios = []
+        for day in range(1, given.days + 1):
+            changed = choice.sample(range(runs), int(runs * DAILY_SHARE))
+            commits = [send(*changed[number::given.commits]) for number in range(given.commits)]
+            if day < given.days:
+                cluster.pass_day()
+                send("gc")
+            ratios.append(cluster.stored_bytes() / (given.mib << 20))
+        assert writer.stdin
         writer.stdin.close()
         writer.wait()
-    return results
+    show("bucket / data, by day", " ".join(f"{ratio:.2f}" for ratio in ratios))
+    show_cost("a commit", commits)
 
 
-def start_node(cluster: Cluster, program: str, name: str) -> tuple[int, int, float]:
+def start_node(cluster: Cluster, program: str, name: str) -> Cost:
     cluster.requests()
     start = time.monotonic()
     with running(program, "--store", cluster.host(name), "--json", "node", "--nbd", f"unix:{cluster.work / name}.sock") as node:
@@ -144,52 +174,54 @@ def start_node(cluster: Cluster, program: str, name: str) -> tuple[int, int, flo
         return *cluster.requests(), time.monotonic() - start
 
 
+def refill(cluster: Cluster, program: str, name: str) -> None:
+    """Loses the database, and repairs it from a new host."""
+    cluster.query("set client_min_messages = error; drop schema public cascade; create schema public")
+    cluster.requests()
+    start = time.monotonic()
+    run(program, "--store", cluster.host(name), "repair")
+    log_reads = sum(request.startswith(b"GET /images/recovery/") for request in cluster.s3.matches)
+    show_cost("repair, after the loss of the database", [(*cluster.requests(), time.monotonic() - start)])
+    show("its reads of the recovery log", log_reads)
+
+
 def resume(cluster: Cluster, program: str, name: str) -> None:
     """Takes the live image over on a new host, and compares it with what was written."""
-    run(program, "--store", cluster.host(name), "takeover", "vm")
+    run(program, "--store", cluster.host(name), "takeover", "vm", "--force")
     address = cluster.work / f"{name}.sock"
     with running(program, "--store", cluster.host(name), "--json", "nbd", "live/vm", "--listen", f"unix:{address}") as server:
         assert server.stdout and server.stdout.readline()
         run("qemu-img", "compare", "-f", "raw", "-F", "raw", f"nbd+unix:///live/vm?socket={address}", cluster.work / "disk")
 
 
-def medians(samples: list[tuple[int, int, float]]) -> list[str]:
-    s3, sql, seconds = map(median, zip(*samples))
-    return [f"{s3:.0f}", f"{sql:.0f}", f"{seconds:.2f}"]
-
-
-def measure(cluster: Cluster, program: str, java: str, count: int, old: str | None) -> list[str]:
-    host = cluster.host("first")
-    (cluster.work / "disk").write_bytes(random.Random(1).randbytes(DISK_BYTES))
-    for words in "init", "config gc.keep-days 0", f"checkin {cluster.work}/disk template", "clone template vm":
-        run(program, "--store", host, *words.split())
-    commit(cluster, java, host, [count])
-    run(program, "--store", host, "gc")
-    row = [f"{mib:.2f}" for mib in cluster.used_mib()]
-    row += medians([start_node(cluster, program, f"new{number}") for number in range(3)])
-    row += medians(commit(cluster, java, host, [1] * SAMPLES))
-    if old:
-        for words in "remove template@1 --purge", "gc", "verify":
-            run(old, "--store", cluster.host("old"), *words.split())
-    resume(cluster, old or program, "last")
-    return row
+def measure(cluster: Cluster, given: argparse.Namespace) -> None:
+    for words in "init", f"clone --empty vm --size {given.mib}MiB":
+        run(given.program, "--store", cluster.host("first"), *words.split())
+    age(cluster, given.java, given)
+    show("objects", f"{cluster.objects():,}")
+    show("objects of the recovery log", cluster.objects("recovery"))
+    show("values in the database, KiB", cluster.query("select sum(length(key) + length(bytes)) / 1024 from intarsia_value").strip())
+    show_cost("a new node's start", [start_node(cluster, given.program, f"new{number}") for number in range(3)])
+    show_cost("a node's restart", [start_node(cluster, given.program, f"new{number}") for number in range(3)])
+    refill(cluster, given.old or given.program, "repair")
+    if given.old:
+        for words in "gc", "verify":
+            run(given.old, "--store", cluster.host("old"), words)
+    resume(cluster, given.old or given.program, "last")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("program")
     parser.add_argument("java")
-    parser.add_argument("counts", nargs="*", type=int, default=[20, 2000])
+    parser.add_argument("--days", type=int, default=30)
+    parser.add_argument("--commits", type=int, default=96, help="each day")
+    parser.add_argument("--mib", type=int, default=512, help="the size of the disk")
+    parser.add_argument("--run-kib", type=int, default=64, help="the size of each write")
     parser.add_argument("--old")
     given = parser.parse_args()
-    columns = []
-    for count in given.counts:
-        with ExitStack() as stack:
-            columns.append([f"{count:,}", *measure(Cluster(stack), given.program, given.java, count, given.old)])
-    costs = "S3 requests", "SQL round trips", "seconds"
-    names = ["commits", "bucket, MiB", "database values, MiB", *(f"{job}: {cost}" for job in ("a new node's start", "a commit") for cost in costs)]
-    for row in zip(names, *columns):
-        print("|", " | ".join(row), "|")
+    with ExitStack() as stack:
+        measure(Cluster(stack), given)
 
 
 main()

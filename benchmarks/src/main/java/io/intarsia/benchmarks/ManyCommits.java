@@ -5,6 +5,7 @@ import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
 import io.intarsia.store.crypt.KeySource;
@@ -15,54 +16,72 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /**
- * {@code ManyCommits CLUSTER.toml COPY.raw SEED}: for each number on standard input, writes to the
- * live image {@code vm} and commits it automatically that often, and then prints the seconds. It
- * makes the same writes to the copy.
+ * {@code ManyCommits CLUSTER.toml COPY.raw RUN_BYTES}: each line of standard input is {@code gc},
+ * or lists the runs of the live image {@code vm} to overwrite before an automatic commit. The same
+ * writes go to the copy. Prints the seconds that each line took.
  */
 final class ManyCommits {
-  private static final int BLOCK = 4096;
-  private static final int WORKING_SET_BLOCKS = 256;
-  private static final int BLOCKS_PER_COMMIT = 32;
+  private final BufferedReader lines =
+      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final RandomAccessFile copy;
+  private final byte[] run;
 
-  /** Spreads the working set over 32 MiB. */
-  private static final long STRIDE_BYTES = 128 << 10;
-
-  private ManyCommits() {}
+  private ManyCommits(RandomAccessFile copy, int runBytes) {
+    this.copy = copy;
+    this.run = new byte[runBytes];
+  }
 
   public static void main(String[] arguments) throws IOException {
     ClusterSettings settings =
         ClusterSettings.read(Path.of(arguments[0]), System.getenv(), System.err::println);
-    Random random = new Random(Long.parseLong(arguments[2]));
-    BufferedReader counts =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     try (ClusterLocation cluster = new ClusterLocation(settings);
-        Library library = Libraries.open(cluster, KeySource.NONE, Principal.ofProcess());
-        LiveImages images = new LiveImages(library);
-        WritableDisk disk = images.open("vm");
         RandomAccessFile copy = new RandomAccessFile(arguments[1], "rw")) {
-      for (String count = counts.readLine(); count != null; count = counts.readLine()) {
+      ManyCommits commits = new ManyCommits(copy, Integer.parseInt(arguments[2]));
+      // gc runs between sessions, since it would have to wait a minute for their renewal.
+      while (commits.runUntilGc(cluster)) {
         long start = System.nanoTime();
-        for (int i = Integer.parseInt(count); i > 0; i--) {
-          write(disk, copy, random);
-          images.commitPrivately(List.of("vm"));
+        try (Library library = open(cluster)) {
+          library.gc(false, Progress.none());
         }
-        System.out.println((System.nanoTime() - start) / 1e9);
+        printSeconds(start);
       }
     }
   }
 
-  private static void write(WritableDisk disk, RandomAccessFile copy, Random random)
-      throws IOException {
-    byte[] block = new byte[BLOCK];
-    for (int i = 0; i < BLOCKS_PER_COMMIT; i++) {
-      long offset = random.nextInt(WORKING_SET_BLOCKS) * STRIDE_BYTES;
-      random.nextBytes(block);
-      disk.write(offset, block, 0, BLOCK);
-      copy.seek(offset);
-      copy.write(block);
+  private static Library open(ClusterLocation cluster) throws IOException {
+    return Libraries.open(cluster, KeySource.NONE, Principal.ofProcess());
+  }
+
+  private static void printSeconds(long startNanos) {
+    System.out.println((System.nanoTime() - startNanos) / 1e9);
+  }
+
+  /** Returns false at the end of the input. */
+  private boolean runUntilGc(ClusterLocation cluster) throws IOException {
+    try (Library library = open(cluster);
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      String line = lines.readLine();
+      for (; line != null && !line.equals("gc"); line = lines.readLine()) {
+        for (String number : line.split(" ", -1)) {
+          write(disk, Long.parseLong(number) * run.length);
+        }
+        long start = System.nanoTime();
+        images.commitPrivately(List.of("vm"));
+        printSeconds(start);
+      }
+      return line != null;
     }
+  }
+
+  private void write(WritableDisk disk, long offset) throws IOException {
+    random.nextBytes(run);
+    disk.write(offset, run, 0, run.length);
+    copy.seek(offset);
+    copy.write(run);
   }
 }

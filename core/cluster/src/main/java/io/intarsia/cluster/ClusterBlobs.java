@@ -15,9 +15,7 @@ import io.intarsia.store.range.Downloads;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Large blobs in a bucket, small values in the database. A blob exists if the database has its row.
  * Thread-safe.
  *
- * <p>Stages blobs in {@code temporary}; {@code session} names the writer, or is {@code none}.
+ * <p>{@code session} names the writer, or is {@code none}.
  */
 record ClusterBlobs(
     Values values,
@@ -37,7 +35,7 @@ record ClusterBlobs(
     RecoveryLog log,
     ClusterCoordination coordination,
     Downloads downloads,
-    Path temporary,
+    StagingArea staging,
     String session)
     implements BlobStore {
   private long sessionId() {
@@ -64,18 +62,20 @@ record ClusterBlobs(
 
   private BlobWriter writer(String key, boolean replaces) throws IOException {
     String object = ObjectNames.unique(key, log.store());
-    Files.createDirectories(temporary);
-    Path file = Files.createTempFile(temporary, session + "-", ".blob");
-
     return new UploadedBlob(
-        file,
-        sent -> {
+        staging,
+        session,
+        blob -> {
           // without a session, gc could take the object for an orphan
           try (Session own = sessionId() == 0 ? coordination.begin() : null) {
-            bucket.put(object, file);
-            rows.insert(own == null ? sessionId() : own.id(), key, new Row(object, sent), replaces);
+            blob.sendTo(bucket, object);
+            rows.insert(
+                own == null ? sessionId() : own.id(),
+                key,
+                new Row(object, blob.length()),
+                replaces);
           }
-          downloads.uploaded(object, file);
+          downloads.uploaded(object, blob::read);
         });
   }
 

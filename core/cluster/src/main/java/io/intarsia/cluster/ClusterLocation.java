@@ -16,6 +16,7 @@ import io.intarsia.cluster.recovery.DatabaseCheck;
 import io.intarsia.cluster.recovery.Recovery;
 import io.intarsia.cluster.recovery.RecoveryLog;
 import io.intarsia.cluster.recovery.UnusedObjects;
+import io.intarsia.store.CommitReserve;
 import io.intarsia.store.HostCache;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreHeaderFile;
@@ -62,7 +63,9 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   private final UnusedObjects unused;
   private final RangeCache cache;
   private final Downloads downloads;
+  private final StagingArea staging;
   private final SpaceWatch spaceWatch;
+  private final SpaceWatch reserveWatch;
   private final long hostId;
   private final HostLeases host;
 
@@ -85,6 +88,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
         new DatabaseCheck(database, bucket, () -> HostStore.read(settings.directory()));
     CheckedDatabase checked = new CheckedDatabase(database, check::confirm);
     Path temporary = settings.directory().resolve("tmp");
+    this.staging = new StagingArea(temporary);
     this.values = new Values(checked, coordination);
     this.rows = new BlobRows(checked, coordination);
     this.changes = new Changes(checked);
@@ -106,6 +110,8 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     File cacheDirectory = settings.directory().resolve("cache").toFile();
     this.spaceWatch =
         SpaceWatch.start(cache.yieldingTo(() -> freeBytes(cacheDirectory), CACHE_SHARE));
+    this.reserveWatch =
+        SpaceWatch.start(new CommitReserve(settings.directory(), settings.servesVms()));
   }
 
   /**
@@ -285,7 +291,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   private BlobStore blobs(Downloads view, String session) {
     return new ClusterBlobs(
-        values, rows, bucket, recoveryLog, coordination, view, directory().resolve("tmp"), session);
+        values, rows, bucket, recoveryLog, coordination, view, staging, session);
   }
 
   @Override
@@ -359,7 +365,9 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   @Override
   public void close() {
+    recoveryLog.awaitCompaction();
     spaceWatch.close();
+    reserveWatch.close();
     downloads.close();
     database.close();
     bucket.close();

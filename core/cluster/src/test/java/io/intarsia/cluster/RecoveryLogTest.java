@@ -3,13 +3,17 @@ package io.intarsia.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.work.Waits;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.store.GcPolicy;
+import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
@@ -22,7 +26,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -312,6 +319,55 @@ class RecoveryLogTest {
         .noneMatch(request -> request.contains("recovery"));
     assertThat(cluster.requests("one", Library::list))
         .allMatch(request -> request.startsWith("SQL"));
+  }
+
+  @Test
+  void logCompactsItselfAndIsReadInParallel() throws IOException {
+    cluster.run(
+        "one",
+        library -> {
+          for (int i = 0; i < 280; i++) {
+            GatedCluster.write("tokens", "text " + i).accept(library);
+          }
+        });
+    List<String> log = cluster.log();
+    assertThat(log).hasSizeBetween(10, 40);
+
+    // Only the last entry has to be read by itself.
+    CountDownLatch together = new CountDownLatch(8);
+    cluster.bucket.gate =
+        request -> {
+          if (request.startsWith("GET /images/recovery/") && !request.endsWith(log.getLast())) {
+            together.countDown();
+            return Waits.untilInterrupted(
+                () -> assertThat(together.await(1, TimeUnit.MINUTES)).isTrue());
+          }
+          return true;
+        };
+    loseAndRepair();
+    assertThat(together.getCount()).isZero();
+    cluster.run("new", library -> assertThat(GatedCluster.tokens(library)).isEqualTo("text 279"));
+  }
+
+  @Test
+  void oldDumpNeedsOnlyTheRetainedPacks() throws IOException {
+    cluster.run(
+        "one",
+        library ->
+            library.changeSettings(old -> new StoreSettings(old.options(), GcPolicy.DEFAULT)));
+    Path dump = server.dump(cluster.database);
+    cluster.run("one", library -> library.remove(new ImageReference(GatedCluster.IMAGE, 1), false));
+    cluster.run("one", GatedCluster::gc);
+    cluster.sql("update intarsia_deleted set at = at - interval '13 days'");
+    cluster.run("one", GatedCluster::gc);
+    assertThat(cluster.bucket.objects.keySet())
+        .noneMatch(name -> name.contains("/heal/") || name.contains("/index/"));
+
+    server.restore(cluster.database, dump);
+    cluster.bucket.objects.keySet().removeAll(Set.copyOf(cluster.log()));
+    cluster.run("new", library -> library.repair(List.of(), KeySource.NONE, Progress.none()));
+    cluster.run("one", cluster::assertIntact);
+    cluster.run("new", library -> assertThat(verify(library).damaged()).isEmpty());
   }
 
   @Test

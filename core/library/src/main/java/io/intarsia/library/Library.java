@@ -503,7 +503,7 @@ public interface Library extends AutoCloseable {
 
   /**
    * Frees unreferenced data or, with {@code dryRun}, only reports how much would be freed. In a
-   * store that has a mirror, it may {@linkplain GcResult#deferredBytes leave some}.
+   * cluster, or a store that has a mirror, it may {@linkplain GcResult#deferredBytes leave some}.
    */
   GcResult gc(boolean dryRun, Progress progress) throws IOException;
 

@@ -114,7 +114,7 @@ record DirectoryLocation(Path root) implements StoreLocation {
 
   @Override
   public Reserve reserve() {
-    return new FileReserve(root.resolve(FileReserve.FILE));
+    return new FileReserve(root.resolve(FileReserve.FILE), Reserve.LENGTH);
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /** A reserve held as a preallocated file. */
-record FileReserve(Path file) implements Reserve {
+record FileReserve(Path file, int lengthBytes) implements Reserve {
   /** Bytes that removals must leave for gc. */
   private static final int GC_BYTES = LENGTH / 2;
 
@@ -43,7 +43,7 @@ record FileReserve(Path file) implements Reserve {
 
   @Override
   public void restore() throws IOException {
-    if (Files.exists(file) && Files.size(file) == LENGTH) {
+    if (Files.exists(file) && Files.size(file) == lengthBytes) {
       return;
     }
     try {
@@ -58,17 +58,17 @@ record FileReserve(Path file) implements Reserve {
 
   private void write() throws IOException {
     // not zeros, which a file system might not really store
-    long[] words = new long[LENGTH / Long.BYTES];
+    long[] words = new long[lengthBytes / Long.BYTES];
     SplittableRandom random = new SplittableRandom(1);
     Arrays.setAll(words, _ -> random.nextLong());
-    ByteBuffer buffer = ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    ByteBuffer buffer = ByteBuffer.allocate(lengthBytes).order(ByteOrder.LITTLE_ENDIAN);
     buffer.asLongBuffer().put(words);
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       DirectoryOwner.give(file);
       long length = channel.size();
-      for (int at = (int) Math.min(length, LENGTH); at < LENGTH; at = buffer.position()) {
-        buffer.limit(Math.min(LENGTH, at + STEP)).position(at);
+      for (int at = (int) Math.min(length, lengthBytes); at < lengthBytes; at = buffer.position()) {
+        buffer.limit(Math.min(lengthBytes, at + STEP)).position(at);
         channel.write(buffer, at);
       }
       channel.force(true);

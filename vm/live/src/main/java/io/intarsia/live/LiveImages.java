@@ -39,6 +39,7 @@ public final class LiveImages implements LiveService {
   private final OverlayReporter reporter;
   private final Orphans orphans;
   private final DiskGroups groups;
+  private final WriteAllowance allowance;
 
   /** By ID. A closed image still references its caches, so each open evicts the closed ones. */
   private final Map<Long, OpenImage> open = new ConcurrentHashMap<>();
@@ -63,6 +64,7 @@ public final class LiveImages implements LiveService {
     this.states = new LiveStates(library);
     this.reporter = new OverlayReporter(library);
     this.orphans = new Orphans(library, directory);
+    this.allowance = new WriteAllowance(directory.root());
     this.groups = new DiskGroups(library, this::newPrivateCommit);
   }
 
@@ -294,7 +296,7 @@ public final class LiveImages implements LiveService {
     }
     image.announce();
     used.add(name);
-    SharedDisk disk = new SharedDisk(image);
+    SharedDisk disk = new SharedDisk(image, allowance);
     opened.add(image.live().id());
     return disk;
   }

@@ -9,10 +9,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 final class SharedDisk implements WritableDisk {
   private final OpenImage image;
+  private final WriteAllowance allowance;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  SharedDisk(OpenImage image) {
+  SharedDisk(OpenImage image, WriteAllowance allowance) {
     this.image = image;
+    this.allowance = allowance;
     image.addHandles(1);
   }
 
@@ -60,11 +62,14 @@ final class SharedDisk implements WritableDisk {
 
   @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
-    disk().write(offset, source, sourceOffset, length);
+    write(offset, ByteBuffer.wrap(source, sourceOffset, length));
   }
 
   @Override
   public void write(long offset, ByteBuffer source) throws IOException {
+    if (image.live().home() != null) { // only a commit to a cluster frees space on this host
+      allowance.take(source.remaining());
+    }
     disk().write(offset, source);
   }
 

@@ -16,7 +16,7 @@ record SpacePressure(LiveDirectory directory, LongSupplier freeBytes) {
   private static final int HEADROOM = 2;
 
   SpacePressure(LiveDirectory directory) {
-    this(directory, directory.root().toFile()::getUsableSpace);
+    this(directory, () -> WriteAllowance.freeBytes(directory.root()));
   }
 
   /** Returns the ids of the larger overlays, or none if there is enough space. */

@@ -45,7 +45,7 @@ public final class GcReport {
     if (result.deferredBytes() > 0) {
       text.line(
           Sizes.text(result.deferredBytes())
-              + " of garbage left to limit uploads to the mirror; to free it now, run 'intarsia optimize'");
+              + " of garbage left to limit uploads; 'intarsia optimize' repacks it all at once");
     }
     if (result.blockedBytes() > 0) {
       text.line(

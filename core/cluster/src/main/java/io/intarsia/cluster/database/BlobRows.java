@@ -1,6 +1,7 @@
 package io.intarsia.cluster.database;
 
 import io.intarsia.store.GcPolicy;
+import io.intarsia.store.StoreFile;
 import io.intarsia.store.index.IndexLayout;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -96,7 +97,16 @@ public final class BlobRows {
             + " make_interval(days => ?), size from gone on conflict do nothing",
         key,
         exceptObject,
-        keepDays);
+        keepDays(key));
+  }
+
+  /**
+   * Each commit leaves index segments and parity behind, and repair can rebuild them. They are kept
+   * only for a node that restarts from its copy of the database.
+   */
+  private int keepDays(String key) {
+    boolean isRebuilt = StoreFile.SEGMENT.matches(key) || StoreFile.PARITY.matches(key);
+    return isRebuilt ? Math.min(1, keepDays) : keepDays;
   }
 
   /** Deletes a blob's row. Its object remains until {@link #unused} returns it. */

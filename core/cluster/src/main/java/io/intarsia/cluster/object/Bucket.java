@@ -1,6 +1,7 @@
 package io.intarsia.cluster.object;
 
 import io.intarsia.bytes.IoConsumer;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Workers;
 import io.intarsia.cluster.outage.Credentials;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -43,7 +45,7 @@ public final class Bucket implements AutoCloseable {
   /** Objects of up to two parts, which includes all packs, take a single request. */
   private static final long PART_BYTES = 64L << 20;
 
-  private static final int PARALLEL_DELETIONS = 16;
+  private static final int PARALLEL_REQUESTS = 16;
 
   /** A bucket that is slower than this could not complete a hand-over either. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
@@ -124,6 +126,11 @@ public final class Bucket implements AutoCloseable {
   /** Stores a small object. */
   public void put(String object, byte[] bytes) throws IOException {
     put(object, Payload.of(bytes));
+  }
+
+  /** Stores a stream that can be read repeatedly, with a single request. */
+  public void put(String object, IoSupplier<InputStream> source, long length) throws IOException {
+    put(object, Payload.of(source, length));
   }
 
   private void put(String object, Payload payload) throws IOException {
@@ -246,11 +253,17 @@ public final class Bucket implements AutoCloseable {
    * failure.
    */
   public void delete(List<String> objects) throws IOException {
+    inParallel(objects, this::delete);
+  }
+
+  /** Makes a request for each object, several at a time. Stops at the first failure. */
+  public static void inParallel(Collection<String> objects, IoConsumer<String> request)
+      throws IOException {
     Queue<String> left = new ConcurrentLinkedQueue<>(objects);
     List<Future<Boolean>> workers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      while (workers.size() < Math.min(objects.size(), PARALLEL_DELETIONS)) {
-        workers.add(threads.submit(() -> drain(left)));
+      while (workers.size() < Math.min(objects.size(), PARALLEL_REQUESTS)) {
+        workers.add(threads.submit(() -> drain(left, request)));
       }
     }
     for (Future<Boolean> worker : workers) {
@@ -260,10 +273,11 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
-  private boolean drain(Queue<String> objects) throws IOException {
+  private static boolean drain(Queue<String> objects, IoConsumer<String> request)
+      throws IOException {
     try {
       for (String object = objects.poll(); object != null; object = objects.poll()) {
-        delete(object);
+        request.accept(object);
       }
       return true;
     } finally {

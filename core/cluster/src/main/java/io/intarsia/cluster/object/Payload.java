@@ -25,10 +25,14 @@ record Payload(IoSupplier<InputStream> source, long length, String md5) {
   }
 
   static Payload of(Path file, long position, long length) throws IOException {
-    IoSupplier<InputStream> source =
+    return of(
         () ->
             new LengthAwareInputStream(
-                Channels.newInputStream(Files.newByteChannel(file).position(position)), length);
+                Channels.newInputStream(Files.newByteChannel(file).position(position)), length),
+        length);
+  }
+
+  static Payload of(IoSupplier<InputStream> source, long length) throws IOException {
     try (InputStream in = source.get()) {
       return new Payload(source, length, Md5Utils.md5AsBase64(in));
     }

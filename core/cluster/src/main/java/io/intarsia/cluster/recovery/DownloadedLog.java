@@ -1,6 +1,7 @@
 package io.intarsia.cluster.recovery;
 
 import io.intarsia.cluster.database.Changes;
+import io.intarsia.cluster.object.Bucket;
 import io.intarsia.store.error.DamagedException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,25 +46,41 @@ final class DownloadedLog implements Closeable {
   private void downloadAll() throws IOException {
     String last =
         sizes.descendingKeySet().stream().filter(LogNames::isEntry).findFirst().orElse("");
-    LogFile.Header header = download(last);
+    download(last);
+    LogFile.Header header = verify(last);
     String snapshot = header.snapshot();
+    // Only the entries reveal which of them are needed, so all are fetched first.
+    Bucket.inParallel(
+        sizes.subMap(snapshot, last).keySet().stream()
+            .filter(name -> name.equals(snapshot) || LogNames.isEntry(name))
+            .toList(),
+        this::download);
     while (header.previous().compareTo(snapshot) > 0) {
-      header = download(header.previous());
+      header = verify(header.previous());
     }
-    download(snapshot);
+    verify(snapshot);
   }
 
-  private LogFile.Header download(String name) throws IOException {
+  /** Does nothing if the object is missing. Thread-safe. */
+  private void download(String name) throws IOException {
     String object = folder.object(name);
     Long size = sizes.get(name);
     if (size == null) {
-      throw new DamagedException(object, "it is missing");
+      return;
     }
     try (OutputStream out = Files.newOutputStream(directory.file(name))) {
       for (long at = 0; at < size; at += PART_BYTES) {
         out.write(folder.bucket().read(object, at, (int) Math.min(PART_BYTES, size - at)));
       }
     } catch (NoSuchFileException e) {
+      Files.deleteIfExists(directory.file(name));
+    }
+  }
+
+  /** Checks a download, and makes it the start of the log. */
+  private LogFile.Header verify(String name) throws IOException {
+    String object = folder.object(name);
+    if (!sizes.containsKey(name) || !Files.exists(directory.file(name))) {
       throw new DamagedException(object, "it is missing");
     }
     LogFile.Header header = read(name, _ -> {});

@@ -46,6 +46,7 @@ public final class RecoveryLog {
   private final DatabaseCheck check;
   private final Bucket bucket;
   private final Path temporary;
+  private final LogCompaction compaction = new LogCompaction(this::compact);
   private volatile @Nullable Thread stalled;
 
   public RecoveryLog(
@@ -175,6 +176,9 @@ public final class RecoveryLog {
           bucket.put(
               new LogFolder(bucket, entry.head().store()).object(entry.name()), entry.bytes());
           rows.markSent(entry.name());
+          if (entry.isNew() && LogCompaction.isDue(entry.head().snapshot(), entry.name())) {
+            compaction.start();
+          }
         }
         if (entry == null || entry.isNew()) {
           break;
@@ -205,6 +209,11 @@ public final class RecoveryLog {
     check.requireCurrent(rows.head(), false);
     complete();
     writeSnapshot();
+  }
+
+  /** Gives a compaction in the background some time to finish. */
+  public void awaitCompaction() {
+    compaction.await(PATIENCE);
   }
 
   /** Whether the bucket has the snapshot and every entry after it. */

@@ -35,8 +35,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     FreedSpace freed = new FreedSpace(workspace);
     RewriteLimit limit = limit();
     if (dryRun) {
-      return freed.expected(
-          Gc.plan(workspace.store(), new VersionRoots(workspace), limit).expected().gc());
+      return freed.expected(Gc.plan(workspace.store(), new VersionRoots(workspace), limit));
     }
     io.intarsia.store.gc.GcResult done;
     try (Position position = position()) {
@@ -61,10 +60,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     Set<VersionId> without = new HashSet<>();
     numbers.forEach(number -> without.add(new VersionId(image.id(), number)));
     return new FreedSpace(workspace)
-        .expected(
-            Gc.plan(workspace.store(), new VersionRoots(workspace, without), limit())
-                .expected()
-                .gc());
+        .expected(Gc.plan(workspace.store(), new VersionRoots(workspace, without), limit()));
   }
 
   /** Runs gc if the {@code gc.auto} threshold is reached; otherwise returns null. */
@@ -90,9 +86,13 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
   }
 
   /**
-   * A mirror receives every rewritten pack, which matters more than space while there is enough.
+   * A cluster retains every rewritten pack. A mirror receives its replacement, which matters more
+   * than space while there is enough.
    */
   private RewriteLimit limit() throws IOException {
+    if (FreedSpace.retainsPacks(workspace)) {
+      return RewriteLimit.retaining(workspace.location().keptBytes());
+    }
     if (!new MirrorStatuses(workspace).hasMirror()) {
       return RewriteLimit.NONE;
     }

@@ -2,6 +2,7 @@ package io.intarsia.library.maintenance;
 
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreLocation;
+import io.intarsia.store.gc.GcPlan;
 import java.io.IOException;
 
 /** Reports the space that gc freed, including in stores that retain deleted files for a time. */
@@ -26,12 +27,14 @@ final class FreedSpace {
     return result(done, done.freedBytes() + orphanedBytes - (kept - keptBefore), false, kept);
   }
 
-  GcResult expected(io.intarsia.store.gc.GcResult plan) throws IOException {
-    boolean keeps =
-        workspace.location().host() != null && workspace.store().settings().gc().keepDays() > 0;
-    long freed = plan.freedBytes();
-    long kept = keeps ? Math.max(0, freed) : 0;
-    return result(plan, freed - kept, true, keptBefore + kept);
+  static boolean retainsPacks(Workspace workspace) throws IOException {
+    return workspace.location().host() != null && workspace.store().settings().gc().keepDays() > 0;
+  }
+
+  GcResult expected(GcPlan plan) throws IOException {
+    io.intarsia.store.gc.GcResult gc = plan.expected().gc();
+    long kept = retainsPacks(workspace) ? gc.freedBytes() + plan.writtenBytes() : 0;
+    return result(gc, gc.freedBytes() - kept, true, keptBefore + kept);
   }
 
   private static GcResult result(

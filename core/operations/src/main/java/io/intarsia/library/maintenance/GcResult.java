@@ -11,8 +11,8 @@ package io.intarsia.library.maintenance;
  * @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
  * @param keptBytes deleted bytes that a cluster retains for a time, so that its backups remain
  *     usable
- * @param deferredBytes garbage that was left to limit the uploads to a mirror; {@code optimize}
- *     frees it
+ * @param deferredBytes garbage that was left to limit the uploads to a mirror or a bucket; {@code
+ *     optimize} frees it
  */
 public record GcResult(
     long freedBytes,

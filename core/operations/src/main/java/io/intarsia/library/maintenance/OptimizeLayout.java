@@ -16,6 +16,7 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.Gc;
+import io.intarsia.store.gc.GcPlan;
 import io.intarsia.store.gc.RootsSource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,9 +31,8 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
     RootsSource selected = new SelectedVersions(versions);
     FreedSpace freed = new FreedSpace(workspace);
     if (dryRun) {
-      io.intarsia.store.gc.OptimizeResult plan =
-          Gc.plan(workspace.store(), roots, selected).expected();
-      return result(plan, freed.expected(plan.gc()));
+      GcPlan plan = Gc.plan(workspace.store(), roots, selected);
+      return result(plan.expected(), freed.expected(plan));
     }
     try (Position position = new Position(progress, "optimizing")) {
       io.intarsia.store.gc.OptimizeResult done =

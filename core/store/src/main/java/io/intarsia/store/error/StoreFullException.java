@@ -1,15 +1,19 @@
 package io.intarsia.store.error;
 
+import io.intarsia.bytes.Internal;
 import java.io.IOException;
 
 /** The store's file system is out of space or over quota. */
 public final class StoreFullException extends StoreException {
   public StoreFullException(String file, IOException cause) {
-    super(
-        "no space left for "
-            + file
-            + ": remove versions that are no longer needed and run 'intarsia gc', which works even"
-            + " on a full disk",
+    this(
+        file,
+        "remove versions that are no longer needed and run 'intarsia gc', which works even on a full disk",
         cause);
+  }
+
+  @Internal
+  public StoreFullException(String file, String advice, IOException cause) {
+    super("no space left for " + file + ": " + advice, cause);
   }
 }

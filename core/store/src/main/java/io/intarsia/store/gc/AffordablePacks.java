@@ -76,7 +76,8 @@ final class AffordablePacks {
     }
     double metadataBytes = metadata.stream().mapToDouble(PackUse::liveStoredBytes).sum();
     double wantedBytes = wanted.stream().mapToDouble(PackUse::liveStoredBytes).sum();
-    if ((choice.packs().isEmpty() && !hasChanges) || budget.trySpend(metadataBytes + wantedBytes)) {
+    if ((choice.packs().isEmpty() && !hasChanges)
+        || (!budget.retainsMuch() && budget.trySpend(metadataBytes + wantedBytes))) {
       return choice.packs();
     }
     budget.spendOnMetadata(metadataBytes); // any change retires these packs
@@ -84,13 +85,19 @@ final class AffordablePacks {
   }
 
   private Set<PackId> choose(List<PackUse> wanted, List<PackUse> metadata, Set<PackId> merged) {
+    for (PackUse use : wanted) {
+      if (budget.isDue(use)) {
+        chosen.add(use.pack().id());
+        budget.spendWithoutDebt(use.liveStoredBytes());
+      }
+    }
     List<PackUse> small =
         wanted.stream()
             .filter(use -> merged.contains(use.pack().id()))
             .sorted(Comparator.comparingDouble(PackUse::liveStoredBytes))
             .toList();
     addSmall(small, (double) budget.newBytes() * MERGING_SHARE);
-    if (addEmptiest(wanted)) {
+    if (!budget.retainsMuch() && addEmptiest(wanted)) {
       addSmall(small, Double.POSITIVE_INFINITY);
     }
     if (budget.shortageBytes() > 0) {

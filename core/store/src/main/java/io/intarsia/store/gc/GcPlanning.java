@@ -113,6 +113,7 @@ final class GcPlanning implements AutoCloseable {
           new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
       budget.free((double) (files.waitingBytes() + files.bytes(orphans(now))));
     }
+    budget.noteLiveBytes(marked.values().stream().mapToDouble(PackUse::liveStoredBytes).sum());
     boolean isPostponed =
         AffordablePacks.postponeAll(
             marked.values(), now.condemned(), store.settings().gc().slack(), budget);

@@ -16,11 +16,22 @@ import java.util.Set;
  * them. See docs/internals/decisions/0009-gc.md.
  */
 final class RewriteBudget {
-  /** The bytes that each byte of new data pays for. */
-  private static final int RATE = 2;
+  /** The bytes that each byte of new data pays for in a mirrored store. */
+  private static final int UPLOAD_RATE = 2;
+
+  /** The same where old packs are retained. It is near the rate that takes the least space. */
+  private static final int RETENTION_RATE = 1;
+
+  /** Savings that are spent at once are retained too, so they stay below 1/n of the store. */
+  private static final int RETAINED_SAVINGS_DIVISOR = 8;
 
   private final BlobStore blobs;
   private final boolean isLimited;
+
+  /** Packs with a smaller live share are rewritten even without credit. */
+  private final double dueLiveFraction;
+
+  private final long retainedBytes;
 
   /** An unlimited run updates an existing file, so that the next run can tell what is new. */
   private final boolean isSaved;
@@ -33,11 +44,15 @@ final class RewriteBudget {
   private double creditBytes;
   private double deferredBytes;
   private double shortageBytes;
+  private boolean retainsMuch;
 
   /** Packs that are published after {@code view} count as new in the next run. */
   RewriteBudget(Store store, IndexView view, RewriteLimit limit) throws IOException {
     this.blobs = store.parts().blobs();
-    this.isLimited = limit.hasBudget() && store.settings().gc().slack() > 0;
+    this.isLimited = limit.cost() != RewriteLimit.Cost.NONE && store.settings().gc().slack() > 0;
+    boolean retains = limit.cost() == RewriteLimit.Cost.RETENTION;
+    this.dueLiveFraction = retains ? store.settings().gc().rewriteBelow() / 100.0 : 0;
+    this.retainedBytes = limit.retainedBytes();
     this.shortageBytes =
         limit.shortageBytes() > 0 ? (double) limit.shortageBytes() : Double.NEGATIVE_INFINITY;
     BudgetFile last = BudgetFile.read(blobs);
@@ -54,13 +69,14 @@ final class RewriteBudget {
       }
     }
     this.newBytes = last == null ? 0 : Math.max(0, packBytes() - last.packBytes());
-    long earned = RATE * newBytes;
-    long saved = last == null ? onePack : last.creditBytes();
+    long earned = (retains ? RETENTION_RATE : UPLOAD_RATE) * newBytes;
+    long maxSaved = retains ? Math.min(onePack, packBytes() / RETAINED_SAVINGS_DIVISOR) : onePack;
+    long saved = last == null ? maxSaved : last.creditBytes();
     this.onePackBytes = onePack;
     this.uncappedBytes = saved + earned;
     this.maxMetadataCharge = (double) newBytes;
     // Savings let small nights add up to any pack, but never to a large upload.
-    this.creditBytes = (double) Math.min(uncappedBytes, Math.max(earned, newBytes + onePack));
+    this.creditBytes = (double) Math.min(uncappedBytes, Math.max(earned, newBytes + maxSaved));
   }
 
   private long packBytes() {
@@ -89,6 +105,21 @@ final class RewriteBudget {
   /** If metadata could use up the budget, garbage would grow forever. */
   void spendOnMetadata(double bytes) {
     spend(Math.min(bytes, maxMetadataCharge));
+  }
+
+  /** Must precede the choice of packs. */
+  void noteLiveBytes(double bytes) {
+    retainsMuch = isLimited && retainedBytes > bytes;
+  }
+
+  /** Whether more is retained than is live. It then takes less space to let garbage grow. */
+  boolean retainsMuch() {
+    return retainsMuch;
+  }
+
+  /** Whether a pack has so much garbage that it must not wait for credit. */
+  boolean isDue(PackUse use) {
+    return use.liveFraction() < (retainsMuch ? dueLiveFraction / 2 : dueLiveFraction);
   }
 
   boolean covers(double bytes) {

@@ -1,8 +1,9 @@
 package io.intarsia.store.range;
 
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.store.blob.Blob;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.InputStream;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
@@ -60,8 +61,8 @@ public final class Downloads implements AutoCloseable {
   /**
    * Spares the download of an upload, if the cache {@linkplain RangeCache#acceptUploads wants it}.
    */
-  public void uploaded(String object, Path file) throws IOException {
-    cache.addUpload(object, file);
+  public void uploaded(String object, IoSupplier<InputStream> bytes) throws IOException {
+    cache.addUpload(object, bytes);
   }
 
   /** Ends the downloads of all views. */

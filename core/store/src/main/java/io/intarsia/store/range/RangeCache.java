@@ -1,6 +1,7 @@
 package io.intarsia.store.range;
 
 import io.intarsia.bytes.IoFunction;
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
@@ -158,14 +159,16 @@ public final class RangeCache {
     return uploaders::decrementAndGet;
   }
 
-  /** Offers an object that this process has just uploaded from a file. */
-  void addUpload(String object, Path file) throws IOException {
+  /** Offers an object that this process has just uploaded. */
+  void addUpload(String object, IoSupplier<InputStream> bytes) throws IOException {
     if (uploaders.get() == 0) {
       return;
     }
-    try (InputStream in = Files.newInputStream(file)) {
-      for (long at = 0; at < Files.size(file); at += SLICE_BYTES) {
-        add(object, at, in.readNBytes(SLICE_BYTES));
+    try (InputStream in = bytes.get()) {
+      byte[] slice = in.readNBytes(SLICE_BYTES);
+      for (long at = 0; slice.length > 0; at += SLICE_BYTES) {
+        add(object, at, slice);
+        slice = in.readNBytes(SLICE_BYTES);
       }
     }
   }
