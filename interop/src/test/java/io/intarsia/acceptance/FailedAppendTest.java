@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
+import io.intarsia.directory.files.PendingWrites;
 import io.intarsia.directory.files.StoredFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.Tree;
@@ -53,9 +53,10 @@ class FailedAppendTest {
   }
 
   private void append(Path small, boolean hasOverlay) throws IOException {
-    HostFiles host = new HostFiles(directory.resolve("written"));
-    try (Names names = Names.open(directory.resolve("names.db"), new byte[] {'i'}, 0, 0);
-        OpenFiles files = new OpenFiles(names, new Contents(names), host, NOTHING_STORED)) {
+    HostFiles host = new HostFiles(Files.createDirectory(directory.resolve("written")));
+    try (Names names = Names.create(directory.resolve("names.db"), "i", 0, 0);
+        OpenFiles files =
+            new OpenFiles(names, host, NOTHING_STORED, new PendingWrites(System::nanoTime))) {
       Tree.NewNode newFile = new Tree.NewNode(Node.FILE | 0644, 0, 0, 0, 0, null);
       long node = new Tree(names).create(Names.TOP, new byte[] {'a'}, newFile).id();
       FileBytes created = files.open(node);

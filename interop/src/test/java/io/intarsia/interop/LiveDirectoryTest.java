@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +83,42 @@ class LiveDirectoryTest {
   }
 
   @Test
+  void otherCommandsKnowItsFiles(@TempDir Path directory) throws IOException, InterruptedException {
+    Kernel.required();
+    Cli cli = Cli.create(directory.resolve("store"));
+    Path point = Files.createDirectory(directory.resolve("point"));
+    Path clone = point.resolve("vm.raw");
+    cli.good("checkin", Images.random(directory.resolve("disk"), 7, 3 << 20), "debian");
+    Cli.Running server = mounted(cli, point);
+    cli.good("clone", "debian", clone);
+    Files.writeString(clone, "first", StandardOpenOption.WRITE);
+    cli.good("commit", point);
+    Files.writeString(clone, "second", StandardOpenOption.WRITE);
+    cli.good("commit", clone, "web");
+    assertThat(text(cli.good("versions", "web"))).contains("debian@1");
+
+    Path sparse = point.resolve("sparse.raw");
+    Tool.run("truncate", "-s", "1G", sparse);
+    cli.good("commit", sparse, "empty");
+    assertThat(text(cli.good("versions", "empty"))).doesNotContain("@");
+    try (FileChannel held = FileChannel.open(sparse, StandardOpenOption.WRITE)) {
+      held.write(ByteBuffer.wrap(Files.readAllBytes(clone)));
+      assertThat(Long.parseLong(Tool.run("stat", "-c", "%b", sparse).text().strip()) * 512)
+          .isBetween(3L << 20, 4L << 20);
+      assertThat(text(cli.good("stats")))
+          .contains("2 files, 3.0 MiB deduplicated, 3.0 MiB pending");
+    }
+    cli.good("commit", point);
+    assertThat(text(cli.good("stats"))).contains("6.0 MiB deduplicated, 0 B pending");
+    cli.refused("is not the live directory", "commit", directory);
+    Path replica = directory.resolve("replica");
+    Cli.create(replica);
+    assertThat(cli.run("push", "--all", replica).err()).contains("the live directory is left out");
+    cli.good("umount", point);
+    assertThat(Cli.end(server).status()).isZero();
+  }
+
+  @Test
   void nfsHandlesRemainValidAfterRemount(@TempDir Path directory)
       throws IOException, InterruptedException {
     Kernel.required();
@@ -97,6 +137,10 @@ class LiveDirectoryTest {
     assertThat(handle("read", point, gone).text()).isEqualTo("Stale file handle\n");
     cli.good("umount", point);
     assertThat(Cli.end(next).status()).isZero();
+  }
+
+  private static String text(byte[] output) {
+    return new String(output, StandardCharsets.UTF_8);
   }
 
   private static Tool handle(Object... words) {

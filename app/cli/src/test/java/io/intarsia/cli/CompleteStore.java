@@ -32,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +77,9 @@ final class CompleteStore implements AutoCloseable {
       good("init", "--encrypt");
     }
     useImages();
+    if (!isEncrypted) {
+      useDirectory();
+    }
     try (Library library = open()) {
       useBackups(library.backups());
       useOtherServices(library);
@@ -113,6 +117,14 @@ final class CompleteStore implements AutoCloseable {
     good("stats", "disk");
     good("clone", "disk", "vm");
     good("config", "read-cache.size", "1GiB");
+  }
+
+  private void useDirectory() throws IOException {
+    try (SimulatedMount mount = new SimulatedMount(store).mount()) {
+      mount.write("small", 0, new byte[] {1});
+      mount.write("large", 1 << 20, new byte[] {2});
+      mount.pass(Duration.ofSeconds(10));
+    }
   }
 
   private static void useBackups(BackupRecords backups) throws IOException {
@@ -260,6 +272,11 @@ final class CompleteStore implements AutoCloseable {
         if (ServiceStore.isEssential(ServicePaths.of(name))) {
           view.put(ServicePaths.of(name), String.valueOf(files.read(name)));
         }
+      }
+    }
+    if (Files.exists(store.resolve("directory"))) { // last, since it may add a checkpoint
+      try (SimulatedMount mount = new SimulatedMount(store).mount()) {
+        view.put("directory", mount.digests());
       }
     }
     return view;

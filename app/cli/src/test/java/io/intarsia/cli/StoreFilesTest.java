@@ -100,8 +100,7 @@ class StoreFilesTest {
         assertThat(LittleEndian.i32(bytes, 12)).as("the key epoch of " + file).isEqualTo(2);
       }
     }
-    missing.remove(StoreFile.LIVE_DIRECTORY); // needs a FUSE mount
-    assertThat(missing).isEqualTo(isEncrypted ? Set.of() : Set.of(StoreFile.KEYS));
+    assertThat(missing).isEqualTo(Set.of(isEncrypted ? StoreFile.LIVE_DIRECTORY : StoreFile.KEYS));
   }
 
   @ParameterizedTest
@@ -131,10 +130,13 @@ class StoreFilesTest {
     List<String> failures = new ArrayList<>();
     for (String file : CompleteStore.files(complete.store)) {
       StoreFile kind = StoreFile.require(file);
-      if (!isLong && (!seen.add(kind) || kind.isEssentialService())) {
+      boolean isInDirectory = kind == StoreFile.LIVE_DIRECTORY;
+      if (!isLong && !isInDirectory && (!seen.add(kind) || kind.isEssentialService())) {
         continue;
       }
-      List<Harm> harms = new ArrayList<>(List.of(Harm.values()));
+      // Like raw disks, the directory's files have no checksums.
+      List<Harm> harms =
+          new ArrayList<>(isInDirectory ? List.of(Harm.DELETE) : List.of(Harm.values()));
       Collections.shuffle(harms, new Random(SEED * 31 + kind.name().hashCode()));
       for (Harm harm : isLong ? harms : List.of(harms.get(isEncrypted ? 1 : 0))) {
         try {

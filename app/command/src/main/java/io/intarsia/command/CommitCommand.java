@@ -20,7 +20,7 @@ public class CommitCommand extends LibraryCommand {
       parameter(
           "LIVE",
           "The live image to commit. You can also commit a disk file in a directory mounted with 'intarsia"
-              + " mount --live'.");
+              + " mount --live', or that whole directory as a checkpoint.");
   protected final Argument<String> name =
       optionalParameter(
           "NAME",

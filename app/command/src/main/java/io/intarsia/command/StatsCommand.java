@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Shortening;
 import io.intarsia.command.terminal.Sizes;
@@ -28,9 +29,9 @@ final class StatsCommand extends LibraryCommand {
         "Show the size of the store and what uses the space.",
         "For each image, EXCLUSIVE is the space used only by that image. You can free about that much by removing the"
             + " image and its clones, and then running 'gc'. SHARED is the space used jointly with other images,"
-            + " divided among the files and disks that contain it. The row '(other)' covers metadata and unused data that"
+            + " divided among the files and disks that contain it. The row '(other)' covers metadata, the live directory, and unused data that"
             + " 'gc' has not yet freed. All rows add up to the size of the store.",
-        "The output also shows the space saved, compared with storing every version as a separate sparse file. The read cache, which speeds up running VMs, does not count as stored data.");
+        "The output also shows the space saved, compared with storing every version as a separate sparse file. The read cache, which speeds up running VMs, does not count as stored data, nor does pending data in the live directory.");
     withoutOtherStoreWarning();
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
@@ -110,6 +111,9 @@ final class StatsCommand extends LibraryCommand {
         .put("indexBytes", stats.indexBytes())
         .put("readCacheBytes", stats.readCacheBytes())
         .put("readCacheLimitBytes", stats.readCacheLimitBytes())
+        .put("directoryFiles", stats.directoryFiles())
+        .put("directoryBytes", stats.directoryBytes())
+        .put("directoryPendingBytes", stats.directoryPendingBytes())
         .put("savedBytes", stats.savedBytes())
         .put("otherBytes", space.otherBytes(stats.storedBytes()))
         .array("byImage");
@@ -130,6 +134,16 @@ final class StatsCommand extends LibraryCommand {
     text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
     text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
     text.pair(WIDTH, "saved", saving(stats.savedBytes(), stats.dataBytes()));
+    if (stats.directoryFiles() > 0) {
+      text.pair(
+          WIDTH,
+          "directory",
+          "%s, %s deduplicated, %s pending"
+              .formatted(
+                  Counts.text(stats.directoryFiles(), "file", "files"),
+                  Sizes.text(stats.directoryBytes()),
+                  Sizes.text(stats.directoryPendingBytes())));
+    }
     if (stats.readCacheBytes() > 0) {
       text.pair(
           WIDTH,

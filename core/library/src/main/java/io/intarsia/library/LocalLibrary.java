@@ -34,6 +34,7 @@ import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.deploy.Deploy;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
+import io.intarsia.library.directory.ServiceImages;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.extract.ExtractFiles;
 import io.intarsia.library.extract.ExtractResult;
@@ -193,6 +194,11 @@ final class LocalLibrary implements LocalServices {
   @Override
   public ServiceFiles serviceFiles() throws NotAllowedException {
     return new ServiceFiles(asAdministrator());
+  }
+
+  @Override
+  public ServiceImages serviceImages() throws NotAllowedException {
+    return new ServiceImages(asAdministrator());
   }
 
   @Override
@@ -765,7 +771,8 @@ final class LocalLibrary implements LocalServices {
 
   @Override
   public LibraryStats stats() throws IOException {
-    return asAdministrator().call(workspace -> CountStats.of(workspace));
+    return asAdministrator()
+        .call(workspace -> CountStats.of(workspace, new DirectoryOperations(this).usage()));
   }
 
   @Override
@@ -773,6 +780,9 @@ final class LocalLibrary implements LocalServices {
     return asAdministrator()
         .callAlone(workspace -> {
           requireWritableUnless(workspace, dryRun);
+          if (!dryRun) {
+            new DirectoryOperations(this).releaseDeleted(progress);
+          }
           GcResult result = new CollectGarbage(workspace, progress).run(dryRun);
           if (!dryRun) {
             UsageHistory.record(workspace);
@@ -841,7 +851,7 @@ final class LocalLibrary implements LocalServices {
               start,
               progress);
     }
-    return result;
+    return result.withDamaged(new DirectoryOperations(this).verify(result.damaged(), progress));
   }
 
   @Override
@@ -854,12 +864,14 @@ final class LocalLibrary implements LocalServices {
   public RepairResult repair(
       List<Path> from, List<StoreLocation> mirrors, KeySource fromKeys, Progress progress)
       throws IOException {
-    return asAdministrator()
-        .callAlone(workspace -> {
-          workspace.requireWritable();
-          workspace.close();
-          return new Repair(workspace, from, fromKeys, progress).withMirrors(mirrors).run();
-        });
+    RepairResult result =
+        asAdministrator()
+            .callAlone(workspace -> {
+              workspace.requireWritable();
+              workspace.close();
+              return new Repair(workspace, from, fromKeys, progress).withMirrors(mirrors).run();
+            });
+    return new DirectoryOperations(this).repair(result, progress);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.intarsia.bytes.IoSupplier;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
+import io.intarsia.library.directory.ServiceImages;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.live.StoreHosts;
@@ -57,6 +58,9 @@ public interface LocalServices extends LibraryServices {
   LocalPublications publishing();
 
   StableFiles stableFiles();
+
+  /** The hidden images of internal services. Only for administrators. */
+  ServiceImages serviceImages() throws IOException;
 
   /** The OpenStack images. Only for administrators. */
   CloudImages cloudImages() throws IOException;

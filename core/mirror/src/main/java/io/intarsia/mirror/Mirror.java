@@ -12,7 +12,6 @@ import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
@@ -99,9 +98,6 @@ public record Mirror(Workspace workspace, Remote remote, boolean mayStartAgain, 
   }
 
   private MirrorResult run(double percent, StatusKeeper status) throws IOException {
-    if (Files.exists(workspace.directory().resolve("directory"))) {
-      progress.note("the live directory is not mirrored; see docs/guides/mirror.md");
-    }
     for (int attempt = 1; ; attempt++) {
       FileTrees.delete(scratch());
       Store store = workspace.store();

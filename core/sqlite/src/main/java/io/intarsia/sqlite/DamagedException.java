@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A file is not a database, or is damaged. */
 public final class DamagedException extends IOException {
-  DamagedException(Path file, @Nullable String what, @Nullable Throwable cause) {
+  public DamagedException(Path file, @Nullable String what, @Nullable Throwable cause) {
     super(file + " is damaged: " + what, cause);
   }
 }

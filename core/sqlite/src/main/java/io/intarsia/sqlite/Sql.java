@@ -188,6 +188,25 @@ public final class Sql implements Closeable {
     }
   }
 
+  /** Copies the database page by page, so that what has not changed keeps its offset. */
+  public void copyTo(Path copy) throws IOException {
+    lock.lock();
+    try {
+      int code =
+          connection
+              .unwrap(SQLiteConnection.class)
+              .getDatabase()
+              .backup("main", copy.toAbsolutePath().toString(), null);
+      if (code != SQLiteErrorCode.SQLITE_OK.code) {
+        throw new SQLException(SQLiteErrorCode.getErrorCode(code).message, null, code);
+      }
+    } catch (SQLException e) {
+      throw failure(e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Executes statements, separated by semicolons, whose rows do not matter. */
   public void execute(String sql) throws IOException {
     try (Statement statement = connection.createStatement()) {

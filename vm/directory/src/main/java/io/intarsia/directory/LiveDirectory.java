@@ -1,116 +1,109 @@
 package io.intarsia.directory;
 
-import io.intarsia.bytes.file.DirectoryOwner;
-import io.intarsia.directory.files.HostFiles;
+import io.intarsia.directory.background.BackgroundWork;
+import io.intarsia.directory.background.StoreLimits;
+import io.intarsia.directory.checkpoint.Checkpoints;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.kernel.DirectoryRequests;
 import io.intarsia.directory.kernel.FileAttributes;
-import io.intarsia.directory.names.Contents;
-import io.intarsia.directory.names.Names;
-import io.intarsia.directory.storing.BackgroundStorer;
-import io.intarsia.directory.storing.StoredVersions;
-import io.intarsia.fuse.kernel.MountHolder;
+import io.intarsia.directory.recovery.DirectoryLayout;
+import io.intarsia.directory.storing.Cancellation;
 import io.intarsia.fuse.kernel.Requests;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.rights.Principal;
 import io.intarsia.sqlite.InUseException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.time.Duration;
 
 /** The directory of a store whose files are deduplicated while they are written. */
 public final class LiveDirectory implements Closeable {
   /** The source name of a live directory in mount tables. */
   public static final String MOUNT_SOURCE = "intarsia-live";
 
-  private final LocalServices library;
-  private final Names names;
-  private final OpenFiles files;
-  private final BackgroundStorer storing;
-  private final DirectoryRequests requests;
+  /** How long the last checkpoint may delay an unmount. */
+  private static final Duration CLOSING_TIME = Duration.ofSeconds(30);
+
+  private static final Duration CANCEL_TIME = Duration.ofSeconds(10);
+
+  private final OpenDirectory directory;
+  private final ControlSocket socket;
+  private final BackgroundWork background;
+  private final OpenDirectory.Options options;
 
   private LiveDirectory(
       LocalServices library,
-      Names names,
-      OpenFiles files,
-      BackgroundStorer storing,
-      DirectoryRequests requests) {
-    this.library = library;
-    this.names = names;
-    this.files = files;
-    this.storing = storing;
-    this.requests = requests;
+      OpenDirectory directory,
+      OpenDirectory.Options options,
+      StoreLimits limits)
+      throws IOException {
+    this.directory = directory;
+    this.options = options;
+    this.background =
+        new BackgroundWork(directory.checkpoints(), directory.reclaimer(), limits, options.notes());
+    directory.warnings().forEach(options.notes());
+    this.socket = ControlSocket.listen(new DirectoryLayout(library.directory()), directory);
   }
 
   /**
-   * Opens or creates the directory for {@code user}; {@code notes} receives background errors.
+   * Opens or creates the directory, and accepts the requests of other commands.
    *
    * @throws LibraryException if another process has it mounted, or the store is encrypted
    */
   public static LiveDirectory open(
-      LocalServices library,
-      int user,
-      int group,
-      BackgroundStorer.Limits limits,
-      Consumer<String> notes)
-      throws IOException {
+      LocalServices library, OpenDirectory.Options options, StoreLimits limits) throws IOException {
     if (library.isEncrypted()) {
       throw new LibraryException(
           "an encrypted store cannot have a live directory: files written there are not encrypted");
     }
-    Path root = library.directory().resolve("directory");
-    DirectoryOwner.createDirectories(root);
-    String image = ".files-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
-    Names names;
+    OpenDirectory directory;
     try {
-      names =
-          Names.open(
-              root.resolve("names.db"), image.getBytes(StandardCharsets.US_ASCII), user, group);
+      directory = OpenDirectory.open(library, options);
     } catch (InUseException e) {
-      String holder = MountHolder.find(MOUNT_SOURCE);
       throw new LibraryException(
-          "another 'intarsia mount --live' is already running for this store"
-              + (holder == null
-                  ? ""
-                  : ". Its directory was unmounted, but "
-                      + holder
-                      + " is still using it; stop that process"),
-          e);
+          "another 'intarsia mount --live' is already running for this store", e);
     }
     try {
-      String owner = new String(names.image(), StandardCharsets.US_ASCII);
-      LocalServices own = library.forUser(new Principal(owner));
-      Contents contents = new Contents(names);
-      HostFiles host = new HostFiles(root.resolve("written"));
-      StoredVersions versions = new StoredVersions(own, owner);
-      OpenFiles files = new OpenFiles(names, contents, host, versions);
-      files.recover();
-      BackgroundStorer storing =
-          new BackgroundStorer(names, contents, files, versions, limits, notes);
-      storing.start();
-      DirectoryRequests requests =
-          new DirectoryRequests(names, files, host, new FileAttributes(storing, user));
-      return new LiveDirectory(own, names, files, storing, requests);
+      return new LiveDirectory(library, directory, options, limits);
     } catch (IOException | RuntimeException e) {
-      names.close();
+      directory.close();
       throw e;
     }
   }
 
-  public Requests requests() {
-    return requests;
+  public OpenFiles files() {
+    return directory.files();
   }
 
+  /** Not started yet. */
+  public BackgroundWork background() {
+    return background;
+  }
+
+  public Requests requests() {
+    return new DirectoryRequests(
+        files(), new FileAttributes(directory.checkpoints().storer(), options.user()));
+  }
+
+  /** Takes a checkpoint of what has changed, unless that takes too long. */
   @Override
   public void close() throws IOException {
-    try (library;
-        names;
-        files) {
-      storing.close();
+    Checkpoints checkpoints = directory.checkpoints();
+    try (directory) {
+      socket.close();
+      background.close();
+      try (Closeable lock = checkpoints.storer().tryExclude(CANCEL_TIME)) {
+        files().closeUnused();
+        checkpoints.unusedFiles().delete();
+        if (lock != null) {
+          checkpoints.cancellation().cancelAfter(CLOSING_TIME);
+          checkpoints.take();
+        }
+      } catch (IOException | Cancellation.CancelledException e) {
+        options
+            .notes()
+            .accept("the latest changes are not in the directory's checkpoint: " + e.getMessage());
+      }
     }
   }
 }

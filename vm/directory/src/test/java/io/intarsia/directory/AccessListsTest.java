@@ -35,7 +35,7 @@ class AccessListsTest {
 
   @Test
   void inheritsTheDefaultAclAndKeepsItInSyncWithTheMode(@TempDir Path work) throws IOException {
-    try (Names names = Names.open(work.resolve("names"), new byte[1], 0, 0)) {
+    try (Names names = Names.create(work.resolve("names"), "i", 0, 0)) {
       Attributes attributes = new Attributes(names);
       attributes.put(Names.TOP, DEFAULT, acl(7, 7, 0), 0);
       Tree.NewNode newFile = new Tree.NewNode(Node.FILE | 0666, 077, 0, 0, 0, null);

@@ -20,7 +20,7 @@ class DurableNamesTest {
   /** SQLite syncs its journal on commit, but only if the commit writes to it. */
   @Test
   void syncWritesToTheJournal() throws IOException {
-    try (Names names = Names.open(temporary.resolve("names.db"), new byte[] {'i'}, 0, 0)) {
+    try (Names names = Names.create(temporary.resolve("names.db"), "i", 0, 0)) {
       Tree.NewNode file = new Tree.NewNode(Node.FILE | 0644, 0, 0, 0, 0, null);
       new Tree(names).create(Names.TOP, new byte[] {'a'}, file);
       Path journal = temporary.resolve("names.db-wal");

@@ -5,21 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.intarsia.directory.files.FileBytes;
-import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.Tree;
-import io.intarsia.directory.storing.BackgroundStorer;
-import io.intarsia.directory.storing.StoredVersions;
+import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
-import io.intarsia.library.rights.Principal;
+import io.intarsia.library.LocalServices;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads return what was written, whether the data is still in a host file or already stored. */
 class StoredWhileWrittenTest {
-  private static final String IMAGE = ".files-test";
   private static final int FILES = 3;
   private static final int STEPS = 150;
 
@@ -41,40 +36,31 @@ class StoredWhileWrittenTest {
   private static final int MAX_BYTES = 3 << 20;
 
   @TempDir private Path temporary;
-  private Library library;
+  private LocalServices library;
+  private OpenDirectory directory;
   private Names names;
   private OpenFiles files;
-  private BackgroundStorer storer;
+  private FileStorer storer;
 
   @BeforeEach
   void create() throws IOException {
-    Path store = temporary.resolve("store");
-    Libraries.create(store, 16 << 10).close();
-    library = Libraries.forUser(Libraries.open(store), new Principal(IMAGE));
+    library = LocalServices.of(Libraries.create(temporary.resolve("store"), 16 << 10));
     open();
   }
 
   private void open() throws IOException {
-    names =
-        Names.open(temporary.resolve("names.db"), IMAGE.getBytes(StandardCharsets.US_ASCII), 0, 0);
-    Contents contents = new Contents(names);
-    StoredVersions versions = new StoredVersions(library, IMAGE);
-    files = new OpenFiles(names, contents, new HostFiles(temporary.resolve("written")), versions);
-    files.recover();
-    storer =
-        new BackgroundStorer(
-            names,
-            contents,
-            files,
-            versions,
-            new BackgroundStorer.Limits(Duration.ofHours(1), Long.MAX_VALUE),
-            note -> {});
+    directory =
+        OpenDirectory.open(
+            library, new OpenDirectory.Options(0, 0, false, System::nanoTime, _ -> {}));
+    assertThat(directory.warnings()).isEmpty();
+    files = directory.files();
+    names = files.names();
+    storer = directory.checkpoints().storer();
   }
 
   @AfterEach
   void close() throws IOException {
-    files.close();
-    names.close();
+    directory.close();
     library.close();
   }
 
@@ -91,31 +77,6 @@ class StoredWhileWrittenTest {
       if (size > bytes.length) {
         bytes = Arrays.copyOf(bytes, size);
       }
-    }
-  }
-
-  /** Closing only the database simulates a killed process. */
-  @Test
-  void newFilesSurviveAProcessCrash() throws IOException {
-    Tree.NewNode newFile = new Tree.NewNode(Node.FILE | 0644, 0, 0, 0, 0, null);
-    List<Long> nodes = new ArrayList<>();
-    for (byte name = 'a'; name <= 'c'; name++) {
-      nodes.add(new Tree(names).create(Names.TOP, new byte[] {name}, newFile).id());
-    }
-    FileBytes longer = files.open(nodes.get(1));
-    longer.truncate(7);
-    files.close(longer);
-    FileBytes small = files.open(nodes.get(2));
-    small.write(0, ByteBuffer.wrap(new byte[] {1, 2, 3}));
-    files.close(small);
-    assertThat(names.node(nodes.get(2)).size()).isEqualTo(3);
-    names.close();
-    open();
-    List<byte[]> expected = List.of(new byte[0], new byte[7], new byte[] {1, 2, 3});
-    for (int i = 0; i < nodes.size(); i++) {
-      ByteBuffer read = ByteBuffer.allocate(10);
-      int length = files.open(nodes.get(i)).read(0, read);
-      assertThat(Arrays.copyOf(read.array(), length)).isEqualTo(expected.get(i));
     }
   }
 
@@ -140,8 +101,7 @@ class StoredWhileWrittenTest {
       assertThat(read(file)).as("step " + step + ", " + operation).isEqualTo(model.bytes);
       files.close(file);
       if (random.nextInt(60) == 0) {
-        files.close();
-        names.close();
+        directory.close();
         open();
       }
     }
@@ -212,13 +172,13 @@ class StoredWhileWrittenTest {
       file.write(0, ByteBuffer.wrap(bytes));
       files.close(file);
       storer.store(node);
-      files.deleteUnused(_ -> {});
-      stored[i] = library.stats().storedBytes();
+      directory.checkpoints().unusedFiles().delete();
+      stored[i] = StoreLocation.of(library.directory()).storedBytes("packs/");
     }
     assertThat(stored[0]).isGreaterThan(bytes.length);
     assertThat(stored[1] - stored[0]).isLessThan(bytes.length / 20);
-    assertThat(temporary.resolve("written")).isEmptyDirectory();
-    assertThat(library.stats().versions()).isZero(); // hidden from users
+    assertThat(files.host().directory()).isEmptyDirectory();
+    assertThat(library.list()).isEmpty(); // hidden from users
   }
 
   @Test

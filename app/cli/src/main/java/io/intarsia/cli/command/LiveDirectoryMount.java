@@ -14,8 +14,8 @@ final class LiveDirectoryMount {
       "another 'intarsia mount --live' is already running for this store";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** A process that was just unmounted needs a moment to close the store. */
-  private static final int MAX_POLLS = 100;
+  /** A process that was just unmounted may take half a minute for its last checkpoint. */
+  private static final int MAX_POLLS = 600;
 
   private LiveDirectoryMount() {}
 

@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -9,10 +10,12 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
+import io.intarsia.directory.DirectoryMaintenance;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.MirroredRuns;
+import io.intarsia.library.directory.DirectoryDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.maintenance.VerifyRequest;
@@ -32,6 +35,7 @@ import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -75,7 +79,7 @@ final class MirrorCommand extends LibraryCommand {
         program,
         "Copy the store to object storage with rclone, or restore it.",
         "The first run needs an empty destination. Later runs upload what is new, and delete what 'intarsia gc' has"
-            + " freed. An encrypted store stays encrypted. Backups and other commands can run at the same time.",
+            + " freed. The live directory is included. An encrypted store stays encrypted. Backups and other commands can run at the same time.",
         "The command refuses the mirror of another store, and a mirror that has changes which this store lacks. If"
             + " the store is damaged, the mirror keeps its intact copies, and the exit status is 3.",
         "To resume an interrupted run, start it again.");
@@ -166,10 +170,25 @@ final class MirrorCommand extends LibraryCommand {
 
   @Override
   protected int run(LibraryServices library) throws IOException {
-    return restored == null ? update() : verify(library, restored);
+    return restored == null ? update(LocalServices.of(library)) : verify(library, restored);
   }
 
-  private int update() throws IOException {
+  /** Returns whether the store now has the current state of its live directory. */
+  private boolean checkpoint(LocalServices library) {
+    try {
+      List<String> failures = DirectoryMaintenance.checkpoint(library);
+      failures.forEach(each ->
+          program.note("the mirror lacks the latest writes to " + DirectoryDamage.PREFIX + each));
+      return failures.isEmpty();
+    } catch (IOException e) {
+      program.note("the mirror lacks the latest state of the live directory: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private int update(LocalServices library) throws IOException {
+    boolean isComplete =
+        probe.get() || !DirectoryMaintenance.exists(library) || checkpoint(library);
     MirrorResult result;
     try (Workspace workspace =
         new Workspace(program.stores().storeDirectory(), program.stores().keys())) {
@@ -198,7 +217,20 @@ final class MirrorCommand extends LibraryCommand {
                   Sizes.text(result.verifiedBytes()),
                   Counts.text(result.verifiedFiles(), "file", "files"));
     }
-    return print(result, summary, null);
+    int status = print(result, summary, null);
+    return status == ExitStatus.DONE && !isComplete ? ExitStatus.FAILED : status;
+  }
+
+  /** After a failure, the first mount tries again. */
+  private void restoreDirectory(LocalServices library) {
+    try {
+      DirectoryMaintenance.restore(library).forEach(program::note);
+    } catch (IOException e) {
+      DebugLog.ignored("cannot restore the live directory", e);
+      if (DirectoryMaintenance.exists(library)) {
+        program.note("the live directory was not restored: " + e.getMessage());
+      }
+    }
   }
 
   private int verify(LibraryServices library, MirrorResult result) throws IOException {
@@ -209,6 +241,7 @@ final class MirrorCommand extends LibraryCommand {
         MirroredRuns.finish(workspace);
         new RestoredMirror(workspace, name).record(!result.isDamaged());
       }
+      restoreDirectory(LocalServices.of(library));
       boolean isUsable =
           library.verify(new VerifyRequest(0, false), program.progress()).damaged().isEmpty();
       program.hint(

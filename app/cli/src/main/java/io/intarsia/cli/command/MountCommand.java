@@ -10,7 +10,8 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.directory.LiveDirectory;
-import io.intarsia.directory.storing.BackgroundStorer;
+import io.intarsia.directory.OpenDirectory;
+import io.intarsia.directory.background.StoreLimits;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.kernel.MountFlag;
 import io.intarsia.fuse.kernel.ServerProcess;
@@ -78,15 +79,16 @@ final class MountCommand extends LibraryCommand {
           "--store-after",
           "TIME",
           Durations::parseOrSeconds,
-          "With --live: deduplicate a file after this long even if it is still being written. Idle files"
-              + " are deduplicated after a few seconds. A plain number counts seconds. Default: 5m.");
+          "With --live: deduplicate a file after this long even if it is still being written. A new file, or one"
+              + " with large changes, is deduplicated a few seconds after its last write. A plain number counts seconds."
+              + " Default: 5m, or 36h for a file with less than 256 MiB of changes.");
 
   private final Argument<Long> storeOver =
       option(
           "--store-over",
           "SIZE",
           Sizes::parseLong,
-          "With --live: if a file is larger than SIZE, deduplicate it within seconds, even if it is still being"
+          "With --live: if a file has more than SIZE of pending writes, deduplicate it within seconds, even if it is still being"
               + " written. Default: 8GiB.");
 
   private final Argument<MountOptions> options =
@@ -262,10 +264,11 @@ final class MountCommand extends LibraryCommand {
 
   private void serveFiles(LocalServices library, Path directory, StoreMounts mounts)
       throws IOException {
-    BackgroundStorer.Limits limits =
-        new BackgroundStorer.Limits(
-            storeAfter.orElse(Duration.ofMinutes(5)),
-            storeOver.isAbsent() ? 8L << 30 : storeOver.get());
+    StoreLimits defaults = StoreLimits.DEFAULT.over(storeOver.orElse(StoreLimits.DEFAULT.bytes()));
+    StoreLimits limits = storeAfter.isAbsent() ? defaults : defaults.after(storeAfter.get());
+    OpenDirectory.Options owner =
+        new OpenDirectory.Options(
+            effectiveId("uid"), effectiveId("gid"), false, System::nanoTime, program::note);
     boolean isRootOwned =
         effectiveId("uid") == 0 && Files.getAttribute(library.directory(), "unix:uid").equals(0);
     Mount.Options mountOptions =
@@ -274,12 +277,11 @@ final class MountCommand extends LibraryCommand {
             flags(isRootOwned ? Set.of() : UNTRUSTED),
             allowOther.get(),
             true);
-    try (LiveDirectory files =
-            LiveDirectory.open(
-                library, effectiveId("uid"), effectiveId("gid"), limits, program::note);
+    try (LiveDirectory files = LiveDirectory.open(library, owner, limits);
         Mount mount = Mount.of(directory, files.requests(), mountOptions, this::report)) {
       mounts.register(directory);
       mount.readFarAhead();
+      files.background().start();
       serve(mount::awaitEnd, directory);
     }
   }

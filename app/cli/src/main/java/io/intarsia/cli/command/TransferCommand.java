@@ -18,6 +18,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.directory.DirectoryMaintenance;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
@@ -233,6 +234,10 @@ final class TransferCommand extends LibraryCommand {
           gcIfDue(other);
         }
       } else if (all.get()) {
+        LocalServices source = (isPush ? library : other).local();
+        if (source != null && DirectoryMaintenance.exists(source)) {
+          program.note("the live directory is left out; 'intarsia mirror' includes it");
+        }
         AtomicBoolean areSettingsRefused = new AtomicBoolean();
         Runnable refused = () -> areSettingsRefused.set(true);
         List<String> kept =

@@ -54,6 +54,8 @@ public final class Linux {
   private static final int SYNC_FILE_RANGE_WRITE = 2;
   private static final int POSIX_FADV_WILLNEED = 3;
   private static final int PRIO_PROCESS = 0;
+  private static final int LOCK_EX = 2;
+  private static final int LOCK_NB = 4;
 
   private static final FunctionDescriptor SHAPE =
       FunctionDescriptor.of(
@@ -121,6 +123,11 @@ public final class Linux {
     } finally {
       Reference.reachabilityFence(source);
     }
+  }
+
+  /** Takes an exclusive {@code flock} without waiting. */
+  public static int tryFlock(int descriptor) {
+    return (int) call(LibC.FLOCK, descriptor, LOCK_EX | LOCK_NB, 0, 0, true);
   }
 
   public static int fdatasync(int descriptor) {

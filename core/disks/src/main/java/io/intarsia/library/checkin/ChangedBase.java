@@ -6,6 +6,7 @@ import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
@@ -25,6 +26,7 @@ import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.rights.ImagePermissions;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredImage;
@@ -195,6 +197,26 @@ final class ChangedBase {
       }
     }
     return found == null ? null : found.id();
+  }
+
+  /** The base version or, if only hidden versions have its disk, the one they were cloned from. */
+  @Nullable VersionId origin(Catalog catalog) throws IOException {
+    VersionId own = version(catalog);
+    if (joined != null || (own != null && !isHidden(catalog, own))) {
+      return own;
+    }
+    for (Version same : catalog.versionsWithManifest(manifest.toBytes()).reversed()) {
+      VersionId parent = isHidden(catalog, same.id()) ? same.derivedFrom() : null;
+      if (parent != null && !isHidden(catalog, parent)) {
+        return parent;
+      }
+    }
+    return null;
+  }
+
+  private static boolean isHidden(Catalog catalog, VersionId id) throws IOException {
+    Image image = catalog.image(id.imageId());
+    return image != null && ImagePermissions.isServiceImage(image.name());
   }
 
   /** The base version if it has exactly these disks, in this order; otherwise null. */

@@ -46,15 +46,18 @@ record CheckInContext(
     return new PlanOptions(request.index(), request.freeSpace() == FreeSpace.DROP, request.drop());
   }
 
-  /** The parent version: the requested one, else the base, else the image's newest version. */
+  /**
+   * The parent version: the requested one, else the base, else the image's newest version. A hidden
+   * version is never a parent, and the versions of a service image are unrelated to each other.
+   */
   @Nullable VersionId derivedFrom() throws IOException {
     Catalog catalog = workspace.intactCatalog();
     if (request.derivedFrom() != null) {
       return requested(catalog, request.derivedFrom());
     }
-    VersionId baseVersion = base == null ? null : base.version(catalog);
-    if (baseVersion != null) {
-      return baseVersion;
+    VersionId origin = base == null ? null : base.origin(catalog);
+    if (origin != null || ImagePermissions.isServiceImage(request.name())) {
+      return origin;
     }
     Image existing = catalog.image(request.name());
     Long newest = existing == null ? null : existing.newestVersion();

@@ -32,20 +32,24 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
   private static final int SPARE_RUNS = 2;
 
   public GcResult run(boolean dryRun) throws IOException {
+    return run(new VersionRoots(workspace), dryRun);
+  }
+
+  /** Frees only data that no user could undelete. */
+  public GcResult runKeepingRemoved() throws IOException {
+    return run(VersionRoots.withRemoved(workspace), false);
+  }
+
+  private GcResult run(VersionRoots roots, boolean dryRun) throws IOException {
     FreedSpace freed = new FreedSpace(workspace);
     RewriteLimit limit = limit();
     if (dryRun) {
-      return freed.expected(Gc.plan(workspace.store(), new VersionRoots(workspace), limit));
+      return freed.expected(Gc.plan(workspace.store(), roots, limit));
     }
     io.intarsia.store.gc.GcResult done;
     try (Position position = position()) {
       done =
-          Gc.run(
-              workspace.store(),
-              new VersionRoots(workspace),
-              limit,
-              GcSignal.timeout(workspace.location()),
-              position);
+          Gc.run(workspace.store(), roots, limit, GcSignal.timeout(workspace.location()), position);
     }
     noteUpload(limit, done.rewrittenPacks());
     forgetRemoved();

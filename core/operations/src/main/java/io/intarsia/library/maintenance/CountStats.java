@@ -14,8 +14,7 @@ import java.util.List;
 public final class CountStats {
   private CountStats() {}
 
-  /** Like the image list, this excludes the live directory's files. */
-  public static LibraryStats of(Workspace workspace) throws IOException {
+  public static LibraryStats of(Workspace workspace, DirectoryUsage directory) throws IOException {
     CatalogSnapshot snapshot = workspace.snapshot();
     List<Image> images =
         snapshot.images().values().stream()
@@ -33,14 +32,21 @@ public final class CountStats {
     return new LibraryStats(
         images.size(),
         sizes.size(),
-        sizes.stream().mapToLong(VersionSizes::virtualBytes).reduce(0, CountStats::saturatedSum),
-        sizes.stream().mapToLong(VersionSizes::dataBytes).reduce(0, CountStats::saturatedSum),
+        sizes.stream()
+            .mapToLong(VersionSizes::virtualBytes)
+            .reduce(directory.sizeBytes(), CountStats::saturatedSum),
+        sizes.stream()
+            .mapToLong(VersionSizes::dataBytes)
+            .reduce(directory.deduplicatedBytes(), CountStats::saturatedSum),
         stats.chunks(),
         stats.chunkBytes(),
         stats.storedBytes(),
         stats.indexBytes(),
         cache.countBytes(),
-        cache.limitBytes());
+        cache.limitBytes(),
+        directory.files(),
+        directory.deduplicatedBytes(),
+        directory.pendingBytes());
   }
 
   private static long saturatedSum(long sum, long more) {

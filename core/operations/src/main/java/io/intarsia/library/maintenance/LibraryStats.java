@@ -3,7 +3,8 @@ package io.intarsia.library.maintenance;
 /**
  * Statistics of a library.
  *
- * @param virtualBytes the total disk size of all versions, excluding removed ones
+ * @param virtualBytes the total disk size of all versions, excluding removed ones, and of the files
+ *     in the live directory
  * @param dataBytes the same total, excluding holes
  * @param chunks the number of distinct chunks
  * @param chunkBytes their uncompressed size
@@ -11,6 +12,9 @@ package io.intarsia.library.maintenance;
  * @param indexBytes the size of the index segments
  * @param readCacheBytes the size of the read cache on the host that has the store open
  * @param readCacheLimitBytes the size that it may reach at present
+ * @param directoryFiles the number of regular files in that host's live directory
+ * @param directoryBytes their data that has been deduplicated; part of {@code dataBytes}
+ * @param directoryPendingBytes their other data, which is not part of {@code storedBytes}
  */
 public record LibraryStats(
     long images,
@@ -22,7 +26,38 @@ public record LibraryStats(
     long storedBytes,
     long indexBytes,
     long readCacheBytes,
-    long readCacheLimitBytes) {
+    long readCacheLimitBytes,
+    long directoryFiles,
+    long directoryBytes,
+    long directoryPendingBytes) {
+  /** Without a live directory. */
+  public LibraryStats(
+      long images,
+      long versions,
+      long virtualBytes,
+      long dataBytes,
+      long chunks,
+      long chunkBytes,
+      long storedBytes,
+      long indexBytes,
+      long readCacheBytes,
+      long readCacheLimitBytes) {
+    this(
+        images,
+        versions,
+        virtualBytes,
+        dataBytes,
+        chunks,
+        chunkBytes,
+        storedBytes,
+        indexBytes,
+        readCacheBytes,
+        readCacheLimitBytes,
+        0,
+        0,
+        0);
+  }
+
   /** Without a read cache. */
   public LibraryStats(
       long images,

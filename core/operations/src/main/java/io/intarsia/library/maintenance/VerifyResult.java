@@ -85,6 +85,23 @@ public record VerifyResult(
         0);
   }
 
+  /** A copy with another list of damage. */
+  @Internal
+  public VerifyResult withDamaged(List<Damage> all) {
+    return new VerifyResult(
+        checkedChunks,
+        checkedBytes,
+        dataBytes,
+        readBytes,
+        skippedBytes,
+        all,
+        damagedLeftOut,
+        healable,
+        unprotected,
+        orphanedObjects,
+        orphanedBytes);
+  }
+
   VerifyResult with(List<Damage> more, StoreLocation.Orphans orphans) {
     return new VerifyResult(
         checkedChunks,

@@ -13,6 +13,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionRoots implements RootsSource {
   private final Workspace workspace;
   private final Set<VersionId> without;
+  private boolean keepsRemoved;
   private @Nullable LossWalk losses;
 
   VersionRoots(Workspace workspace) {
@@ -35,6 +37,13 @@ final class VersionRoots implements RootsSource {
   VersionRoots(Workspace workspace, Set<VersionId> without) {
     this.workspace = workspace;
     this.without = Set.copyOf(without);
+  }
+
+  /** The roots with every removed version that can still be undeleted. */
+  static VersionRoots withRemoved(Workspace workspace) {
+    VersionRoots roots = new VersionRoots(workspace);
+    roots.keepsRemoved = true;
+    return roots;
   }
 
   @Override
@@ -56,7 +65,9 @@ final class VersionRoots implements RootsSource {
         manifests.add(Fingerprint.read(base.manifest(), 0));
       }
     }
-    for (Version removed : new RemovedVersions(workspace).retained(catalog)) {
+    RemovedVersions removals = new RemovedVersions(workspace);
+    for (Version removed :
+        keepsRemoved ? removals.removedAfter(catalog, Instant.MIN) : removals.retained(catalog)) {
       Fingerprint manifest = Fingerprint.read(removed.manifest(), 0);
       if (losses == null) {
         losses = LossWalk.of(workspace.store());

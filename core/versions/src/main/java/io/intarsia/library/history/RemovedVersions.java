@@ -44,10 +44,13 @@ public record RemovedVersions(Workspace workspace) {
     StoreSettings settings =
         store.damages().isEmpty() ? SettingsFiles.of(store).read() : store.settings();
     int days = settings.gc().undeleteDays();
-    if (days == 0) {
-      return List.of();
-    }
-    Instant since = workspace.now().minus(Duration.ofDays(days));
+    return days == 0
+        ? List.of()
+        : removedAfter(catalog, workspace.now().minus(Duration.ofDays(days)));
+  }
+
+  /** The versions that were removed after an instant and have not been purged since. */
+  public List<Version> removedAfter(Catalog catalog, Instant since) throws IOException {
     Map<VersionId, Version> recent = new HashMap<>();
     for (Image image : catalog.images()) {
       for (Version version : catalog.versions(image.id(), true)) {

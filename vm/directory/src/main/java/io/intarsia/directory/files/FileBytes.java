@@ -77,7 +77,7 @@ public final class FileBytes {
       discardFailedAppends();
     }
     try {
-      change(open -> open.write(offset, from), end);
+      change(open -> open.write(offset, from), end, end - offset);
     } catch (IOException e) {
       failedEnd.accumulateAndGet(end, Math::max);
       try {
@@ -111,20 +111,22 @@ public final class FileBytes {
   }
 
   /** The file is at least {@code end} bytes long after the change. */
-  private void change(Change change, long end) throws IOException {
-    while (!tryChange(change, end)) {
+  private void change(Change change, long end, long newBytes) throws IOException {
+    while (!tryChange(change, end, newBytes)) {
       storage.makeWritable();
     }
   }
 
-  private boolean tryChange(Change change, long end) throws IOException {
+  private boolean tryChange(Change change, long end, long newBytes) throws IOException {
     OpenBytes open = storage.lockShared();
     try {
       if (!change.of(open)) {
         return false;
       }
-      written.upTo(end);
-      files.changed(node);
+      if (written.upTo(end)) {
+        open.grown(written::size);
+      }
+      files.pending().add(node, newBytes);
       return true;
     } finally {
       storage.unlockShared();
@@ -142,9 +144,7 @@ public final class FileBytes {
     OpenBytes open = storage.lock();
     try {
       if (size == 0 && !(storage.state() instanceof DataState.InHostFile)) {
-        long unused = storage.location().written();
         storage.move(Node.Bytes.NONE, 0, null);
-        files.unusedFile(unused);
       } else if (storage.state() instanceof DataState.ReadOnly
           && size < storage.location().contentBytes()) {
         storage.move(new Node.Bytes(0, 0, storage.location().content(), size), size, null);
@@ -154,7 +154,10 @@ public final class FileBytes {
         open.truncate(size(), size);
       }
       written.truncate(size);
-      files.changed(node);
+      files.pending().add(node, 0);
+      if (!(storage.state() instanceof DataState.InHostFile)) {
+        flushAttributes(); // only the length of a host file shows the new size after a crash
+      }
     } finally {
       storage.unlock();
     }
@@ -164,7 +167,7 @@ public final class FileBytes {
   public void zero(long offset, long length) throws IOException {
     long end = Math.min(offset + length, size());
     if (offset < end) {
-      change(open -> open.zero(offset, end - offset), 0);
+      change(open -> open.zero(offset, end - offset), 0, 0);
     }
   }
 

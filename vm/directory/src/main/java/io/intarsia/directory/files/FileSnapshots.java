@@ -5,6 +5,7 @@ import io.intarsia.directory.names.StoredContent;
 import io.intarsia.live.overlay.LayerStack;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Takes snapshots of an open file for check-in, and rebases the file onto them. Thread-safe. */
@@ -62,10 +63,8 @@ public final class FileSnapshots {
   private void dropEmptyOverlay(LayeredDisk disk) throws IOException {
     LayerStack now = disk.seal();
     if (file.size() <= storage.location().contentBytes() && now.nextChanged(0) >= file.size()) {
-      long unused = storage.location().written();
       storage.move(
           new Node.Bytes(0, 0, storage.location().content(), file.size()), file.size(), null);
-      files.unusedFile(unused);
     }
   }
 
@@ -75,11 +74,30 @@ public final class FileSnapshots {
     try {
       storage.makeWritable();
       return storage.bytes() instanceof OverlayBytes overlay
-          ? Sealed.of(overlay.disk().seal(), file.size(), storage.location().content())
+          ? Sealed.of(overlay.disk().seal(), file, storage.location().content(), files.pending())
           : null;
     } finally {
       storage.unlock();
     }
+  }
+
+  /** All data, from one moment; null if the file is larger than {@code maxBytes}. */
+  public byte @Nullable [] readAll(int maxBytes) throws IOException {
+    OpenBytes open = storage.lock();
+    try {
+      if (file.size() > maxBytes) {
+        return null;
+      }
+      byte[] bytes = new byte[(int) file.size()];
+      open.read(0, ByteBuffer.wrap(bytes));
+      return bytes;
+    } finally {
+      storage.unlock();
+    }
+  }
+
+  public boolean hasOverlay() {
+    return storage.hasOverlay();
   }
 
   /** Whether this content backs the file. Snapshots on any other are no longer readable. */
@@ -99,8 +117,11 @@ public final class FileSnapshots {
           new Node.Bytes(
               storage.location().written(), sealed.stack().nextLayer(), stored.id(), stored.size()),
           file.size(),
-          stored);
+          stored,
+          Math.max(0, stored.dataBytes() - sealed.pendingBytes()));
+      files.pending().stored(file.node(), sealed.nanos(), sealed.pendingBytes());
       files.names().sync(); // before the committed layers are deleted
+      files.updateBase(file.node());
       overlay.disk().rebase(storage.content(), sealed.stack());
       return true;
     } finally {

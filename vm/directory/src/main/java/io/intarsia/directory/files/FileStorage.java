@@ -57,8 +57,8 @@ final class FileStorage {
           case DataState.Reserved _, DataState.ReadOnly _ ->
               new ContentBytes(
                   location().content() == 0 ? new MemorySource("empty", new byte[0]) : content());
-          case DataState.InHostFile _ -> new HostFile(files.host().path(location().written()));
-          case DataState.InOverlay _ -> new OverlayBytes(overlay());
+          case DataState.InHostFile _ -> new HostFile(files.host().existing(location().written()));
+          case DataState.InOverlay _ -> overlay();
         };
     bytes = opened;
     return opened;
@@ -76,14 +76,25 @@ final class FileStorage {
     return state.location();
   }
 
-  private LayeredDisk overlay() throws IOException {
-    LayeredDisk disk =
-        LayeredDisk.open(
-            files.host().path(location().written()), location().firstLayer(), content(), NO_KEY);
-    if (disk.nextData(size()) < disk.size()) {
-      disk.zero(size(), disk.size() - size()); // written before a crash, and not counted
+  private OverlayBytes overlay() throws IOException {
+    Path path = files.host().existing(location().written());
+    ByteSource base = content();
+    LayeredDisk disk;
+    try {
+      disk = LayeredDisk.open(path, location().firstLayer(), base, NO_KEY);
+    } catch (IOException e) {
+      base.close();
+      throw e;
     }
-    return disk;
+    try {
+      if (disk.nextData(size()) < disk.size()) {
+        disk.zero(size(), disk.size() - size()); // written before a crash, and not counted
+      }
+      return new OverlayBytes(disk, new OverlaySize(path, size()));
+    } catch (IOException e) {
+      disk.close();
+      throw e;
+    }
   }
 
   /** Takes the shared lock, and reopens the storage if necessary. */
@@ -176,11 +187,13 @@ final class FileStorage {
         files.host().sync(); // before the database refers to it
       }
       DirectoryOwner.give(path);
+      files.pending().add(node, 0);
       move(
           new Node.Bytes(number, 0, location().content(), location().contentBytes()), size(), null);
+      files.updateBase(node);
     } catch (IOException e) {
       if (location().written() != number) {
-        files.unusedFile(number);
+        files.host().delete(number);
       }
       throw e;
     }
@@ -209,9 +222,17 @@ final class FileStorage {
   /** Records the location of the data; durable after the next sync of the database. */
   void setLocation(Node.Bytes next, long size, @Nullable StoredContent newContent)
       throws IOException {
-    StoredContent unused = files.contents().place(node, size, next, newContent);
+    setLocation(next, size, newContent, 0);
+  }
+
+  /** The same for a new content that has {@code sharedBytes} of the old one. */
+  void setLocation(Node.Bytes next, long size, @Nullable StoredContent newContent, long sharedBytes)
+      throws IOException {
+    files.contents().place(node, size, next, newContent, sharedBytes);
     state = DataState.at(next);
-    files.unused(unused);
+    if (next.written() == 0) {
+      files.pending().remove(node);
+    }
   }
 
   private void closeFiles() throws IOException {

@@ -3,6 +3,7 @@ package io.intarsia.directory.files;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 
 /** The storage of an open file. Reads and writes may overlap; truncate and close are exclusive. */
 sealed interface OpenBytes extends Closeable permits HostFile, OverlayBytes, ContentBytes {
@@ -18,6 +19,9 @@ sealed interface OpenBytes extends Closeable permits HostFile, OverlayBytes, Con
 
   /** Changes the size from {@code before}, extending with zeros. */
   void truncate(long before, long size) throws IOException;
+
+  /** Keeps the size after a write beyond the end, unless the storage itself shows it. */
+  default void grown(LongSupplier size) throws IOException {}
 
   /** The next offset that is data (or a hole), else {@code size}. */
   long next(boolean data, long offset, long size) throws IOException;

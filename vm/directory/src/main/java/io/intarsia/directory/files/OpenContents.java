@@ -33,7 +33,7 @@ final class OpenContents {
           new OpenContent(
               known.version() == 0
                   ? FileSource.open(host.path(known.written()))
-                  : stored.open(known.version()));
+                  : stored.open(known));
       open.put(id, content);
     }
     content.use(1);
@@ -41,8 +41,8 @@ final class OpenContents {
   }
 
   /** Redirects the readers of a content to its stored version. */
-  synchronized void moved(long id, int version) throws IOException {
-    OpenContent content = open.get(id);
+  synchronized void moved(StoredContent version) throws IOException {
+    OpenContent content = open.get(version.id());
     if (content != null) {
       content.moveTo(stored.open(version));
     }

@@ -1,21 +1,18 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** The files that are open; users of one file share its bytes. Thread-safe. */
@@ -25,10 +22,9 @@ public final class OpenFiles implements Closeable {
   private final HostFiles host;
   private final OpenContents open;
   private final Map<Long, Shared> files = new HashMap<>();
-  private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
-  private volatile long lastChange = System.nanoTime();
-  private final Queue<StoredContent> unused = new ConcurrentLinkedQueue<>();
-  private final Queue<Long> unusedFiles = new ConcurrentLinkedQueue<>();
+  private final PendingWrites pending;
+  private final Object closing = new Object();
+  private final Object updatingBase = new Object();
 
   private static final class Shared {
     final FileBytes bytes;
@@ -39,25 +35,27 @@ public final class OpenFiles implements Closeable {
     }
   }
 
-  /** The {@link System#nanoTime} of a file's first and last unstored writes. */
-  public record Waiting(long first, long last) {}
-
-  public OpenFiles(Names names, Contents contents, HostFiles host, StoredFiles stored) {
+  public OpenFiles(Names names, HostFiles host, StoredFiles stored, PendingWrites pending) {
     this.names = names;
-    this.contents = contents;
+    this.contents = new Contents(names);
     this.host = host;
     this.open = new OpenContents(contents, host, stored);
+    this.pending = pending;
   }
 
-  Names names() {
+  public PendingWrites pending() {
+    return pending;
+  }
+
+  public Names names() {
     return names;
   }
 
-  Contents contents() {
+  public Contents contents() {
     return contents;
   }
 
-  HostFiles host() {
+  public HostFiles host() {
     return host;
   }
 
@@ -83,6 +81,12 @@ public final class OpenFiles implements Closeable {
     return known == null ? null : known.bytes;
   }
 
+  /** How often a file is open. */
+  public synchronized int users(long node) {
+    Shared known = files.get(node);
+    return known == null ? 0 : known.users;
+  }
+
   /**
    * Ends one use; the last deletes an unlinked file. Slow syncs are left to {@link #closeUnused}.
    */
@@ -98,8 +102,8 @@ public final class OpenFiles implements Closeable {
     bytes.flushAttributes();
     bytes.storage().close();
     files.remove(bytes.node());
-    if (bytes.size() < Contents.MIN_STORED_BYTES) {
-      waiting.remove(bytes.node());
+    if (bytes.size() < Contents.MIN_STORED_BYTES && bytes.storage().location().content() == 0) {
+      pending.remove(bytes.node());
     }
     Node node = names.node(bytes.node());
     if (node.links() == 0) {
@@ -109,6 +113,12 @@ public final class OpenFiles implements Closeable {
 
   /** Closes the files that have no users any more. */
   public void closeUnused() throws IOException {
+    synchronized (closing) { // a sync would reopen a file that another thread has just closed
+      syncAndCloseUnused();
+    }
+  }
+
+  private void syncAndCloseUnused() throws IOException {
     List<FileBytes> unused;
     synchronized (this) {
       unused =
@@ -139,32 +149,8 @@ public final class OpenFiles implements Closeable {
   }
 
   private void forget(Node node) throws IOException {
-    unused(contents.forget(node));
-    unusedFile(node.bytes().written());
-    waiting.remove(node.id());
-  }
-
-  /** Records that a file has unstored data. */
-  void changed(long node) {
-    long now = System.nanoTime();
-    lastChange = now;
-    waiting.merge(
-        node, new Waiting(now, now), (old, next) -> new Waiting(old.first(), next.last()));
-  }
-
-  /** When some file was written last, by {@link System#nanoTime}. */
-  public long lastChange() {
-    return lastChange;
-  }
-
-  /** When a file's unstored writes happened; null if there were none since mounting. */
-  public @Nullable Waiting waiting(long node) {
-    return waiting.get(node);
-  }
-
-  /** Records that the file's earlier writes are being stored. */
-  public void storing(long node) {
-    waiting.remove(node);
+    contents.forget(node);
+    pending.remove(node.id());
   }
 
   /**
@@ -177,7 +163,8 @@ public final class OpenFiles implements Closeable {
     if (place.content() == 0) {
       return place.written() == 0 ? 0 : host.dataBytes(place.written(), size);
     }
-    long data = Math.min(size, contents.content(place.content()).dataBytes());
+    long overlayBytes = place.written() == 0 ? 0 : Math.max(1, pending.bytes(node.id()));
+    long data = Math.min(size, contents.content(place.content()).dataBytes() + overlayBytes);
     return data >= size / 2 ? size : data;
   }
 
@@ -186,94 +173,34 @@ public final class OpenFiles implements Closeable {
     return open.open(content.id(), content.size());
   }
 
-  /** Records that a content is no longer referenced. */
-  public void unused(@Nullable StoredContent content) {
-    if (content != null) {
-      unused.add(content);
-    }
-  }
-
-  /** Records that a host file is no longer referenced. */
-  void unusedFile(long number) {
-    if (number != 0) {
-      unusedFiles.add(number);
-    }
-  }
-
-  @FunctionalInterface
-  public interface Deletion<T> {
-    void delete(T unused) throws IOException;
-  }
-
-  /** Deletes unreferenced data once that state is durable. Failures are retried next time. */
-  public void deleteUnused(Deletion<StoredContent> library) throws IOException {
-    int numbers = unusedFiles.size();
-    int gone = unused.size();
-    names.sync();
-    List<IOException> failures = new ArrayList<>();
-    delete(unusedFiles, numbers, host::delete, failures);
-    delete(
-        unused,
-        gone,
-        content -> {
-          host.delete(content.written());
-          library.delete(content);
-        },
-        failures);
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
-    }
-  }
-
-  private static <T> void delete(
-      Queue<T> queue, int count, Deletion<T> deletion, List<IOException> failures) {
-    for (int i = 0; i < count; i++) {
-      T next = queue.remove();
-      try {
-        deletion.delete(next);
-      } catch (IOException e) {
-        queue.add(next);
-        failures.add(e);
-      }
-    }
-  }
-
   /** Records that the content in host file number {@code written} is now in the library. */
   public void stored(StoredContent content, long written) throws IOException {
-    if (contents.stored(content)) {
-      try {
-        open.moved(content.id(), content.version());
-      } finally {
-        unusedFile(written);
+    if (contents.stored(content, written)) {
+      open.moved(content);
+      for (Node node : new NodeQueries(names).backedBy(content.id())) {
+        updateBase(node.id());
       }
-    } else {
-      unused(content);
     }
   }
 
-  /** Recovers from a crash. Call this before opening any file. */
-  public void recover() throws IOException {
-    for (Node node : contents.unlinked()) {
-      unused(contents.forget(node));
-    }
-    Set<Long> numbers = new HashSet<>();
-    Map<Long, Long> sizes = new HashMap<>();
-    contents.written(node -> {
-      long number = node.bytes().written();
-      numbers.add(number);
-      long size = node.bytes().content() == 0 ? host.size(number) : node.size();
-      if (size != node.size()) {
-        sizes.put(node.id(), size);
+  /** Brings a file's {@link OverlayBase} up to date, if it has an overlay. */
+  public void updateBase(long node) {
+    synchronized (updatingBase) {
+      try {
+        Node.Bytes bytes = names.node(node).bytes();
+        if (bytes.written() != 0 && bytes.content() != 0) {
+          StoredContent content = contents.content(bytes.content()).withId(0);
+          OverlayBase base =
+              new OverlayBase(node, bytes.firstLayer(), bytes.contentBytes(), content);
+          Path overlay = host.path(bytes.written());
+          if (!base.equals(OverlayBase.read(overlay))) {
+            base.write(overlay);
+          }
+        }
+      } catch (IOException e) {
+        DebugLog.ignored("cannot describe the base of an overlay", e);
       }
-    });
-    for (Map.Entry<Long, Long> stale : sizes.entrySet()) {
-      long number = names.node(stale.getKey()).bytes().written();
-      contents.written(stale.getKey(), stale.getValue(), host.modified(number));
     }
-    for (StoredContent content : contents.all()) {
-      numbers.add(content.written());
-    }
-    host.deleteAllBut(numbers);
   }
 
   /** Writes the cached attributes of open files to the database. */
@@ -289,11 +216,18 @@ public final class OpenFiles implements Closeable {
 
   @Override
   public synchronized void close() throws IOException {
+    IOException failure = null;
     for (Shared shared : files.values()) {
-      shared.bytes.flushAttributes();
-      shared.bytes.storage().close();
+      try (Closeable _ = shared.bytes.storage()::close) {
+        shared.bytes.flushAttributes();
+      } catch (IOException e) {
+        failure = e;
+      }
     }
     files.clear();
+    if (failure != null) {
+      throw failure;
+    }
     names.sync();
   }
 }

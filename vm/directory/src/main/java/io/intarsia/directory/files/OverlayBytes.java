@@ -4,9 +4,10 @@ import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 
 /** The overlay of a file that is backed by a content; the disk is larger than the file. */
-record OverlayBytes(LayeredDisk disk) implements OpenBytes {
+record OverlayBytes(LayeredDisk disk, OverlaySize fileSize) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
     disk.read(offset, into);
@@ -39,7 +40,15 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
     requireRoom(size);
     if (size < before) {
       disk.zero(size, Math.min(before, disk.size()) - size);
+      fileSize.shrink(size);
+    } else {
+      fileSize.grow(() -> size);
     }
+  }
+
+  @Override
+  public void grown(LongSupplier size) throws IOException {
+    fileSize.grow(size);
   }
 
   @Override
@@ -54,6 +63,8 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
 
   @Override
   public void close() throws IOException {
-    disk.close();
+    try (fileSize) {
+      disk.close();
+    }
   }
 }

@@ -5,11 +5,22 @@ import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
 
-/** A snapshot of a file to be stored: the layers {@code stack} on content number {@code base}. */
-public record Sealed(ByteSource bytes, long base, LayerStack stack) implements ChangedRanges {
-
-  static Sealed of(LayerStack stack, long size, long base) throws IOException {
-    return new Sealed(stack.slice("file", 0, size), base, stack);
+/**
+ * A snapshot of a file to be stored: the layers {@code stack} on content number {@code base}.
+ *
+ * @param nanos when it was taken
+ * @param pendingBytes an estimate of the data in those layers
+ */
+public record Sealed(ByteSource bytes, long base, LayerStack stack, long nanos, long pendingBytes)
+    implements ChangedRanges {
+  static Sealed of(LayerStack stack, FileBytes file, long base, PendingWrites pending)
+      throws IOException {
+    return new Sealed(
+        stack.slice("file", 0, file.size()),
+        base,
+        stack,
+        pending.now(),
+        pending.bytes(file.node()));
   }
 
   @Override

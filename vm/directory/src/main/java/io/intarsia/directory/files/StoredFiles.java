@@ -1,10 +1,12 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.directory.names.StoredContent;
 import java.io.IOException;
 
-/** Opens stored contents by version number. */
+/** Opens the contents that are in the store. */
 @FunctionalInterface
 public interface StoredFiles {
-  ByteSource open(int version) throws IOException;
+  /** Fails unless the store has exactly this content. */
+  ByteSource open(StoredContent content) throws IOException;
 }

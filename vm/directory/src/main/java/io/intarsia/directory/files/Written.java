@@ -32,11 +32,13 @@ final class Written {
     return isResized;
   }
 
-  /** Records a write that ends at this offset. */
-  synchronized void upTo(long end) {
-    isResized |= end > size;
+  /** Records a write that ends at this offset; returns whether the file has grown. */
+  synchronized boolean upTo(long end) {
+    boolean grows = end > size;
+    isResized |= grows;
     size = Math.max(size, end);
     modified = Names.now();
+    return grows;
   }
 
   synchronized void truncate(long to) {

@@ -25,15 +25,15 @@ public final class DirectoryRequests implements Requests {
   private final FileRequests files;
   private final AttributeRequests attributes;
 
-  public DirectoryRequests(Names names, OpenFiles open, HostFiles host, FileAttributes commands) {
-    this.names = names;
+  public DirectoryRequests(OpenFiles open, FileAttributes commands) {
+    this.names = open.names();
     this.tree = new Tree(names);
-    this.host = host;
+    this.host = open.host();
     Reply reply = new Reply(names, open);
     this.byName = new NameRequests(names, tree, open, reply);
     Attributes nodeAttributes = new Attributes(names);
     this.privileges = new PrivilegeRemover(nodeAttributes);
-    this.files = new FileRequests(open, privileges);
+    this.files = new FileRequests(open, commands.storer(), privileges);
     this.attributes =
         new AttributeRequests(names, nodeAttributes, open, commands, privileges, reply);
   }

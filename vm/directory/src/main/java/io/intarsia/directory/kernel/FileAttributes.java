@@ -1,7 +1,7 @@
 package io.intarsia.directory.kernel;
 
 import io.intarsia.directory.names.StoredContent;
-import io.intarsia.directory.storing.BackgroundStorer;
+import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.kernel.Message;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.library.reference.ImageReference;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only {@code owner}, the mounting user, and root may use them.
  */
-public record FileAttributes(BackgroundStorer storing, int owner) {
+public record FileAttributes(FileStorer storer, int owner) {
   /** Reading it stores the file; the value is the id of the version that has it. */
   public static final String STORED = "user.intarsia.stored";
 
@@ -44,7 +44,7 @@ public record FileAttributes(BackgroundStorer storing, int owner) {
     if (message.getInt(0) == 0) {
       return new byte[ID_BYTES];
     }
-    StoredContent stored = storing.store(message.node());
+    StoredContent stored = storer.store(message.node());
     if (stored == null) {
       throw new ErrnoException(ErrnoException.EINVAL);
     }
@@ -57,7 +57,7 @@ public record FileAttributes(BackgroundStorer storing, int owner) {
       return false;
     }
     requireOwner(message);
-    storing.clone(message.node(), ImageReference.parse(new String(value, StandardCharsets.UTF_8)));
+    storer.clone(message.node(), ImageReference.parse(new String(value, StandardCharsets.UTF_8)));
     return true;
   }
 }

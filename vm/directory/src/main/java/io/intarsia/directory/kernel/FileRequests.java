@@ -2,6 +2,8 @@ package io.intarsia.directory.kernel;
 
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
+import io.intarsia.directory.names.Contents;
+import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.kernel.Message;
 import io.intarsia.fuse.node.ErrnoException;
 import java.io.IOException;
@@ -29,12 +31,14 @@ final class FileRequests {
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
 
   private final OpenFiles files;
+  private final FileStorer storer;
   private final PrivilegeRemover privileges;
   private final Map<Long, FileBytes> open = new ConcurrentHashMap<>();
   private final AtomicLong last = new AtomicLong();
 
-  FileRequests(OpenFiles files, PrivilegeRemover privileges) {
+  FileRequests(OpenFiles files, FileStorer storer, PrivilegeRemover privileges) {
     this.files = files;
+    this.storer = storer;
     this.privileges = privileges;
   }
 
@@ -144,6 +148,9 @@ final class FileRequests {
     privileges.beforeWrite(to.node(), message.user() != 0);
     long offset = message.getLong(8);
     long end = Math.min(from.size(), offset + Math.min(message.getLong(40), MAX_COPIED));
+    if (offset == 0 && end >= Contents.MIN_STORED_BYTES && to.size() == 0) {
+      storer.prepareCopy(from);
+    }
     if (from.node() == to.node()
         || offset != message.getLong(32)
         || !to.clones().adopt(from, offset, end)) {

@@ -1,10 +1,8 @@
 package io.intarsia.directory.names;
 
-import io.intarsia.bytes.IoConsumer;
 import io.intarsia.sqlite.Sql;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks where the data of each file is stored. Thread-safe. */
@@ -17,10 +15,12 @@ public final class Contents {
 
   private final Names names;
   private final Sql sql;
+  private final UnusedData unused;
 
   public Contents(Names names) {
     this.names = names;
     this.sql = names.sql();
+    this.unused = new UnusedData(names);
   }
 
   /**
@@ -29,25 +29,35 @@ public final class Contents {
    */
   public void written(long node, long size, long modified) throws IOException {
     names.locked(() -> {
+      if (size < MIN_STORED_BYTES) {
+        names
+            .markChanged(); // a checkpoint has the writes to a large file only once they are stored
+      }
       Node file = names.find(node);
       boolean isOnHost = file != null && file.bytes().written() != 0 && file.bytes().content() == 0;
       if (file != null && isOnHost && file.size() == 0 && size > 0 && size < MIN_STORED_BYTES) {
         names.nodes().writeLater(file.modified(modified, size, file.links()));
         return node;
       }
-      return names.change(() -> names.nodes().written(node, size, modified));
+      return names.changeQuietly(() -> names.nodes().written(node, size, modified));
     });
   }
 
-  /** Relocates a file's data, onto {@code newContent} if given; returns any content left unused. */
-  public @Nullable StoredContent place(
-      long node, long size, Node.Bytes bytes, @Nullable StoredContent newContent)
+  /** Records a size that needs no change in the location of the data. */
+  public void resized(long node, long size, long modified) throws IOException {
+    names.change(() -> names.nodes().written(node, size, modified));
+  }
+
+  /**
+   * Relocates a file's data, onto {@code newContent} if given. What it leaves becomes unused.
+   *
+   * @param sharedBytes how much of the old content the new one still has
+   */
+  public void place(
+      long node, long size, Node.Bytes bytes, @Nullable StoredContent newContent, long sharedBytes)
       throws IOException {
-    return names.change(() -> {
-      if (newContent != null) {
-        add(newContent);
-      }
-      long before = names.node(node).bytes().content();
+    names.change(() -> {
+      Node.Bytes before = names.node(node).bytes();
       sql.update(
           "UPDATE node SET size = ?, written = ?, first_layer = ?, content = ?, content_bytes = ?"
               + " WHERE id = ?",
@@ -57,26 +67,64 @@ public final class Contents {
           bytes.content(),
           bytes.contentBytes(),
           node);
-      return before == bytes.content() ? null : unused(before);
+      unused.insertFile(before.written());
+      unused.deleteFile(bytes.written());
+      release(before.content(), sharedBytes);
+      if (newContent != null) {
+        add(newContent);
+      }
+      return node;
     });
   }
 
-  /** Deletes an unlinked node; returns any content left unused. */
-  public @Nullable StoredContent forget(Node node) throws IOException {
-    return names.change(() -> {
+  /** Backs a file with the start of a content, of this database or another, under an overlay. */
+  public void placeOn(
+      long node, long size, StoredContent content, long contentBytes, long overlay, int firstLayer)
+      throws IOException {
+    StoredContent known = find(content);
+    StoredContent own = known == null ? content.withId(names.newId()) : known;
+    Node.Bytes bytes = new Node.Bytes(overlay, firstLayer, own.id(), contentBytes);
+    place(node, size, bytes, known == null ? own : null, 0);
+  }
+
+  /** The content in use that has the same version or host file, or null. */
+  public @Nullable StoredContent find(StoredContent other) throws IOException {
+    List<StoredContent> same =
+        contents(
+            "WHERE written = ? AND version = ? AND manifest = ?",
+            other.written(),
+            other.version(),
+            other.manifest());
+    return same.isEmpty() ? null : same.getFirst();
+  }
+
+  /** Deletes a node and any names that it has. Its data becomes unused. */
+  public void forget(Node node) throws IOException {
+    names.change(() -> {
+      if (node.links() > 0) {
+        sql.update("DELETE FROM entry WHERE node = ?", node.id());
+      }
       sql.update("DELETE FROM node WHERE id = ?", node.id());
       sql.update("DELETE FROM attribute WHERE node = ?", node.id());
-      return unused(node.bytes().content());
+      unused.insertFile(node.bytes().written());
+      release(node.bytes().content(), 0);
+      return node;
     });
   }
 
-  private @Nullable StoredContent unused(long content) throws IOException {
-    if (content == 0 || sql.number("SELECT id FROM node WHERE content = ? LIMIT 1", content) != 0) {
-      return null;
+  /** Deletes a content if no file uses it any more. */
+  private void release(long id, long sharedBytes) throws IOException {
+    if (id == 0
+        || sql.number("SELECT id FROM node WHERE content <> 0 AND content = ? LIMIT 1", id) != 0) {
+      return;
     }
-    StoredContent unused = content(content);
-    sql.update("DELETE FROM content WHERE id = ?", content);
-    return unused;
+    StoredContent content = content(id);
+    sql.update("DELETE FROM content WHERE id = ?", id);
+    unused.insertFile(content.written());
+    if (content.version() != 0) {
+      unused.insertVersion(
+          content.version(), content.manifest(), content.dataBytes() - sharedBytes);
+    }
   }
 
   private void add(StoredContent content) throws IOException {
@@ -88,20 +136,27 @@ public final class Contents {
         content.manifest(),
         content.size(),
         content.dataBytes());
+    unused.adopt(content);
   }
 
-  /** Records that a content is stored; returns false if no file uses it any more. */
-  public boolean stored(StoredContent content) throws IOException {
-    Integer changed =
-        names.change(() ->
-            sql.update(
-                "UPDATE content SET written = 0, version = ?, manifest = ?, data_bytes = ?"
-                    + " WHERE id = ?",
-                content.version(),
-                content.manifest(),
-                content.dataBytes(),
-                content.id()));
-    return Objects.equals(changed, 1);
+  /** Records that a host file is stored; returns false if no file uses its content any more. */
+  public boolean stored(StoredContent content, long written) throws IOException {
+    return Boolean.TRUE.equals(
+        names.change(() -> {
+          int changed =
+              sql.update(
+                  "UPDATE content SET written = 0, version = ?, manifest = ?, data_bytes = ?"
+                      + " WHERE id = ?",
+                  content.version(),
+                  content.manifest(),
+                  content.dataBytes(),
+                  content.id());
+          if (changed == 1) {
+            unused.adopt(content);
+            unused.insertFile(written);
+          }
+          return changed == 1;
+        }));
   }
 
   /** Throws {@link MissingContentException} if no file uses the content any more. */
@@ -118,9 +173,9 @@ public final class Contents {
     return contents("");
   }
 
-  /** The contents that are not stored yet. */
-  public List<StoredContent> waiting() throws IOException {
-    return contents("WHERE version = 0");
+  /** The contents in a version; for 0, those that are not stored yet. */
+  public List<StoredContent> withVersion(int version) throws IOException {
+    return contents("WHERE version = ?", version);
   }
 
   private List<StoredContent> contents(String condition, @Nullable Object... parameters)
@@ -136,32 +191,5 @@ public final class Contents {
                 row.getLong(5),
                 row.getLong(6)),
         parameters);
-  }
-
-  /** The files with data on the host that is to be stored. */
-  public List<Node> large() throws IOException {
-    return nodes(LARGE);
-  }
-
-  /** Visits all files with data on the host, of which there may be too many for a list. */
-  public void written(IoConsumer<Node> visitor) throws IOException {
-    sql.query(
-        "SELECT * FROM node WHERE written <> 0",
-        rows -> {
-          while (rows.next()) {
-            visitor.accept(NodeRow.read(rows, 1));
-          }
-          return visitor;
-        });
-  }
-
-  /** Nodes whose last link was removed. */
-  public List<Node> unlinked() throws IOException {
-    return nodes("links = 0");
-  }
-
-  private List<Node> nodes(String condition, @Nullable Object... parameters) throws IOException {
-    return sql.list(
-        "SELECT * FROM node WHERE " + condition, row -> NodeRow.read(row, 1), parameters);
   }
 }

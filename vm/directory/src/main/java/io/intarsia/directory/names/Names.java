@@ -1,16 +1,16 @@
 package io.intarsia.directory.names;
 
+import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.fuse.node.ErrnoException;
+import io.intarsia.sqlite.DamagedException;
 import io.intarsia.sqlite.InUseException;
 import io.intarsia.sqlite.Sql;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The metadata database. Changes are atomic, and durable after {@link #sync}. Thread-safe. */
@@ -18,42 +18,13 @@ public final class Names implements Closeable {
   /** The number of the top directory. */
   public static final long TOP = 1;
 
-  private static final int APPLICATION = 0x494E5444; // INTD
-  private static final int VERSION = 1;
   private static final int ID_BATCH_SIZE = 1000;
-  private static final String TABLES =
-      """
-      CREATE TABLE node (
-        id INTEGER PRIMARY KEY, mode INTEGER NOT NULL, user INTEGER NOT NULL,
-        user_group INTEGER NOT NULL, links INTEGER NOT NULL, size INTEGER NOT NULL,
-        accessed INTEGER NOT NULL, modified INTEGER NOT NULL, changed INTEGER NOT NULL,
-        device INTEGER NOT NULL, above INTEGER NOT NULL, target BLOB,
-        written INTEGER NOT NULL, first_layer INTEGER NOT NULL,
-        content INTEGER NOT NULL, content_bytes INTEGER NOT NULL);
-      CREATE INDEX node_content ON node (content) WHERE content <> 0;
-      CREATE INDEX node_unnamed ON node (links) WHERE links = 0;
-      CREATE TABLE entry (
-        id INTEGER PRIMARY KEY, directory INTEGER NOT NULL, name BLOB NOT NULL,
-        node INTEGER NOT NULL, UNIQUE (directory, name));
-      CREATE INDEX entry_listing ON entry (directory, id);
-      CREATE TABLE attribute (
-        node INTEGER NOT NULL, name BLOB NOT NULL, value BLOB NOT NULL,
-        PRIMARY KEY (node, name)) WITHOUT ROWID;
-      CREATE TABLE content (
-        id INTEGER PRIMARY KEY, written INTEGER NOT NULL, version INTEGER NOT NULL,
-        manifest TEXT NOT NULL, size INTEGER NOT NULL, data_bytes INTEGER NOT NULL);
-      CREATE TABLE directory (image BLOB NOT NULL);
-      """;
-
-  /** A partial index, because it is scanned constantly and there may be many small files. */
-  private static final String INDEX =
-      "CREATE INDEX IF NOT EXISTS node_large ON node (id) WHERE " + Contents.LARGE;
 
   /**
    * The first three exclude other processes: the lock is taken at the first access and then held.
    */
   private static final String[] SETTINGS = {
-    "PRAGMA busy_timeout = 10000", // the last process may be about to end
+    "PRAGMA busy_timeout = 1000", // the last process may be about to end
     "PRAGMA locking_mode = EXCLUSIVE",
     "PRAGMA journal_mode = WAL",
     "PRAGMA wal_autocheckpoint = 10000", // pages: each time costs some syncs of the disk
@@ -63,6 +34,7 @@ public final class Names implements Closeable {
   private final Sql sql;
   private final NodeRows nodes;
   private boolean unsynced;
+  private volatile boolean isChanged;
   private long lastId;
 
   /** IDs up to this one are never reused, even by a later process. */
@@ -73,33 +45,35 @@ public final class Names implements Closeable {
     this.nodes = new NodeRows(sql);
   }
 
-  /** Opens or creates the database; throws {@link InUseException} if another process has it. */
-  public static Names open(Path file, byte[] image, int user, int group) throws IOException {
-    boolean isNew = !Files.exists(file);
+  /** Creates the database of an empty directory, whose versions will belong to {@code image}. */
+  public static Names create(Path file, String image, int user, int group) throws IOException {
     DirectoryOwner.createFile(file);
+    return open(
+        file,
+        names -> {
+          names.change(() -> {
+            new Schema(names.sql).create(image);
+            Tree.NewNode top = new Tree.NewNode(Node.DIRECTORY | 0755, 0, user, group, 0, null);
+            return names.nodes.insert(Node.of(TOP, top, TOP, 0));
+          });
+          names.prepareChanges();
+        });
+  }
+
+  /**
+   * Opens an existing database. It may be changed only after {@link #prepareChanges}.
+   *
+   * @throws InUseException if another process has it open
+   * @throws DamagedException if it is empty or damaged
+   */
+  public static Names open(Path file) throws IOException {
+    return open(file, names -> new Schema(names.sql).requireKnown(file));
+  }
+
+  private static Names open(Path file, IoConsumer<Names> setup) throws IOException {
     Names names = new Names(new Sql(file, SETTINGS));
     try {
-      long version = names.sql.number("PRAGMA user_version");
-      if (version == 0) {
-        names.change(() -> {
-          names.sql.execute(TABLES);
-          names.sql.update("INSERT INTO directory VALUES (?)", (Object) image);
-          Tree.NewNode top = new Tree.NewNode(Node.DIRECTORY | 0755, 0, user, group, 0, null);
-          names.nodes.insert(Node.of(TOP, top, TOP, 0));
-          names.sql.execute(
-              "PRAGMA application_id = " + APPLICATION + "; PRAGMA user_version = " + VERSION);
-          return isNew;
-        });
-      } else if (version != VERSION || names.sql.number("PRAGMA application_id") != APPLICATION) {
-        throw new IOException(file + " is damaged, or was written by a newer Intarsia release");
-      }
-      names.sql.execute("DROP INDEX IF EXISTS node_written; " + INDEX);
-      names.lastId =
-          names.sql.number(
-              "SELECT max((SELECT max(id) FROM node), (SELECT max(written) FROM node),"
-                  + " ifnull((SELECT max(max(id, written)) FROM content), 0),"
-                  + " ifnull((SELECT max(value) FROM attribute WHERE node = 0), 0))");
-      names.reservedId = names.lastId;
+      setup.accept(names);
       return names;
     } catch (IOException | RuntimeException e) {
       names.close();
@@ -107,11 +81,72 @@ public final class Names implements Closeable {
     }
   }
 
+  /** Upgrades the format, after which earlier releases refuse the database. */
+  public void prepareChanges() throws IOException {
+    Schema schema = new Schema(sql);
+    if (!schema.isCurrent()) {
+      change(() -> {
+        schema.upgrade();
+        return true;
+      });
+    }
+    skipIdsTo(
+        sql.number(
+            "SELECT max((SELECT max(id) FROM node), (SELECT max(written) FROM node),"
+                + " ifnull((SELECT max(max(id, written)) FROM content), 0),"
+                + " ifnull((SELECT max(value) FROM attribute WHERE node = 0), 0))"));
+  }
+
+  /** Makes {@link #newId} return only higher numbers. */
+  public void skipIdsTo(long id) {
+    sql.lock().lock();
+    try {
+      if (id > lastId) {
+        lastId = id;
+        reservedId = id;
+      }
+    } finally {
+      sql.lock().unlock();
+    }
+  }
+
+  /** Reads the whole database; throws {@link DamagedException} if it is damaged. */
+  public void check() throws IOException {
+    sql.check();
+  }
+
+  /** Whether there are changes that call for a new checkpoint. */
+  public boolean isChanged() {
+    return isChanged;
+  }
+
+  public void markChanged() {
+    isChanged = true;
+  }
+
+  /** Copies the database for a checkpoint, and resets {@link #isChanged}. */
+  public void copyTo(Path file) throws IOException {
+    locked(() -> {
+      sync();
+      sql.copyTo(file);
+      isChanged = false;
+      return file;
+    });
+  }
+
   /** Runs the work in one transaction. */
   <T> @Nullable T change(Sql.Work<T> work) throws IOException {
     return locked(() -> {
+      markChanged();
+      return changeQuietly(work);
+    });
+  }
+
+  /** A transaction that is not worth a new checkpoint. */
+  <T> @Nullable T changeQuietly(Sql.Work<T> work) throws IOException {
+    return locked(() -> {
       try {
-        return changeKnown(work);
+        return transaction(work);
       } finally {
         nodes.forgetAll();
       }
@@ -120,6 +155,11 @@ public final class Names implements Closeable {
 
   /** For callers that hold the lock and pass each changed row to {@link #nodes}. */
   <T> @Nullable T changeKnown(Sql.Work<T> work) throws IOException {
+    markChanged();
+    return transaction(work);
+  }
+
+  private <T> @Nullable T transaction(Sql.Work<T> work) throws IOException {
     unsynced = true;
     return nodes.change(work);
   }
@@ -164,25 +204,19 @@ public final class Names implements Closeable {
     sql.lock().lock();
     try {
       if (nodes.hasDeferred()) {
-        changeKnown(() -> null);
+        transaction(() -> null);
       }
       if (unsynced) {
         // a synchronous commit also syncs all earlier ones, but only if it writes a page; SQLite
         // skips unchanged rows but always writes this number
         sql.update("PRAGMA synchronous = FULL");
-        sql.update("PRAGMA application_id = " + APPLICATION);
+        sql.update("PRAGMA application_id = " + Schema.APPLICATION);
         sql.update("PRAGMA synchronous = NORMAL");
         unsynced = false;
       }
     } finally {
       sql.lock().unlock();
     }
-  }
-
-  /** The image that has the contents of this directory. */
-  public byte[] image() throws IOException {
-    return Objects.requireNonNull(
-        sql.first("SELECT image FROM directory", rows -> rows.getBytes(1)));
   }
 
   /** Nanoseconds since 1970. */

@@ -9,4 +9,8 @@ package io.intarsia.directory.names;
  * @param dataBytes its size excluding holes
  */
 public record StoredContent(
-    long id, long written, int version, String manifest, long size, long dataBytes) {}
+    long id, long written, int version, String manifest, long size, long dataBytes) {
+  public StoredContent withId(long other) {
+    return new StoredContent(other, written, version, manifest, size, dataBytes);
+  }
+}

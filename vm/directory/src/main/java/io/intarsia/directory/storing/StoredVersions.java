@@ -1,102 +1,144 @@
 package io.intarsia.directory.storing;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.catalog.Version;
 import io.intarsia.directory.files.Sealed;
 import io.intarsia.directory.files.StoredFiles;
 import io.intarsia.directory.names.StoredContent;
-import io.intarsia.library.Library;
+import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.library.view.OpenDisk;
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The directory's contents, each a version of one private image.
- *
- * <p>The library acts as the owner of the image.
- */
-public record StoredVersions(Library library, String image) implements StoredFiles {
+/** The versions of a hidden image. The library acts as the user that owns it. */
+public record StoredVersions(LocalServices library, String image)
+    implements StoredFiles, Closeable {
+  /** Opens a library for the image's owner. */
+  public static StoredVersions of(LocalServices library, String image) {
+    return new StoredVersions(library.forUser(new Principal(image)), image);
+  }
+
+  public static String manifest(Version version) {
+    return HexFormat.of().formatHex(version.manifest());
+  }
+
+  public static int number(Version version) {
+    return (int) version.id().number();
+  }
+
+  /** The content that a version holds, without an id. */
+  public static StoredContent content(Version version) {
+    return new StoredContent(
+        0,
+        0,
+        number(version),
+        manifest(version),
+        version.sizes().virtualBytes(),
+        version.sizes().dataBytes());
+  }
+
+  /** Those that are not removed, oldest first. */
+  public List<Version> all() throws IOException {
+    return library.serviceImages().versions(image);
+  }
+
+  public int nextNumber() throws IOException {
+    return library.serviceImages().nextVersion(image);
+  }
+
+  /**
+   * The version with this number, if it has this manifest or had it before a repair. A number alone
+   * may mean other data, as in a copy of the store that lacks the last records.
+   */
+  public @Nullable Version find(int number, String manifest) throws IOException {
+    Version found = find(new ImageReference(image, number));
+    if (found == null || manifest(found).equals(manifest)) {
+      return found;
+    }
+    Version repaired = find(new ImageReference(manifest, null));
+    return repaired != null && manifest(repaired).equals(manifest(found)) ? found : null;
+  }
+
+  private @Nullable Version find(ImageReference reference) throws IOException {
+    try {
+      return library.version(reference).version();
+    } catch (NoSuchVersionException e) {
+      return null;
+    }
+  }
+
+  /** The current manifest of a content. */
+  private String require(StoredContent content) throws IOException {
+    Version version = find(content.version(), content.manifest());
+    if (version == null) {
+      throw new IOException("the store lacks the file's data; unmount, and run 'intarsia repair'");
+    }
+    return manifest(version);
+  }
+
   @Override
-  public ByteSource open(int version) throws IOException {
-    return OpenDisk.forVm(library.openDisk(new ImageReference(image, version), 0));
+  public ByteSource open(StoredContent content) throws IOException {
+    try {
+      return OpenDisk.forVm(library.openDisk(require(content), 0));
+    } catch (LibraryException e) {
+      throw new IOException(e.getMessage(), e); // for the kernel, an I/O error
+    }
   }
 
-  /** Stores bytes; the content has the number {@code id}. */
-  StoredContent store(long id, ByteSource bytes, Progress progress) throws IOException {
-    return store(id, new ChangedDisk(bytes, null, 0, new AllChanged(bytes.size())), progress);
+  /** All of a disk, for {@link #store}. */
+  public static ChangedDisk whole(ByteSource bytes) {
+    return new ChangedDisk(
+        bytes, null, 0, ChangedRanges.of(RangeList.of(0, bytes.size()), bytes.size()));
   }
 
-  /** Stores a file's overlay on top of the stored content {@code base}. */
-  StoredContent store(long id, Sealed file, StoredContent base, Progress progress)
+  /** A file's overlay on top of the stored content {@code base}, for {@link #store}. */
+  ChangedDisk changes(Sealed file, StoredContent base) throws IOException {
+    return file.bytes().size() < base.size()
+        ? whole(file.bytes())
+        : new ChangedDisk(file.bytes(), require(base), 0, file);
+  }
+
+  /**
+   * Adds a version.
+   *
+   * @param index whether to look for files in the disk, to deduplicate them
+   * @param origin the version that the disk is a clone of; null for that of its base
+   */
+  public CheckInResult store(
+      ChangedDisk disk, boolean index, @Nullable ImageReference origin, Progress progress)
       throws IOException {
-    if (file.bytes().size() < base.size()) {
-      return store(id, file.bytes(), progress);
-    }
-    return store(id, new ChangedDisk(file.bytes(), base.manifest(), 0, file), progress);
-  }
-
-  /** References the disk of any version, without reading it. */
-  StoredContent keep(long id, ImageReference version, Progress progress) throws IOException {
-    String manifest = library.show(version).summary().id();
-    try (ByteSource disk = library.openDisk(manifest, 0)) {
-      return store(id, new ChangedDisk(disk, manifest, 0, new Unchanged(disk.size())), progress);
-    }
-  }
-
-  private StoredContent store(long id, ChangedDisk disk, Progress progress) throws IOException {
     CheckInRequest request =
         new CheckInRequest(
-            null, image, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
-    CheckInResult result = library.checkIn(disk, request, progress);
-    return new StoredContent(
-        id, 0, result.version(), result.id(), disk.disk().size(), result.dataBytes());
+            null, image, null, origin, FreeSpace.KEEP, Set.of(), index, List.of(), null);
+    return library.checkIn(disk, request, progress);
   }
 
-  /** Removes an unused content, if it exists. */
-  void remove(StoredContent content) throws IOException {
-    if (content.version() != 0) {
-      try {
-        library.remove(new ImageReference(image, content.version()), false);
-      } catch (NoSuchVersionException e) {
-        return;
-      }
-    }
-  }
-
-  /** Removes versions that a dead process stored but did not record. */
-  void removeAllBut(Set<Integer> versions) throws IOException {
-    if (library.list().stream().noneMatch(known -> known.name().equals(image))) {
+  /** Removes a version, if it exists. */
+  public void remove(int number) throws IOException {
+    try {
+      library.remove(new ImageReference(image, number), false);
+    } catch (NoSuchVersionException e) {
       return;
     }
-    for (var version : library.versions(image)) {
-      if (!versions.contains(version.version())) {
-        library.remove(new ImageReference(image, version.version()), false);
-      }
-    }
   }
 
-  /** Frees the space of removed contents. */
-  void collect(Progress progress) throws IOException {
-    library.gc(false, progress);
-  }
-
-  private record AllChanged(long size) implements ChangedRanges {
-    @Override
-    public long nextChanged(long offset) {
-      return offset;
-    }
-
-    @Override
-    public long nextSame(long offset) {
-      return size;
-    }
+  @Override
+  public void close() throws IOException {
+    library.close();
   }
 }

@@ -1,4 +1,4 @@
-/** Moves what was written into the library, in the background. */
+/** Moves what was written into the library. */
 @NullMarked
 package io.intarsia.directory.storing;
 

@@ -10,21 +10,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds who still holds an unmounted file system, such as a container that copied the mount. */
-public final class MountHolder {
+final class MountHolder {
   private static final Path PROCESSES = Path.of("/proc");
 
   private MountHolder() {}
 
-  /**
-   * A process that has {@code source} mounted when this one does not, or null. The mount may be
-   * that of any store: this is for mounts of earlier releases, which {@link StoreMounts} misses.
-   */
-  public static @Nullable String find(String source) throws IOException {
-    return MountTable.withSource(MountInfo.TABLE, source).isEmpty()
-        ? find(source, _ -> true)
-        : null;
-  }
-
+  /** Describes a process that has a wanted mount of {@code source}, or returns null. */
   static @Nullable String find(String source, Predicate<MountInfo> isWanted) throws IOException {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
       for (Path process : processes) {

@@ -1,0 +1,173 @@
+package io.intarsia.directory.checkpoint;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RangeCollector;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.file.FileSource;
+import io.intarsia.directory.files.FileBytes;
+import io.intarsia.directory.files.OpenFiles;
+import io.intarsia.directory.names.Contents;
+import io.intarsia.directory.names.Names;
+import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeQueries;
+import io.intarsia.directory.names.Slots;
+import io.intarsia.directory.names.Slots.Slot;
+import io.intarsia.directory.storing.StoredVersions;
+import io.intarsia.fuse.node.ErrnoException;
+import io.intarsia.library.checkin.ChangedDisk;
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.PatchedDisk;
+import io.intarsia.library.progress.Progress;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the disk of a checkpoint in a sparse file. It reads only the small files that have changed
+ * since the previous checkpoint; the others keep their slots.
+ */
+final class CheckpointDisk implements Closeable {
+  /** A host file's time may stay the same across writes that are closer together than this. */
+  private static final long TIME_RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final OpenFiles files;
+  private final @Nullable Checkpoint previous;
+  private final Path path;
+  private final FileChannel staged;
+  private final long firstNewSlot;
+  private long end;
+  private @Nullable ByteSource source;
+
+  CheckpointDisk(OpenFiles files, @Nullable Checkpoint previous, Path path) throws IOException {
+    this.files = files;
+    this.previous = previous;
+    this.path = path;
+    this.firstNewSlot = previous == null ? Checkpoint.SLOTS_START : previous.disk().size();
+    this.end = firstNewSlot;
+    this.staged =
+        FileChannel.open(
+            path,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE);
+  }
+
+  /** Saves the small files of a copy of the database, and records their slots in it. */
+  void addSmallFiles(Names copy, Progress progress) throws IOException {
+    Slots slots = new Slots(copy);
+    slots.clear();
+    new NodeQueries(copy)
+        .written(batch -> {
+          List<Slot> added = new ArrayList<>();
+          for (Node node : batch) {
+            Slot slot = isSmall(node) ? slot(node, progress) : null;
+            if (slot != null) {
+              added.add(slot);
+            }
+          }
+          slots.add(added);
+        });
+  }
+
+  private static boolean isSmall(Node node) {
+    return node.size() > 0 && node.size() < Contents.MIN_STORED_BYTES;
+  }
+
+  private @Nullable Slot slot(Node node, Progress progress) throws IOException {
+    Slot old = previous == null ? null : previous.slot(node.id());
+    long written = node.bytes().written();
+    if (!files.host().has(written)) {
+      return old; // the data is lost, and this may be its last copy
+    }
+    long modified = files.host().modified(written);
+    if (old != null
+        && old.equals(new Slot(node.id(), old.start(), node.size(), written, modified))) {
+      return old;
+    }
+    boolean isSettled = Math.abs(Names.now() - modified) > TIME_RESOLUTION_NANOS;
+    byte[] bytes = read(node);
+    if (bytes == null) {
+      return old;
+    }
+    progress.advance(bytes.length);
+    Slot slot =
+        new Slot(
+            node.id(),
+            end,
+            bytes.length,
+            written,
+            isSettled && node.bytes().content() == 0 ? modified : Slots.UNKNOWN);
+    write(end, bytes);
+    end +=
+        Math.ceilDiv(bytes.length, Checkpoint.SLOT_UNIT_BYTES) * (long) Checkpoint.SLOT_UNIT_BYTES;
+    return slot;
+  }
+
+  /** Null if the file has become large. One that was deleted meanwhile still has its host file. */
+  private byte @Nullable [] read(Node node) throws IOException {
+    FileBytes file;
+    try {
+      file = files.open(node.id());
+    } catch (ErrnoException e) {
+      Path host = files.host().path(node.bytes().written());
+      return Files.isRegularFile(host) && Files.size(host) <= Checkpoint.MAX_SLOT_BYTES
+          ? Files.readAllBytes(host)
+          : null;
+    }
+    try {
+      return file.snapshots().readAll(Checkpoint.MAX_SLOT_BYTES);
+    } finally {
+      files.close(file);
+    }
+  }
+
+  private void write(long offset, byte[] bytes) throws IOException {
+    for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
+      staged.write(rest, offset + rest.position());
+    }
+  }
+
+  /** Adds the database, which must be closed, and returns the disk. */
+  ChangedDisk finish(Path database, RangeList slots) throws IOException {
+    long databaseBytes = Files.size(database);
+    if (databaseBytes > Checkpoint.SLOTS_START) {
+      throw new IOException("the live directory has too many files for a checkpoint");
+    }
+    Files.copy(database, Channels.newOutputStream(staged));
+    if (staged.size() < end) {
+      write(end - 1, new byte[1]);
+    }
+    ByteSource bytes = FileSource.open(path);
+    source = bytes;
+    if (previous == null) {
+      return StoredVersions.whole(bytes);
+    }
+    RangeCollector changed = new RangeCollector();
+    changed.add(0, Math.max(databaseBytes, previous.databaseBytes()));
+    changed.add(new Slots(previous.names()).ranges(Checkpoint.SLOT_UNIT_BYTES).without(slots));
+    changed.add(firstNewSlot, end);
+    ChangedRanges changes = ChangedRanges.of(changed.list(), end);
+    return new ChangedDisk(
+        new PatchedDisk(previous.disk(), bytes, changes),
+        StoredVersions.manifest(previous.version()),
+        0,
+        changes);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (staged;
+        ByteSource _ = source) {
+      Files.delete(path);
+    }
+  }
+}
