@@ -107,6 +107,7 @@ class LiveDirectoryTest {
           .isBetween(3L << 20, 4L << 20);
       assertThat(text(cli.good("stats")))
           .contains("2 files, 3.0 MiB deduplicated, 3.0 MiB pending");
+      assertThat(cli.json("stats").get("storedBytes").asLong()).isLessThan(5 << 20);
     }
     cli.good("commit", point);
     assertThat(text(cli.good("stats"))).contains("6.0 MiB deduplicated, 0 B pending");

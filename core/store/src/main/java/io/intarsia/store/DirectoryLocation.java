@@ -155,8 +155,9 @@ record DirectoryLocation(Path root) implements StoreLocation {
               bytes[0] += SIZES.get(List.of(folder, changed), () -> walk(folder));
               return FileVisitResult.SKIP_SUBTREE;
             }
-            // uncommitted writes to live images and cached frames are not stored data
+            // pending writes, which are sparse, and cached frames are not stored data
             return folder.equals(root.resolve("live"))
+                    || folder.equals(root.resolve(StoreFile.LIVE_DIRECTORY.folder()))
                     || folder.equals(root.resolve(CacheDirectory.NAME))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;

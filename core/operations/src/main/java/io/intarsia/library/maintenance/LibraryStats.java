@@ -8,7 +8,8 @@ package io.intarsia.library.maintenance;
  * @param dataBytes the same total, excluding holes
  * @param chunks the number of distinct chunks
  * @param chunkBytes their uncompressed size
- * @param storedBytes the size of all files in the store, except for live images and the read cache
+ * @param storedBytes the size of all files in the store, except for pending writes and the read
+ *     cache
  * @param indexBytes the size of the index segments
  * @param readCacheBytes the size of the read cache on the host that has the store open
  * @param readCacheLimitBytes the size that it may reach at present
