@@ -28,7 +28,8 @@ record DirectoryAccess(LocalServices library) {
   /** Covers the checkpoint of a process that was just unmounted. */
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
-  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
+  /** Web pages wait for this. */
+  private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(10);
 
   DirectoryLayout layout() {
     return new DirectoryLayout(library.directory());
@@ -73,7 +74,7 @@ record DirectoryAccess(LocalServices library) {
   List<String> ask(ControlRequest request, List<String> arguments) throws IOException {
     try {
       return poll(
-          request.changes() ? LOCK_TIMEOUT : REPORT_TIMEOUT,
+          request == ControlRequest.USAGE ? USAGE_TIMEOUT : LOCK_TIMEOUT,
           () -> {
             List<String> answer = ControlSocket.ask(layout(), request, arguments);
             DirectoryLock lock = answer == null ? DirectoryLock.tryLock(layout().root()) : null;

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.kernel;
 
+import io.intarsia.bytes.file.MountInfo;
 import io.intarsia.bytes.linux.LibC;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.bytes.work.Waits;
@@ -147,13 +148,16 @@ public final class Mount implements AutoCloseable {
 
   /** Unmounts an absolute, link-free path; fails if it stays busy for three seconds. */
   public static void unmount(Path directory) throws IOException {
-    if (!MountTable.has(directory)) {
-      throw new LibraryException(directory + " is not an Intarsia mount point");
-    }
+    MountInfo mount =
+        MountTable.at(directory)
+            .orElseThrow(() -> new LibraryException(directory + " is not an Intarsia mount point"));
     WHILE_BUSY.run(_ -> {
       unmount(directory, false);
       return directory;
     });
+    if (MountHolder.find(mount.source(), other -> other.device().equals(mount.device())) == null) {
+      ServerProcess.awaitExit(directory);
+    }
   }
 
   /** Unmounts the stale mount of a killed process from an absolute, link-free path. */

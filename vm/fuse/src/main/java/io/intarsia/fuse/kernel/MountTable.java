@@ -26,10 +26,13 @@ final class MountTable {
 
   /** The device of the mount at a directory, as {@code MAJOR:MINOR}. */
   static Optional<String> device(Path directory) throws IOException {
+    return at(directory).map(MountInfo::device);
+  }
+
+  static Optional<MountInfo> at(Path directory) throws IOException {
     return MountInfo.list().stream()
         .filter(
             mount -> mount.type().equals(TYPE) && mount.mountPoint().equals(directory.toString()))
-        .map(MountInfo::device)
         .findFirst();
   }
 }

@@ -2,12 +2,15 @@ package io.intarsia.fuse.kernel;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.linux.LibC;
+import io.intarsia.bytes.linux.Linux;
 import io.intarsia.bytes.process.Programs;
+import io.intarsia.bytes.work.Waits;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Prepares the process that serves a mount. */
 public final class ServerProcess {
@@ -17,6 +20,8 @@ public final class ServerProcess {
   private static final int O_RDWR = 2;
   private static final int LOCK_SH = 1;
   private static final int LOCK_NB = 4;
+  private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(50);
+  private static final int EXIT_POLLS = 1200;
 
   private ServerProcess() {}
 
@@ -74,12 +79,24 @@ public final class ServerProcess {
   }
 
   /**
-   * Locks a directory that is about to be mounted on, until this process exits. The packages'
-   * umount helper waits for that lock. If locking fails, it merely does not wait.
+   * Locks a directory that is about to be mounted on, until this process exits. {@link #awaitExit}
+   * and the packages' umount helper wait for that lock. If locking fails, they merely do not wait.
    */
   public static void lockUntilExit(Path mountPoint) {
     try (Native system = new Native()) {
       system.call(LibC.FLOCK, system.openToRead(mountPoint), LOCK_SH | LOCK_NB);
+    }
+  }
+
+  /** Waits a limited time for the background process of a former mount to close its store. */
+  static void awaitExit(Path mountPoint) throws IOException {
+    int descriptor = Linux.open(mountPoint, 0);
+    try {
+      for (int i = 0; i < EXIT_POLLS && Linux.tryFlock(descriptor) == -Linux.EAGAIN; i++) {
+        Waits.await("the mount process", () -> Thread.sleep(EXIT_POLL_INTERVAL));
+      }
+    } finally {
+      Linux.close(descriptor);
     }
   }
 
