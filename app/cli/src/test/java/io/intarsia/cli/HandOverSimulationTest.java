@@ -50,11 +50,11 @@ class HandOverSimulationTest {
         new DisturbedMigration(cluster, history, target, faults.next(), random).run();
         history.resumeCopies();
         history.guest.vm().assertHas(nodes.copies);
+        System.out.printf(
+            "%d migrations, %d flushed writes%n", history.migrations, history.guest.completed());
       }
       history.guest.vm().close();
       assertThat(nodes.run(nodes.first, "verify").status()).isZero();
-      System.out.printf(
-          "%d migrations, %d flushed writes%n", history.migrations, history.guest.completed());
     }
   }
 

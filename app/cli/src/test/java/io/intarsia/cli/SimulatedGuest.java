@@ -93,7 +93,7 @@ final class SimulatedGuest {
         assertThat(vm.read(disk, at, 8 * BYTES))
             .withFailMessage("wrong data after step %d, in %s near byte %d", completed, disk, at)
             .isEqualTo(Arrays.copyOfRange(nodes.copy(disk), at, at + 8 * BYTES));
-        Thread.sleep(20);
+        Thread.sleep(50);
       }
     } catch (IOException e) {
       if (!vm.hasEnded()) {

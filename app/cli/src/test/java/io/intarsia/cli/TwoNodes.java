@@ -113,11 +113,12 @@ final class TwoNodes implements AutoCloseable {
 
   static void eventually(IoSupplier<Boolean> condition) throws IOException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-    while (!condition.get()) {
+    for (int failures = 1; !condition.get(); failures++) {
       if (System.nanoTime() - deadline > 0) {
         throw new AssertionError("timed out");
       }
-      Waits.await("a condition", () -> Thread.sleep(20));
+      long millis = Math.min(20L * failures, 200); // most conditions query the database
+      Waits.await("a condition", () -> Thread.sleep(millis));
     }
   }
 

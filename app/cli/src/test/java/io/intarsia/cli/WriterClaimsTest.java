@@ -111,6 +111,7 @@ class WriterClaimsTest {
       assertThat(images.find("vm").usedBy()).contains("may reconnect");
       assertThatThrownBy(() -> images.discard("vm")).hasMessageContaining("--force");
       assertThatThrownBy(() -> images.resize("vm", 1 << 30)).hasMessageContaining("may reconnect");
+      assertThatThrownBy(() -> images.open("vm")).hasMessageContaining("may reconnect");
       images.forceDiscard("data");
 
       nodes.first.shutDown();

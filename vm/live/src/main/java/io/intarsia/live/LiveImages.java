@@ -250,9 +250,15 @@ public final class LiveImages implements LiveService {
   /**
    * Opens a shared handle; the disk is closed with the last handle.
    *
-   * @throws LibraryException if it does not exist, or another process or host has it
+   * @throws LibraryException if it does not exist, another process or host has it, or a client may
+   *     reconnect to it
    */
   public WritableDisk open(String name) throws IOException {
+    return open(name, live -> new AbsentUsers(library).requireNone(live, "shut down its VM first"));
+  }
+
+  /** Like {@link #open}, for an NBD server, to which the live image's clients may be returning. */
+  public WritableDisk openForServer(String name) throws IOException {
     return open(name, live -> WriterHost.requireNone(library, live));
   }
 

@@ -177,7 +177,7 @@ public final class LibraryExports implements Exports {
   public ByteSource open(String name) throws IOException {
     if (name.startsWith(LIVE)) {
       String image = name.substring(LIVE.length());
-      return node == null ? live.open(image) : node.open(image);
+      return node == null ? live.openForServer(image) : node.open(image);
     }
     ImageReference image = reference(name);
     String disk = suffix(name).isEmpty() ? "d0" : suffix(name).substring(1);

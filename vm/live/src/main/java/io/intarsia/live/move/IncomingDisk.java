@@ -147,7 +147,7 @@ final class IncomingDisk {
     LiveRecord asked = live;
     try {
       if (asked.isHere()) {
-        useHere(owned.get(asked, origin).useHere(waited));
+        useHere(owned.get(asked, origin).admission().useHere(waited));
       } else {
         forward(asked, Denial.require(node.acquire(asked, waited), asked.name()).value());
       }

@@ -30,7 +30,7 @@ record NewClients(
       return;
     }
     long origin = origins.of(live);
-    OwnedImage here = live.isHere() ? owned.get(live, origin) : null;
+    Admission here = live.isHere() ? owned.get(live, origin).admission() : null;
     if (awaitCleanUp(origin, here)) {
       prepare(name, origin, node.records().origins().find(origin)); // a hand-over may have ended
     } else {
@@ -43,17 +43,17 @@ record NewClients(
       return;
     }
     if (incoming.isWaiting(origin) && node.clients().has(origin)) {
-      throw new LibraryException(OwnedImage.alreadyClaimed(name, node.self()));
+      throw new LibraryException(Admission.alreadyClaimed(name, node.self()));
     }
     if (live.isHere()) {
-      owned.get(live, origin).expectClient();
+      owned.get(live, origin).admission().expectClient();
     } else if (!tellOwner(live) && stopped.hasVouched(live)) {
       stopped.takeOver(live, Move.COMMITTED);
     }
   }
 
   /** Waits until a disk whose last client has left is closed. Returns whether it had to. */
-  private boolean awaitCleanUp(long origin, @Nullable OwnedImage here) throws IOException {
+  private boolean awaitCleanUp(long origin, @Nullable Admission here) throws IOException {
     long deadline = System.nanoTime() + MoveContext.DISK_TIMEOUT.toNanos();
     boolean hasWaited = false;
     while ((incoming.isUsed(origin) || (here != null && here.isOpenHere()))

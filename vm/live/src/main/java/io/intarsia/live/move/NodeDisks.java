@@ -102,7 +102,7 @@ public final class NodeDisks implements AutoCloseable {
     LiveOrigins origins = node.records().origins();
     LiveRecord live = origins.named(name);
     if (live == null || origins.isSuperseded(live)) {
-      return node.images().open(name);
+      return node.images().openForServer(name);
     }
     long origin = origins.of(live);
     names.put(origin, name);
@@ -112,7 +112,7 @@ public final class NodeDisks implements AutoCloseable {
     }
     if (live.isHere()) {
       try {
-        return owned.get(live, origin).useHere(Duration.ZERO);
+        return owned.get(live, origin).admission().useHere(Duration.ZERO);
       } catch (Denial.InUseException e) {
         DebugLog.event("a client must wait: {}", e);
       }
@@ -120,7 +120,7 @@ public final class NodeDisks implements AutoCloseable {
       String problem = newClients.whyNotForwarded(live);
       if (problem != null) {
         try {
-          return node.images().open(name);
+          return node.images().openForServer(name);
         } catch (LibraryException e) {
           throw new LibraryException(
               e.getMessage() + " (cannot forward to that host: " + problem + ")", e);

@@ -64,11 +64,13 @@ final class OwnedImages {
       case DESCRIBE -> get(message.first()).describe(sender(message));
       case ACQUIRE -> {
         long session =
-            get(message.first()).grant(sender(message), Duration.ofNanos(message.length()));
+            get(message.first())
+                .admission()
+                .grant(sender(message), Duration.ofNanos(message.length()));
         yield NodeReply.done(session, new byte[0]);
       }
       case RELEASE -> {
-        get(message.first()).release(message.session());
+        get(message.first()).admission().release(message.session());
         yield NodeReply.DONE;
       }
       case READ, WRITE, ZERO -> get(message.first()).execute(message);
@@ -92,7 +94,7 @@ final class OwnedImages {
     try {
       return NodeReply.done(image.surrender(), new byte[0]);
     } catch (Denial.InUseException e) {
-      if (!image.isMovingTo(asker)) {
+      if (!image.admission().isMovingTo(asker)) {
         throw e;
       }
       return NodeReply.of(
@@ -105,7 +107,7 @@ final class OwnedImages {
   List<String> forwarded() throws IOException {
     List<String> names = new ArrayList<>();
     for (OwnedImage image : images.values()) {
-      if (image.isLeaving()) {
+      if (image.admission().isLeaving()) {
         names.add(image.name());
       }
     }
@@ -114,7 +116,7 @@ final class OwnedImages {
 
   /** Whether another host is asking for one of them. */
   boolean isAnyWanted() {
-    return images.values().stream().anyMatch(OwnedImage::isWanted);
+    return images.values().stream().anyMatch(image -> image.admission().isWanted());
   }
 
   private NodeReply commit(NodeMessage message) throws IOException {
@@ -126,7 +128,7 @@ final class OwnedImages {
     node.images().commitPrivately(names);
     if (message.type() == NodeMessage.Type.LAST_COMMIT) {
       for (long id : message.live()) {
-        get(id).allowMove(message.sender());
+        get(id).admission().allowMove(message.sender());
       }
     }
     return NodeReply.DONE;
@@ -136,7 +138,7 @@ final class OwnedImages {
   Collection<Set<String>> namesByWriter() {
     Map<String, Set<String>> names = new HashMap<>();
     for (OwnedImage image : images.values()) {
-      if (image.access() instanceof Access.Remote remote) {
+      if (image.admission().access() instanceof Access.Remote remote) {
         names.computeIfAbsent(remote.writer().host(), _ -> new HashSet<>()).add(image.name());
       }
     }
@@ -149,7 +151,7 @@ final class OwnedImages {
       tidyRecords();
     }
     for (OwnedImage image : images.values()) {
-      attempt(image::releaseIfIdle);
+      attempt(image.admission()::releaseIfIdle);
     }
   }
 
@@ -194,11 +196,11 @@ final class OwnedImages {
   private void forget(long id) throws IOException {
     OwnedImage image = images.remove(id);
     if (image != null) {
-      image.endSession();
+      image.admission().endSession();
     }
   }
 
   void close() {
-    images.values().forEach(image -> attempt(image::endSession));
+    images.values().forEach(image -> attempt(image.admission()::endSession));
   }
 }
