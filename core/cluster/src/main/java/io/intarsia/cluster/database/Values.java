@@ -76,6 +76,16 @@ public final class Values {
     return found;
   }
 
+  /** The next batch of records after a key, with their stamps. */
+  public List<Changes.Entry> recordsAfter(String key) throws IOException {
+    return database.query(
+        "select key, stamp, bytes from intarsia_value where key > ? and key < ? order by key limit ?",
+        Changes.Entry::read,
+        key,
+        after(RecordFile.PREFIX),
+        PREFETCH_ROWS);
+  }
+
   public boolean exists(String key) throws IOException {
     if (!key.startsWith(RecordFile.PREFIX)) {
       return stamp(key) != null;

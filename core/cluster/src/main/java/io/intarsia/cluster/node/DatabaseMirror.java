@@ -7,6 +7,7 @@ import io.intarsia.cluster.database.Changes.Entry;
 import io.intarsia.cluster.database.Changes.Mark;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.database.NodeRows.Agreement;
+import io.intarsia.cluster.database.Values;
 import io.intarsia.store.blob.BlobStore;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class DatabaseMirror implements Closeable {
 
   private final LegacyMirrorFiles legacy;
   private final MirrorFile file;
+  private final RecentRecords records;
 
   /** Rows that were read since the last refresh, so that an outage never takes a reader back. */
   private final Map<String, BlobRows.Row> recent = new ConcurrentHashMap<>();
@@ -42,6 +44,7 @@ final class DatabaseMirror implements Closeable {
   DatabaseMirror(Path directory) throws IOException {
     this.legacy = new LegacyMirrorFiles(directory);
     this.file = new MirrorFile(directory.resolve("known.db"));
+    this.records = new RecentRecords(file);
     read();
     if (isEmpty()) {
       importLegacyFiles();
@@ -95,6 +98,7 @@ final class DatabaseMirror implements Closeable {
    */
   synchronized boolean refresh(Changes changes, NodeRows rows) throws IOException {
     Map<String, BlobRows.Row> covered = Map.copyOf(recent);
+    List<String> coveredRecords = records.keys();
     Mark now = changes.mark();
     List<NodeRows.Row> nodesNow = rows.list();
     nodes = nodesNow;
@@ -123,6 +127,7 @@ final class DatabaseMirror implements Closeable {
       file.write(nodesNow, agreementNow, reached);
     });
     covered.forEach(recent::remove);
+    records.forget(coveredRecords);
     mark = reached;
     agreement = agreementNow;
     if (isFullReload) {
@@ -149,7 +154,13 @@ final class DatabaseMirror implements Closeable {
 
   /** A value, or null; its number is the stamp. */
   @Nullable Entry value(String key) throws IOException {
-    return file.find("value", key);
+    Entry record = records.find(key);
+    return record == null ? file.find("value", key) : record;
+  }
+
+  /** Adds a record and all before it. Returns whether any of them was new. */
+  boolean fetchRecords(Values database, String key) throws IOException {
+    return records.fetch(database, key);
   }
 
   void remember(String key, BlobRows.Row row) {
@@ -170,6 +181,7 @@ final class DatabaseMirror implements Closeable {
 
   List<String> keys(String prefix) throws IOException {
     Set<String> keys = new TreeSet<>(recent.keySet());
+    keys.addAll(records.keys());
     keys.removeIf(key -> !key.startsWith(prefix));
     keys.addAll(file.keys(prefix));
     return List.copyOf(keys);

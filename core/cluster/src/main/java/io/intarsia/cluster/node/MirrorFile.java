@@ -205,6 +205,14 @@ final class MirrorFile implements Closeable {
         prefix);
   }
 
+  /** The last key of a value that begins with a prefix, or null. */
+  @Nullable String lastValueKey(String prefix) throws IOException {
+    return reader.first(
+        "SELECT key FROM value" + HAS_PREFIX + " ORDER BY key DESC LIMIT 1",
+        rows -> rows.getString(1),
+        prefix);
+  }
+
   /** The total size of the values and blobs whose keys have a prefix. */
   long bytes(String prefix) throws IOException {
     return reader.number("SELECT sum(length(bytes)) FROM value" + HAS_PREFIX, prefix)

@@ -9,6 +9,7 @@ import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.MemoryBlob;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.range.Downloads;
+import io.intarsia.store.record.RecordFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -59,12 +60,33 @@ record NodeBlobs(
     return reachability.read(
         () -> {
           byte[] read = parts.values().read(key);
+          mirrorRecord(key);
           if (!mirror.has(key, read)) {
             onStale.run();
           }
           return read;
         },
         () -> mirroredValue(key).bytes());
+  }
+
+  /**
+   * Comes before an answer that reveals a record. The database may fail before the reader's next
+   * request, and the mirror must then have this record and all before it.
+   */
+  private void mirrorRecord(String key) throws IOException {
+    if (key.startsWith(RecordFile.PREFIX) && mirror.fetchRecords(parts.values(), key)) {
+      onStale.run();
+    }
+  }
+
+  private List<String> mirrorRecords(List<String> keys) throws IOException {
+    for (String key : keys.reversed()) {
+      if (key.startsWith(RecordFile.PREFIX)) {
+        mirrorRecord(key);
+        break;
+      }
+    }
+    return keys;
   }
 
   private Entry mirroredValue(String key) throws IOException {
@@ -94,7 +116,15 @@ record NodeBlobs(
   public boolean exists(String key) throws IOException {
     return BlobStore.isBlob(key)
         ? row(key) != null
-        : reachability.read(() -> cluster.exists(key), () -> mirror.value(key) != null);
+        : reachability.read(() -> hasValue(key), () -> mirror.value(key) != null);
+  }
+
+  private boolean hasValue(String key) throws IOException {
+    boolean exists = cluster.exists(key);
+    if (exists) {
+      mirrorRecord(key);
+    }
+    return exists;
   }
 
   @Override
@@ -122,12 +152,13 @@ record NodeBlobs(
 
   @Override
   public List<String> list(String prefix) throws IOException {
-    return reachability.read(() -> cluster.list(prefix), () -> mirror.keys(prefix));
+    return reachability.read(() -> mirrorRecords(cluster.list(prefix)), () -> mirror.keys(prefix));
   }
 
   @Override
   public List<String> listEnd(String prefix) throws IOException {
-    return reachability.read(() -> cluster.listEnd(prefix), () -> mirror.keys(prefix));
+    return reachability.read(
+        () -> mirrorRecords(cluster.listEnd(prefix)), () -> mirror.keys(prefix));
   }
 
   @Override

@@ -20,10 +20,13 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.store.StoreOptions;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.error.ClusterException;
 import io.intarsia.store.range.ObjectRange;
 import io.intarsia.store.range.RangeCache;
+import io.intarsia.store.record.RecordFile;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,6 +44,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("daemon")
 class NodeFaultsTest {
@@ -108,6 +113,38 @@ class NodeFaultsTest {
       node.renew();
       node.completeLog();
       assertTrue(statements.size() <= 8 * 5 + 13, statements.toString());
+    }
+  }
+
+  /** The database fails between two requests of a reader, and before the mirror's next refresh. */
+  @ParameterizedTest
+  @ValueSource(strings = {"exists", "read", "list", "listEnd"})
+  void outageHidesNoRecordThatWasSeen(String request) throws Exception {
+    try (GatedDriver driver = new GatedDriver(database);
+        Node node = new Node(settings(request, driver.url()));
+        ClusterLocation writer = new ClusterLocation(settings("writer"));
+        Library library = Libraries.open(writer, KeySource.NONE, Principal.ofProcess())) {
+      node.renew();
+      Path file = Files.write(directory.resolve("small.raw"), new byte[4096]);
+      library.checkIn(CheckInRequest.of(file, request + "-1"), Progress.none());
+      library.checkIn(CheckInRequest.of(file, request + "-2"), Progress.none());
+      List<String> keys = writer.blobs().list(RecordFile.PREFIX);
+      BlobStore blobs = node.location().blobs();
+      switch (request) {
+        case "exists" -> assertTrue(blobs.exists(keys.getLast()));
+        case "read" -> blobs.open(keys.getLast()).close();
+        case "list" -> assertEquals(keys, blobs.list(RecordFile.PREFIX));
+        default -> assertEquals(keys.getLast(), blobs.listEnd(RecordFile.PREFIX).getLast());
+      }
+
+      driver.gate = _ -> false;
+      assertThrows(IOException.class, node::beat);
+      assertEquals(keys, blobs.list(RecordFile.PREFIX));
+      for (String key : keys) {
+        assertTrue(blobs.exists(key), key);
+        assertArrayEquals(
+            Blobs.readAll(writer.blobs(), key, 1 << 20), Blobs.readAll(blobs, key, 1 << 20));
+      }
     }
   }
 
