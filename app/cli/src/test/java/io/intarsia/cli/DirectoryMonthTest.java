@@ -116,6 +116,32 @@ class DirectoryMonthTest {
     assertThat(Run.at(home, "undelete", "second@1").err()).contains("freed by gc");
   }
 
+  @Test
+  void aFullDiskNeverCostsTheMirrorAFile() throws IOException {
+    write("deleted", 0, bytes(10 << 20));
+    write("vm", 0, bytes(10 << 20));
+    Run.good(home, "mirror", mirror());
+    mount.pass(STEP);
+    for (int i = 0; mount.files().host().freeBytes() > 1 << 20; i++) {
+      mount.write("small-" + i, 0, bytes(900 << 10));
+    }
+    mount.delete("deleted");
+    assertThat(Run.at(home, "mirror", mirror()).err())
+        .contains("lacks the latest writes to the small files")
+        .doesNotContain("not updated");
+    Run.good(home, "gc");
+    assertThat(mount.files().host().freeBytes()).isGreaterThan(8 << 20);
+
+    mount.delete("vm");
+    mount.write("vm", 0, bytes((int) mount.files().host().freeBytes() + (8 << 20)));
+    assertThat(Run.at(home, "mirror", mirror()).err()).contains("the mirror was not updated");
+    Path restored = home.resolve("restored");
+    Run.at(home, "--store", restored.toString(), "mirror", "--restore", mirror());
+    try (SimulatedMount copy = new SimulatedMount(restored).mount()) {
+      assertThat(copy.read("vm")).isEqualTo(reference.get("vm"));
+    }
+  }
+
   /** Counts neither overlays nor the read cache, which come and go. */
   private long permanentFiles() throws IOException {
     return CompleteStore.files(store).stream()

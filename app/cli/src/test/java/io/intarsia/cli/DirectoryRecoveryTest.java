@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -204,6 +206,60 @@ class DirectoryRecoveryTest {
     assertThat(Run.json(home, "repair").get("lostFiles").toString())
         .isEqualTo("[\"live-directory/vm.raw\"]");
     assertThat(mount.mount().digests()).isEqualTo(saved);
+  }
+
+  @Test
+  void repairFindsWhatWasStoredAfterTheCheckpoint() throws IOException {
+    mount.mount();
+    write("vm.raw", 0, 1 << 20);
+    mount.pass(QUIET);
+    mount.kill();
+    Files.delete(database);
+
+    Run.good(home, "repair");
+    assertThat(mount.mount().digests()).containsAllEntriesOf(digests());
+  }
+
+  @Test
+  void aCheckpointKeepsTheEarlierDataOfAFileThatIsNotStoredYet() throws IOException {
+    Map<String, String> saved = digests();
+    mount.mount();
+    write("new", 0, 1 << 20);
+    mount.rename("new", "vm.raw");
+    Run.good(home, "gc");
+    mount.close();
+    Run.good(home, "gc");
+
+    FileTrees.delete(store.resolve("directory"));
+    assertThat(mount.mount().digests()).isEqualTo(saved);
+  }
+
+  @Test
+  void aCheckpointHasAFileThatIsReplacedConstantly() throws Exception {
+    byte[] bytes = Objects.requireNonNull(expected.get("vm.raw"));
+    mount.mount();
+    AtomicBoolean isDone = new AtomicBoolean();
+    FutureTask<Boolean> writer =
+        new FutureTask<>(() -> {
+          while (!isDone.get()) {
+            mount.write("new", 0, Arrays.copyOf(bytes, 1 << 20));
+            mount.rename("new", "replaced");
+            mount.directory().background().tidy();
+          }
+          return true;
+        });
+    mount.write("replaced", 0, Arrays.copyOf(bytes, 1 << 20));
+    Thread.ofPlatform().start(writer);
+    try {
+      Run.good(home, "commit", store.resolve("directory").toString());
+    } finally {
+      isDone.set(true);
+      writer.get();
+    }
+    mount.kill();
+
+    FileTrees.delete(store.resolve("directory"));
+    assertThat(mount.mount().read("replaced")).isEqualTo(Arrays.copyOf(bytes, 1 << 20));
   }
 
   @Test

@@ -140,6 +140,20 @@ final class SimulatedMount implements Closeable {
             new Tree(files().names()).remove(Names.TOP, name.getBytes(StandardCharsets.UTF_8)));
   }
 
+  void rename(String from, String to) throws IOException {
+    Node replaced =
+        new Tree(files().names())
+            .rename(
+                Names.TOP,
+                from.getBytes(StandardCharsets.UTF_8),
+                Names.TOP,
+                to.getBytes(StandardCharsets.UTF_8),
+                0);
+    if (replaced != null) {
+      files().unlinked(replaced);
+    }
+  }
+
   /** The SHA-256 of each regular file, by path. */
   Map<String, String> digests() throws IOException {
     Map<String, String> digests = new TreeMap<>();

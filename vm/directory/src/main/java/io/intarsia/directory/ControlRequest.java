@@ -1,6 +1,7 @@
 package io.intarsia.directory;
 
 import io.intarsia.directory.checkpoint.Checkpoints;
+import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.library.maintenance.DirectoryUsage;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import java.io.Closeable;
@@ -21,6 +22,8 @@ enum ControlRequest {
   PATHS,
   /** Stores all pending writes and takes a checkpoint. Answers with the files that failed. */
   CHECKPOINT,
+  /** One text if {@link DirectoryRow#hasGaps}, otherwise none. */
+  GAPS,
   /** Takes a checkpoint even if nothing has changed. */
   RENEW_CHECKPOINT,
   /** Removes the versions that no file needs. */
@@ -30,7 +33,7 @@ enum ControlRequest {
   private static final Duration RELEASE_TIMEOUT = Duration.ofMinutes(1);
 
   boolean changes() {
-    return this == CHECKPOINT || this == RENEW_CHECKPOINT || this == RELEASE;
+    return this != USAGE && this != DAMAGE && this != PATHS;
   }
 
   List<String> answer(OpenDirectory directory, List<String> arguments) throws IOException {
@@ -39,9 +42,12 @@ enum ControlRequest {
       case CHECKPOINT -> {
         return checkpoints.takeComplete();
       }
+      case GAPS -> {
+        return new DirectoryRow(directory.files().names()).hasGaps() ? List.of(name()) : List.of();
+      }
       case RENEW_CHECKPOINT -> {
         directory.files().names().markChanged();
-        checkpoints.take();
+        checkpoints.takeOrFail();
       }
       case RELEASE -> {
         try (Closeable lock = checkpoints.storer().tryExclude(RELEASE_TIMEOUT)) {

@@ -50,6 +50,16 @@ public final class DirectoryMaintenance implements DirectoryService {
     return new DirectoryAccess(library).ask(ControlRequest.CHECKPOINT, List.of());
   }
 
+  /** Whether an incomplete checkpoint may lack data that an earlier one had. */
+  public static boolean hasGaps(LocalServices library) {
+    try {
+      return !new DirectoryAccess(library).ask(ControlRequest.GAPS, List.of()).isEmpty();
+    } catch (IOException e) {
+      DebugLog.ignored("a directory that cannot be opened does not change its checkpoint", e);
+      return false;
+    }
+  }
+
   /** Recreates the directory in a store that has only its checkpoint. Returns warnings. */
   public static List<String> restore(LocalServices library) throws IOException {
     ServiceImages images = library.serviceImages();

@@ -97,7 +97,7 @@ public final class LiveDirectory implements Closeable {
         checkpoints.unusedFiles().delete();
         if (lock != null) {
           checkpoints.cancellation().cancelAfter(CLOSING_TIME);
-          checkpoints.take();
+          checkpoints.takeOrFail();
         }
       } catch (IOException | Cancellation.CancelledException e) {
         options

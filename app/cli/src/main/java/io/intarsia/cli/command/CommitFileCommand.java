@@ -12,7 +12,6 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.directory.DirectoryDamage;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class CommitFileCommand extends CommitCommand {
     }
     List<String> failures = DirectoryMaintenance.checkpoint(library);
     for (String failure : failures) {
-      program.note("the checkpoint lacks the latest writes to " + DirectoryDamage.PREFIX + failure);
+      program.note("the checkpoint lacks the latest writes to " + failure);
     }
     printVersion(null);
     return failures.isEmpty() ? ExitStatus.DONE : ExitStatus.FAILED;

@@ -15,7 +15,6 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.MirroredRuns;
-import io.intarsia.library.directory.DirectoryDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.library.maintenance.VerifyRequest;
@@ -177,8 +176,7 @@ final class MirrorCommand extends LibraryCommand {
   private boolean checkpoint(LocalServices library) {
     try {
       List<String> failures = DirectoryMaintenance.checkpoint(library);
-      failures.forEach(each ->
-          program.note("the mirror lacks the latest writes to " + DirectoryDamage.PREFIX + each));
+      failures.forEach(each -> program.note("the mirror lacks the latest writes to " + each));
       return failures.isEmpty();
     } catch (IOException e) {
       program.note("the mirror lacks the latest state of the live directory: " + e.getMessage());
@@ -189,6 +187,10 @@ final class MirrorCommand extends LibraryCommand {
   private int update(LocalServices library) throws IOException {
     boolean isComplete =
         probe.get() || !DirectoryMaintenance.exists(library) || checkpoint(library);
+    if (!isComplete && DirectoryMaintenance.hasGaps(library)) {
+      throw new LibraryException(
+          "the mirror was not updated, because it could lose its copies of files in the live directory; free space on the store's disk");
+    }
     MirrorResult result;
     try (Workspace workspace =
         new Workspace(program.stores().storeDirectory(), program.stores().keys())) {

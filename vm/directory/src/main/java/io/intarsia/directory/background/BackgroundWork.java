@@ -5,6 +5,7 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.directory.checkpoint.Checkpoints;
 import io.intarsia.directory.files.OpenFiles;
+import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stores files, takes checkpoints and frees space when these are due. */
 public final class BackgroundWork implements Closeable {
@@ -36,6 +38,7 @@ public final class BackgroundWork implements Closeable {
   private final List<Thread> threads = new ArrayList<>();
   private final CountDownLatch closing = new CountDownLatch(1);
   private long nextCheckpointNanos;
+  private @Nullable Integer lastCheckpoint;
 
   /** Errors go to {@code notes}. */
   public BackgroundWork(
@@ -129,20 +132,20 @@ public final class BackgroundWork implements Closeable {
 
   private void checkpointIfDue() throws IOException {
     long now = files.pending().now();
+    int number = new DirectoryRow(files.names()).checkpoint();
+    if (lastCheckpoint != null && number != lastCheckpoint) { // whoever asked for it
+      nextCheckpointNanos = now + CHECKPOINT_INTERVAL_NANOS;
+    }
+    lastCheckpoint = number;
     if (!files.names().isChanged()) {
       nextCheckpointNanos = now + Math.max(nextCheckpointNanos - now, CHECKPOINT_DELAY_NANOS);
     } else if (now - nextCheckpointNanos >= 0) {
-      attempts.run(
-          "checkpoint",
-          () -> "cannot take a checkpoint of the live directory",
-          () -> {
-            checkpoints.take();
-            nextCheckpointNanos = now + CHECKPOINT_INTERVAL_NANOS;
-          });
+      attempts.run("checkpoint", () -> "the checkpoint is out of date", checkpoints::takeOrFail);
     }
   }
 
-  private void tidy() throws IOException {
+  /** Closes unused files, saves sizes and times, and deletes unused host files. */
+  public void tidy() throws IOException {
     attempts.run("close", () -> "cannot close a file", files::closeUnused);
     attempts.run("flush", () -> "cannot save the size of a file", files::flushAttributes);
     attempts.run("delete", () -> "cannot delete unused data", checkpoints.unusedFiles()::delete);

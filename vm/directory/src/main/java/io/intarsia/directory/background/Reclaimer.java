@@ -1,5 +1,6 @@
 package io.intarsia.directory.background;
 
+import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.directory.checkpoint.Checkpoints;
 import io.intarsia.directory.files.DirectoryLock;
@@ -81,7 +82,7 @@ public final class Reclaimer {
 
   /** Removes the versions that no file needs, which takes a checkpoint. */
   public void release() throws IOException {
-    if (!new UnusedData(files.names()).versions().isEmpty()) {
+    if (new UnusedData(files.names()).versionBytes() > 0) {
       checkpoints.take();
     }
   }
@@ -121,12 +122,18 @@ public final class Reclaimer {
     if (library.serviceImages().isShared()) {
       return; // the stored data is in the bucket
     }
+    if (isShort(bytes) && !new UnusedData(files.names()).versions().isEmpty()) {
+      new DirectoryRow(files.names()).setGaps(true); // the write may be replacing that data
+    }
     if (isShort(bytes) && garbageBytes() > 0) {
       try {
         release();
       } catch (SpaceGuard.NoRoomException e) {
-        checkpoints.removeUnusedNow();
+        DebugLog.ignored("no room for a checkpoint", e);
       }
+      awaitDeletion(collect(), bytes);
+    }
+    if (isShort(bytes) && checkpoints.removeUnusedNow()) {
       awaitDeletion(collect(), bytes);
     }
     if (isShort(bytes) && now() - lastFullGcNanos >= MIN_INTERVAL_NANOS) {

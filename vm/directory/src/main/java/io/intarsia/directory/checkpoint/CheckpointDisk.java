@@ -61,46 +61,59 @@ final class CheckpointDisk implements Closeable {
             StandardOpenOption.WRITE);
   }
 
-  /** Saves the small files of a copy of the database, and records their slots in it. */
-  void addSmallFiles(Names copy, Progress progress) throws IOException {
+  /**
+   * Records in a copy of the database where the files without a stored content have their data.
+   *
+   * @param late the slots of large files that were stored after the copy was made
+   * @param progress null to save no changed small file
+   */
+  void addSlots(Names copy, List<Slot> late, @Nullable Progress progress) throws IOException {
     Slots slots = new Slots(copy);
     slots.clear();
-    new NodeQueries(copy)
-        .written(batch -> {
-          List<Slot> added = new ArrayList<>();
-          for (Node node : batch) {
-            Slot slot = isSmall(node) ? slot(node, progress) : null;
-            if (slot != null) {
-              added.add(slot);
-            }
-          }
-          slots.add(added);
-        });
+    slots.add(late);
+    NodeQueries nodes = new NodeQueries(copy);
+    List<Node> unsaved = new ArrayList<>(nodes.unstored());
+    nodes.written(batch -> {
+      List<Slot> added = new ArrayList<>();
+      for (Node node : batch.stream().filter(CheckpointDisk::isSmall).toList()) {
+        Slot slot = slot(node, progress);
+        if (slot == null) {
+          unsaved.add(node);
+        } else {
+          added.add(slot);
+        }
+      }
+      slots.add(added);
+    });
+    if (previous != null) {
+      slots.add(new EarlierData(previous).of(copy, unsaved));
+    }
   }
 
   private static boolean isSmall(Node node) {
     return node.size() > 0 && node.size() < Contents.MIN_STORED_BYTES;
   }
 
-  private @Nullable Slot slot(Node node, Progress progress) throws IOException {
+  /** Null if the current data is lost, or is not saved. */
+  private @Nullable Slot slot(Node node, @Nullable Progress progress) throws IOException {
     Slot old = previous == null ? null : previous.slot(node.id());
     long written = node.bytes().written();
     if (!files.host().has(written)) {
-      return old; // the data is lost, and this may be its last copy
+      return null;
     }
     long modified = files.host().modified(written);
     if (old != null
-        && old.equals(new Slot(node.id(), old.start(), node.size(), written, modified))) {
+        && old.equals(Slot.inDisk(node.id(), old.start(), node.size(), written, modified))) {
       return old;
     }
     boolean isSettled = Math.abs(Names.now() - modified) > TIME_RESOLUTION_NANOS;
-    byte[] bytes = read(node);
-    if (bytes == null) {
-      return old;
+    byte[] bytes = progress == null ? null : read(node);
+    if (progress == null || bytes == null) {
+      return null;
     }
     progress.advance(bytes.length);
     Slot slot =
-        new Slot(
+        Slot.inDisk(
             node.id(),
             end,
             bytes.length,

@@ -1,10 +1,6 @@
 package io.intarsia.directory.checkpoint;
 
-import io.intarsia.bytes.IoConsumer;
-import io.intarsia.bytes.IoSupplier;
-import io.intarsia.bytes.RangeList;
-import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.catalog.Version;
+import io.intarsia.bytes.IoFunction;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.UnusedFiles;
 import io.intarsia.directory.names.Contents;
@@ -13,6 +9,7 @@ import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots;
+import io.intarsia.directory.names.Slots.Slot;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.names.Tree;
 import io.intarsia.directory.names.UnusedData;
@@ -21,18 +18,15 @@ import io.intarsia.directory.storing.Cancellation;
 import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.directory.storing.SpaceGuard;
 import io.intarsia.directory.storing.StoredVersions;
-import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.error.DamagedVersionException;
-import io.intarsia.library.progress.Progress;
-import io.intarsia.store.error.StoreException;
+import io.intarsia.library.directory.DirectoryDamage;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Takes checkpoints. It removes a version only once the newest checkpoint no longer names it, so
@@ -47,131 +41,137 @@ public record Checkpoints(
     Cancellation cancellation,
     Path scratch) {
 
-  /** Saves the names and small files, if they have changed. Large files are as last stored. */
-  public void take() throws IOException {
-    take(_ -> {});
+  private static final String SMALL_FILES =
+      "the small files of the live directory: " + SpaceGuard.NoRoomException.REASON;
+
+  /**
+   * Saves the names and small files, if they have changed. Large files are as last stored. Returns
+   * false if there was room only for the names.
+   */
+  public boolean take() throws IOException {
+    return take(_ -> List.of());
   }
 
-  /** Stores all pending writes first. Returns a message for each file that could not be stored. */
+  /** Like {@link #take}, but fails if changed small files were left out. */
+  public void takeOrFail() throws IOException {
+    if (!take()) {
+      throw new IOException("cannot save " + SMALL_FILES);
+    }
+  }
+
+  /**
+   * Stores all pending writes first. Returns the files that could not be stored, with the cause.
+   */
   public List<String> takeComplete() throws IOException {
     Map<Long, String> failures = new LinkedHashMap<>();
     NodeQueries nodes = new NodeQueries(files.names());
     files.flushAttributes();
-    for (IoSupplier<List<Node>> query :
-        List.<IoSupplier<List<Node>>>of(nodes::large, nodes::extended, nodes::unstored)) {
-      for (Node node : query.get()) {
+    storeAll(nodes.large(), failures);
+    storeAll(nodes.extended(), failures);
+    storeAll(nodes.unstored(), failures);
+    boolean isWhole = take(copy -> storeLate(copy, failures));
+    List<String> all = new ArrayList<>(failures.values());
+    if (!isWhole) {
+      all.add(SMALL_FILES);
+    }
+    if (all.isEmpty()) {
+      new DirectoryRow(files.names()).setGaps(false);
+    }
+    return all;
+  }
+
+  private void storeAll(List<Node> nodes, Map<Long, String> failures) throws IOException {
+    for (Node node : nodes) {
+      try {
         if (node.links() > 0 && !failures.containsKey(node.id())) {
-          tryStore(node, failures);
+          storer.store(node.id());
+        }
+      } catch (IOException e) {
+        if (!FileStorer.isGone(e)) {
+          failures.put(node.id(), failure(files.names(), node, e));
         }
       }
     }
-    take(copy -> {
-      for (Node node : new NodeQueries(copy).unstored()) {
-        if (!failures.containsKey(node.id())) {
-          addLate(node, new Contents(copy), failures);
-        }
-      }
-    });
-    return List.copyOf(failures.values());
   }
 
-  private @Nullable StoredContent tryStore(Node node, Map<Long, String> failures)
-      throws IOException {
+  private static String failure(Names names, Node node, IOException e) throws IOException {
+    return DirectoryDamage.PREFIX + new Tree(names).path(node.id()) + ": " + e.getMessage();
+  }
+
+  /** Stores the files that were written while the others were being stored. */
+  private List<Slot> storeLate(Names copy, Map<Long, String> failures) throws IOException {
+    List<Slot> slots = new ArrayList<>();
+    for (Node node : new NodeQueries(copy).unstored()) {
+      try {
+        if (!failures.containsKey(node.id())) {
+          slots.add(storeLate(copy, node));
+        }
+      } catch (IOException e) {
+        failures.put(node.id(), failure(copy, node, e));
+      }
+    }
+    return slots;
+  }
+
+  /** A file that has been deleted or replaced since the copy was made still has its host file. */
+  private Slot storeLate(Names copy, Node node) throws IOException {
+    StoredContent content;
+    long maxBytes = Long.MAX_VALUE;
     try {
-      return storer.store(node.id());
+      content = storer.store(node.id());
     } catch (IOException e) {
       if (!FileStorer.isGone(e)) {
-        failures.put(node.id(), new Tree(files.names()).path(node.id()) + ": " + e.getMessage());
+        throw e;
       }
-      return null;
+      Node.Bytes bytes = node.bytes();
+      boolean isFrozen = bytes.content() != 0;
+      maxBytes = isFrozen ? bytes.contentBytes() : maxBytes;
+      content =
+          storer.storeDeleted(
+              node.id(),
+              isFrozen ? new Contents(copy).content(bytes.content()).written() : bytes.written());
     }
+    return content == null
+        ? Slot.inDisk(node.id(), 0, 0, 0, Slots.UNKNOWN)
+        : Slot.inVersion(node.id(), Math.min(maxBytes, content.size()), content);
   }
 
-  /** Gives the copy the data of a file that was written while the others were being stored. */
-  private void addLate(Node node, Contents copy, Map<Long, String> failures) throws IOException {
-    StoredContent content = tryStore(node, failures);
-    if (content != null) {
-      copy.placeOn(node.id(), content.size(), content, content.size(), 0, 0);
-    } else if (files.names().find(node.id()) == null) {
-      copy.forget(node);
-    } else if (!failures.containsKey(node.id())) {
-      copy.place(node.id(), 0, Node.Bytes.NONE, null, 0); // it was emptied
-    }
-  }
-
-  private void take(IoConsumer<Names> complete) throws IOException {
+  private boolean take(IoFunction<Names, List<Slot>> storeLate) throws IOException {
     try (Closeable _ = storer.exclude()) {
-      List<UnusedVersion> unused = new UnusedData(files.names()).versions();
+      UnusedData unused = new UnusedData(files.names());
+      List<UnusedVersion> before = unused.versions();
       files.flushAttributes();
-      if (files.names().isChanged()) {
-        try {
-          SpaceGuard.run(files, cancellation, guard -> save(complete, guard));
-        } catch (IOException | RuntimeException e) {
-          files.names().markChanged();
-          throw e;
+      boolean isWhole = !files.names().isChanged();
+      if (!isWhole) {
+        try (Closeable _ = unusedFiles.hold()) {
+          isWhole =
+              new CheckpointWriter(files, checkpoints, cancellation, scratch).write(storeLate);
+        } finally {
+          if (!isWhole) {
+            files.names().markChanged();
+          }
         }
-        removeOlderCheckpoints();
       }
-      remove(unused);
+      Set<Integer> pinned = unused.pinned();
+      remove(before.stream().filter(each -> !pinned.contains(each.version())).toList());
+      return isWhole;
     }
   }
 
-  private CheckInResult save(IoConsumer<Names> complete, Progress progress) throws IOException {
-    Path database = scratch.resolve("copy.db");
-    try (Closeable _ = unusedFiles.hold()) {
-      Files.deleteIfExists(database);
-      files.names().copyTo(database);
-      try (Names copy = Names.open(database)) {
-        copy.check(); // damage must not replace a good checkpoint
-        copy.prepareChanges();
-        for (Node unlinked : new NodeQueries(copy).unlinked()) {
-          new Contents(copy).forget(unlinked);
-        }
-        complete.accept(copy);
-      }
-      try (Checkpoint previous = Checkpoint.open(checkpoints, scratch)) {
-        CheckInResult result = store(database, previous, progress);
-        if (result.lost() == 0) {
-          return result;
-        }
-      } catch (StoreException | DamagedVersionException e) {
-        DebugLog.retry("the previous checkpoint is damaged", e);
-      }
-      return store(database, null, progress);
-    } finally {
-      Files.deleteIfExists(database);
-    }
-  }
-
-  private CheckInResult store(Path database, @Nullable Checkpoint previous, Progress progress)
-      throws IOException {
-    int number = checkpoints.nextNumber();
-    new DirectoryRow(files.names()).setCheckpoint(number);
-    files.names().sync(); // or the database could seem older than the checkpoint
-    try (CheckpointDisk disk = new CheckpointDisk(files, previous, scratch.resolve("disk"))) {
-      RangeList slots;
-      try (Names copy = Names.open(database)) {
-        new DirectoryRow(copy).setCheckpoint(number);
-        disk.addSmallFiles(copy, progress);
-        slots = new Slots(copy).ranges(Checkpoint.SLOT_UNIT_BYTES);
-      }
-      return checkpoints.store(disk.finish(database, slots), false, null, progress);
-    }
-  }
-
-  private void removeOlderCheckpoints() throws IOException {
-    List<Version> all = checkpoints.all();
-    for (Version older : all.subList(0, all.size() - 1)) {
-      checkpoints.remove(StoredVersions.number(older));
-      new DirectoryRow(files.names())
-          .addGarbage(Math.max(UnusedData.MIN_VERSION_BYTES, older.sizes().storedBytes()));
-    }
-  }
-
-  /** Removes the unused versions, although the checkpoint may name them. For a full disk. */
-  public void removeUnusedNow() throws IOException {
+  /**
+   * Removes the unused versions that the checkpoint still names, for a full disk. Returns whether
+   * there were any.
+   */
+  public boolean removeUnusedNow() throws IOException {
     try (Closeable _ = storer.exclude()) {
-      remove(new UnusedData(files.names()).versions());
+      List<UnusedVersion> unused =
+          new UnusedData(files.names())
+              .versions().stream().filter(each -> !each.manifest().isEmpty()).toList();
+      if (!unused.isEmpty()) {
+        files.names().markChanged();
+        remove(unused);
+      }
+      return !unused.isEmpty();
     }
   }
 

@@ -98,12 +98,9 @@ public final class Contents {
     return same.isEmpty() ? null : same.getFirst();
   }
 
-  /** Deletes a node and any names that it has. Its data becomes unused. */
+  /** Deletes an unlinked node. Its data becomes unused. */
   public void forget(Node node) throws IOException {
     names.change(() -> {
-      if (node.links() > 0) {
-        sql.update("DELETE FROM entry WHERE node = ?", node.id());
-      }
       sql.update("DELETE FROM node WHERE id = ?", node.id());
       sql.update("DELETE FROM attribute WHERE node = ?", node.id());
       unused.insertFile(node.bytes().written());

@@ -30,6 +30,15 @@ public record DirectoryRow(Names names) {
     update("is_saved = ?", isSaved ? 1 : 0);
   }
 
+  /** Whether a full disk has forced the removal of versions since the last complete checkpoint. */
+  public boolean hasGaps() throws IOException {
+    return get("has_gaps") != 0;
+  }
+
+  public void setGaps(boolean hasGaps) throws IOException {
+    update("has_gaps = ?", hasGaps ? 1 : 0);
+  }
+
   /** An estimate of what the directory has left in the store for gc to free. */
   public long garbageBytes() throws IOException {
     return get("garbage_bytes");

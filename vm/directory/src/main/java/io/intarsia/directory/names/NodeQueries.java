@@ -3,8 +3,10 @@ package io.intarsia.directory.names;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.library.maintenance.DirectoryUsage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds files by where their data is. Thread-safe. */
@@ -49,6 +51,26 @@ public record NodeQueries(Names names) {
       visitor.accept(batch);
       batch = nodes(next, batch.getLast().id());
     }
+  }
+
+  /** A name of a node. */
+  public record Link(long node, long directory, byte[] name) {}
+
+  /** The names of these nodes. Reads all entries. */
+  public List<Link> links(Set<Long> nodes) throws IOException {
+    return names
+        .sql()
+        .query(
+            "SELECT node, directory, name FROM entry",
+            rows -> {
+              List<Link> links = new ArrayList<>();
+              while (rows.next()) {
+                if (nodes.contains(rows.getLong(1))) {
+                  links.add(new Link(rows.getLong(1), rows.getLong(2), rows.getBytes(3)));
+                }
+              }
+              return links;
+            });
   }
 
   /** The totals of all regular files. Of the pending bytes, it has only those of small files. */

@@ -44,13 +44,15 @@ record Schema(Sql sql) {
       ALTER TABLE directory ADD COLUMN checkpoint INTEGER NOT NULL DEFAULT 0;
       ALTER TABLE directory ADD COLUMN is_saved INTEGER NOT NULL DEFAULT 0;
       ALTER TABLE directory ADD COLUMN garbage_bytes INTEGER NOT NULL DEFAULT 0;
+      ALTER TABLE directory ADD COLUMN has_gaps INTEGER NOT NULL DEFAULT 0;
       CREATE TABLE unused_file (written INTEGER PRIMARY KEY);
       CREATE TABLE unused_version (
         version INTEGER NOT NULL, manifest TEXT NOT NULL, bytes INTEGER NOT NULL,
-        PRIMARY KEY (version, manifest));
+        is_pinned INTEGER NOT NULL, PRIMARY KEY (version, manifest));
       CREATE TABLE slot (
         node INTEGER PRIMARY KEY, start INTEGER NOT NULL, size INTEGER NOT NULL,
-        written INTEGER NOT NULL, modified INTEGER NOT NULL);
+        written INTEGER NOT NULL, modified INTEGER NOT NULL,
+        version INTEGER NOT NULL, manifest TEXT NOT NULL);
       CREATE INDEX content_version ON content (version);
       DROP INDEX IF EXISTS node_written;
       """;

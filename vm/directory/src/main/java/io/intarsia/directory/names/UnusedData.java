@@ -2,6 +2,7 @@ package io.intarsia.directory.names;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The host files and versions that may be deleted. The transaction that drops the last reference
@@ -55,9 +56,27 @@ public record UnusedData(Names names) {
             row -> new UnusedVersion(row.getInt(1), row.getString(2), row.getLong(3)));
   }
 
-  /** The total of {@link UnusedVersion#bytes}. */
+  /** The total of {@link UnusedVersion#bytes}, without the pinned versions. */
   public long versionBytes() throws IOException {
-    return names.sql().number("SELECT sum(bytes) FROM unused_version");
+    return names.sql().number("SELECT sum(bytes) FROM unused_version WHERE NOT is_pinned");
+  }
+
+  /** The versions that the newest checkpoint has in its {@link Slots}. */
+  public Set<Integer> pinned() throws IOException {
+    return Set.copyOf(
+        names
+            .sql()
+            .list("SELECT version FROM unused_version WHERE is_pinned", row -> row.getInt(1)));
+  }
+
+  public void setPinned(List<Integer> versions) throws IOException {
+    names.changeQuietly(() -> {
+      names.sql().update("UPDATE unused_version SET is_pinned = 0");
+      for (int version : versions) {
+        names.sql().update("UPDATE unused_version SET is_pinned = 1 WHERE version = ?", version);
+      }
+      return versions;
+    });
   }
 
   /** Lists a version before it is stored, in case the process dies before a file adopts it. */
@@ -71,7 +90,7 @@ public record UnusedData(Names names) {
     return names
         .sql()
         .update(
-            "INSERT OR REPLACE INTO unused_version VALUES (?, ?, ?)",
+            "INSERT OR REPLACE INTO unused_version VALUES (?, ?, ?, 0)",
             version,
             manifest,
             Math.max(MIN_VERSION_BYTES, bytes));

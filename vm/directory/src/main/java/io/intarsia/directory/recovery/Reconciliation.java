@@ -78,14 +78,17 @@ public final class Reconciliation {
     return finish(agrees && unreadable.isEmpty() && !isReplaced, unreadable.size(), older);
   }
 
-  /** Returns whether the overlays are on the bases that the database says. */
+  /** Returns whether the database already had the newest versions and overlays of its files. */
   private boolean begin(long gap) throws IOException {
     long highest = files.host().numbers().stream().reduce(files.names().newId(), Math::max);
+    for (Version version : versions.all()) {
+      highest = Math.max(highest, StoredVersions.node(version));
+    }
     files.names().skipIdsTo(highest + gap);
     for (Node node : nodes.unlinked()) {
       files.contents().forget(node);
     }
-    return overlays.run() == 0;
+    return new VersionRecovery(files, versions).run() + overlays.run() == 0;
   }
 
   private Result finish(boolean agrees, int attempted, List<Node> older) throws IOException {

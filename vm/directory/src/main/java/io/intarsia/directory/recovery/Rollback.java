@@ -1,6 +1,7 @@
 package io.intarsia.directory.recovery;
 
 import io.intarsia.bytes.file.DirectoryOwner;
+import io.intarsia.catalog.Version;
 import io.intarsia.directory.checkpoint.Checkpoint;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.names.Contents;
@@ -8,6 +9,7 @@ import io.intarsia.directory.names.Node;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots.Slot;
 import io.intarsia.directory.names.StoredContent;
+import io.intarsia.directory.storing.StoredVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -50,20 +52,36 @@ final class Rollback {
     Node saved = checkpoint == null ? null : checkpoint.names().find(node.id());
     Slot slot = checkpoint == null ? null : checkpoint.slot(node.id());
     boolean hasBase = check.hasContent(node);
-    if (checkpoint != null
-        && saved != null
-        && slot != null
-        && (!hasBase || saved.bytes().content() == node.bytes().content())) {
+    boolean isSlotNewest =
+        !hasBase
+            || (saved != null
+                && saved.size() < Contents.MIN_STORED_BYTES
+                && saved.bytes().content() == node.bytes().content());
+    if (slot != null && slot.version() != 0 && isSlotNewest) {
+      restoreVersion(node, slot);
+    } else if (checkpoint != null && saved != null && slot != null && isSlotNewest) {
       long number = files.names().newId();
       DirectoryOwner.give(Files.write(files.host().path(number), checkpoint.read(slot)));
       unsynced.put(node.id(), number);
-      if (saved.modified() != node.modified()) {
+      if (saved.modified() != node.modified()
+          || slot.size() != node.size()
+          || slot.written() != node.bytes().written()) {
         older.add(node);
       }
     } else if (hasBase) {
       restore(node, files.contents().content(node.bytes().content()), node);
     } else if (checkpoint != null && saved != null && saved.bytes().content() != 0) {
       restore(node, new Contents(checkpoint.names()).content(saved.bytes().content()), saved);
+    }
+  }
+
+  private void restoreVersion(Node node, Slot slot) throws IOException {
+    Version version = check.versions().find(slot.version(), slot.manifest());
+    if (version != null) {
+      files
+          .contents()
+          .placeOn(node.id(), slot.size(), StoredVersions.content(version), slot.size(), 0, 0);
+      older.add(node);
     }
   }
 

@@ -2,11 +2,14 @@ package io.intarsia.directory.storing;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.Sealed;
 import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.MissingContentException;
+import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.names.UnusedData;
 import io.intarsia.fuse.node.ErrnoException;
@@ -17,6 +20,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +103,7 @@ public final class FileStorer {
       throws IOException {
     StoredContent newContent;
     try {
-      newContent = add(files.names().newId(), versions.changes(sealed, base), null);
+      newContent = add(files.names().newId(), file.node(), versions.changes(sealed, base), null);
     } catch (IOException e) {
       if (!file.snapshots().isBackedBy(sealed.base())) {
         return null;
@@ -116,11 +120,23 @@ public final class FileStorer {
       if (content.version() != 0) {
         return content;
       }
+      List<Node> users = new NodeQueries(files.names()).backedBy(id);
+      if (users.isEmpty()) {
+        throw new ErrnoException(ErrnoException.ENOENT);
+      }
       try (ByteSource bytes = files.read(content)) {
-        StoredContent stored = add(id, StoredVersions.whole(bytes), null);
+        StoredContent stored = add(id, users.getFirst().id(), StoredVersions.whole(bytes), null);
         files.stored(stored, content.written());
         return stored;
       }
+    }
+  }
+
+  /** Stores the host file of a node that has been deleted; null if it is empty. */
+  public @Nullable StoredContent storeDeleted(long node, long hostFile) throws IOException {
+    try (Closeable _ = exclude();
+        ByteSource bytes = FileSource.open(files.host().path(hostFile))) {
+      return bytes.size() == 0 ? null : add(0, node, StoredVersions.whole(bytes), null);
     }
   }
 
@@ -141,7 +157,7 @@ public final class FileStorer {
       throws IOException {
     FileBytes file = files.open(node);
     try (Closeable _ = exclude()) {
-      if (!file.clones().begin(add(files.names().newId(), disk, origin))) {
+      if (!file.clones().begin(add(files.names().newId(), node, disk, origin))) {
         throw new ErrnoException(ErrnoException.EEXIST);
       }
     } finally {
@@ -169,11 +185,11 @@ public final class FileStorer {
   }
 
   /** Adds a version, which counts as unused until a file adopts it. */
-  private StoredContent add(long id, ChangedDisk disk, @Nullable ImageReference origin)
+  private StoredContent add(long id, long node, ChangedDisk disk, @Nullable ImageReference origin)
       throws IOException {
     new UnusedData(files.names()).expectVersion(versions.nextNumber());
     CheckInResult result =
-        SpaceGuard.run(files, cancellation, guard -> versions.store(disk, true, origin, guard));
+        SpaceGuard.run(files, cancellation, guard -> versions.store(disk, node, origin, guard));
     return new StoredContent(
         id, 0, result.version(), result.id(), disk.disk().size(), result.dataBytes());
   }

@@ -42,10 +42,12 @@ public final class SpaceGuard implements Progress {
 
   /** The work was given up to leave space for writers. */
   public static final class NoRoomException extends IOException {
+    public static final String REASON = "that would take more than half of the free space";
+
     private final long usableBytes;
 
     NoRoomException(long usableBytes, Exception cause) {
-      super("that would take more than half of the free space", cause);
+      super(REASON, cause);
       this.usableBytes = usableBytes;
     }
 

@@ -28,6 +28,16 @@ import org.jspecify.annotations.Nullable;
 /** The versions of a hidden image. The library acts as the user that owns it. */
 public record StoredVersions(LocalServices library, String image)
     implements StoredFiles, Closeable {
+  private static final String FILE = "file ";
+
+  /** The node that a version was stored for; 0 if it does not say. */
+  public static long node(Version version) {
+    String message = String.valueOf(version.message());
+    return message.matches(FILE + "\\d{1,18}")
+        ? Long.parseLong(message.substring(FILE.length()))
+        : 0;
+  }
+
   /** Opens a library for the image's owner. */
   public static StoredVersions of(LocalServices library, String image) {
     return new StoredVersions(library.forUser(new Principal(image)), image);
@@ -116,15 +126,23 @@ public record StoredVersions(LocalServices library, String image)
   /**
    * Adds a version.
    *
-   * @param index whether to look for files in the disk, to deduplicate them
+   * @param node the file that it is for; 0 for a checkpoint, which has no file systems to index
    * @param origin the version that the disk is a clone of; null for that of its base
    */
   public CheckInResult store(
-      ChangedDisk disk, boolean index, @Nullable ImageReference origin, Progress progress)
+      ChangedDisk disk, long node, @Nullable ImageReference origin, Progress progress)
       throws IOException {
     CheckInRequest request =
         new CheckInRequest(
-            null, image, null, origin, FreeSpace.KEEP, Set.of(), index, List.of(), null);
+            null,
+            image,
+            null,
+            origin,
+            FreeSpace.KEEP,
+            Set.of(),
+            node != 0,
+            List.of(),
+            node == 0 ? null : FILE + node);
     return library.checkIn(disk, request, progress);
   }
 
