@@ -36,7 +36,7 @@ record AttributeRequests(
   void change(Message message) throws IOException {
     long node = message.node();
     int valid = message.getInt(0);
-    if ((valid & (USER | GROUP)) != 0 && names.node(node).isFile()) {
+    if ((valid & (USER | GROUP)) != 0 && !names.node(node).isDirectory()) {
       attributes.removePrivileges(node, true);
     }
     if ((valid & SIZE) != 0) {
