@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
@@ -106,7 +107,8 @@ class DirectoryRecoveryTest {
     EMPTY,
     DAMAGED,
     DELETED,
-    OUTDATED
+    OUTDATED,
+    FOREIGN
   }
 
   @ParameterizedTest
@@ -128,6 +130,10 @@ class DirectoryRecoveryTest {
       case DAMAGED -> Files.write(database, Arrays.copyOf(Arrays.copyOf(old, 8192), old.length));
       case DELETED -> Files.delete(database);
       case OUTDATED -> Files.write(database, old);
+      case FOREIGN -> {
+        Files.delete(database);
+        Names.create(database, ".files-1", 0, 0).close();
+      }
     }
 
     assertThatThrownBy(mount::mount).hasMessageContaining("run 'intarsia repair'");

@@ -20,9 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reaches a directory through the process that has it mounted, or opens it if there is none. */
-record DirectoryAccess(LocalServices library) {
+record DirectoryAccess(LocalServices library, Consumer<String> warnings) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Covers the checkpoint of a process that was just unmounted. */
@@ -30,6 +31,11 @@ record DirectoryAccess(LocalServices library) {
 
   /** Web pages wait for this. */
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** For requests that open the directory only to read it, or that report its state themselves. */
+  DirectoryAccess(LocalServices library) {
+    this(library, _ -> {});
+  }
 
   DirectoryLayout layout() {
     return new DirectoryLayout(library.directory());
@@ -89,6 +95,7 @@ record DirectoryAccess(LocalServices library) {
       throws IOException {
     if (request.changes()) {
       try (OpenDirectory directory = new OpenDirectory(library, lock, options(false))) {
+        directory.warnings().forEach(warnings);
         List<String> answer = request.answer(directory, arguments);
         directory.files().closeUnused();
         directory.checkpoints().unusedFiles().delete();

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What {@code stats}, {@code gc}, {@code verify}, {@code repair} and {@code mirror} do for the live
@@ -46,8 +47,9 @@ public final class DirectoryMaintenance implements DirectoryService {
   }
 
   /** Saves the current state in the store. Returns a message for each file that is not included. */
-  public static List<String> checkpoint(LocalServices library) throws IOException {
-    return new DirectoryAccess(library).ask(ControlRequest.CHECKPOINT, List.of());
+  public static List<String> checkpoint(LocalServices library, Consumer<String> warnings)
+      throws IOException {
+    return new DirectoryAccess(library, warnings).ask(ControlRequest.CHECKPOINT, List.of());
   }
 
   /** Whether an incomplete checkpoint may lack data that an earlier one had. */

@@ -44,7 +44,7 @@ final class CommitFileCommand extends CommitCommand {
     if (!DirectoryMaintenance.isAt(library, Path.of(live.get()))) {
       throw new LibraryException(live.get() + " is not the live directory of this store");
     }
-    List<String> failures = DirectoryMaintenance.checkpoint(library);
+    List<String> failures = DirectoryMaintenance.checkpoint(library, program::note);
     for (String failure : failures) {
       program.note("the checkpoint lacks the latest writes to " + failure);
     }

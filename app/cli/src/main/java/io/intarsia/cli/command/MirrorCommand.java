@@ -175,7 +175,7 @@ final class MirrorCommand extends LibraryCommand {
   /** Returns whether the store now has the current state of its live directory. */
   private boolean checkpoint(LocalServices library) {
     try {
-      List<String> failures = DirectoryMaintenance.checkpoint(library);
+      List<String> failures = DirectoryMaintenance.checkpoint(library, program::note);
       failures.forEach(each -> program.note("the mirror lacks the latest writes to " + each));
       return failures.isEmpty();
     } catch (IOException e) {

@@ -49,10 +49,10 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
     String what;
     try {
       Names names = Files.exists(layout.database()) ? Names.open(layout.database()) : null;
-      if (names != null && keepIfCurrent(names)) {
+      what = names == null ? "missing" : closeIfUnusable(names);
+      if (what == null) {
         return names;
       }
-      what = names == null ? "missing" : "older than the store's checkpoint of it";
     } catch (DamagedException e) {
       DebugLog.failed("opening the live directory", e);
       what = "empty or damaged";
@@ -63,19 +63,30 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
     return null;
   }
 
-  private boolean keepIfCurrent(Names names) throws IOException {
-    boolean isCurrent = false;
+  /** Returns why the database does not belong to the store's current state; null if it does. */
+  private @Nullable String closeIfUnusable(Names names) throws IOException {
+    String what = "unreadable";
     try {
       names.check();
       DirectoryRow row = new DirectoryRow(names);
-      StoredVersions checkpoints = new StoredVersions(library, Checkpoint.imageFor(row.image()));
-      isCurrent = Checkpoint.newestNumber(checkpoints) <= row.checkpoint();
-      return isCurrent;
+      String spare = spareImage();
+      if (spare != null && newestCheckpoint(spare) > 0 && newestCheckpoint(row.image()) == 0) {
+        what = "that of another directory";
+      } else if (newestCheckpoint(row.image()) > row.checkpoint()) {
+        what = "older than the store's checkpoint of it";
+      } else {
+        what = null;
+      }
+      return what;
     } finally {
-      if (!isCurrent) {
+      if (what != null) {
         names.close();
       }
     }
+  }
+
+  private int newestCheckpoint(String image) throws IOException {
+    return Checkpoint.newestNumber(new StoredVersions(library, Checkpoint.imageFor(image)));
   }
 
   /** The image for a new database. In a cluster, the others belong to other hosts. */
