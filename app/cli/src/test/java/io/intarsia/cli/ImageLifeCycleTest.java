@@ -92,7 +92,7 @@ class ImageLifeCycleTest {
         step("gc")
             .refused("only administrators", ORDINARY_ACCOUNTS)
             .givesBetween(600_000, 700_000, "freedBytes", "waitingBytes", "keptBytes")
-            .ignoring("rewrittenPacks"),
+            .ignoring("rewrittenPacks", "deferredBytes"), // a cluster's gc has a budget
         step("search /data/a").gives("sha256", sha256(2), sha256(3)),
         step("checkout web ~/last.raw").writes("last.raw", "3.raw"),
         transfer("--store ~/host push db@2 $STORE"),

@@ -906,6 +906,15 @@ class OperationRightsTest {
     addRule(
         OWNER,
         Denial.NOT_FOUND,
+        "LiveImages.openForServer(String)",
+        user -> {
+          user.images().openForServer("machine").close();
+          return null;
+        });
+    addRule(STRANGER, "LiveImages.observe(Supplier)", user -> user.images().observe(List::of));
+    addRule(
+        OWNER,
+        Denial.NOT_FOUND,
         "LiveImages.openForNode(LiveRecord)",
         user -> {
           user.images().openForNode(new LiveRecord(machineId(), "machine", "", 0, null, 0)).close();
