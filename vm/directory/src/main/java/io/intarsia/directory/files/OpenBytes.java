@@ -21,7 +21,7 @@ sealed interface OpenBytes extends Closeable permits HostFile, OverlayBytes, Con
   void truncate(long before, long size) throws IOException;
 
   /** Keeps the size after a write beyond the end, unless the storage itself shows it. */
-  default void grown(LongSupplier size) throws IOException {}
+  default void grown(LongSupplier size) {}
 
   /** The next offset that is data (or a hole), else {@code size}. */
   long next(boolean data, long offset, long size) throws IOException;

@@ -47,7 +47,7 @@ record OverlayBytes(LayeredDisk disk, OverlaySize fileSize) implements OpenBytes
   }
 
   @Override
-  public void grown(LongSupplier size) throws IOException {
+  public void grown(LongSupplier size) {
     fileSize.grow(size);
   }
 

@@ -4,6 +4,10 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.file.DirectoryOwner;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -13,61 +17,65 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.LongSupplier;
 
 /**
- * The size of a file that has an overlay. It is written before a request is answered, which the
- * database would be too slow for. The file's size is the larger of the two. Thread-safe.
+ * The size of a file that has an overlay. It is set before a request is answered, in a mapped file,
+ * because even a system call would slow appends. The file's size is the larger of this and the
+ * database's. Thread-safe.
  */
 public final class OverlaySize implements Closeable {
   private static final String NAME = "size";
+  private static final ValueLayout.OfLong WORD =
+      ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN);
+  private static final int SIZE_BITS = 48;
+  private static final long SIZE_MASK = (1L << SIZE_BITS) - 1;
 
-  /** The size and its complement. */
-  private static final int BYTES = 2 * Long.BYTES;
-
-  private final FileChannel file;
+  private final Arena arena = Arena.ofShared();
+  private final MemorySegment mapped;
 
   OverlaySize(Path overlay, long size) throws IOException {
     Path path = overlay.resolve(NAME);
-    file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      if (file.size() != BYTES) {
-        DirectoryOwner.give(path);
-        file.truncate(0);
-        grow(() -> size);
-      }
-    } catch (IOException e) {
-      file.close();
-      throw e;
+    if (!exists(path)) {
+      ByteBuffer word = ByteBuffer.allocate(Long.BYTES).order(WORD.order()).putLong(encode(size));
+      DirectoryOwner.give(Files.write(path, word.array()));
     }
+    try (FileChannel file =
+        FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      mapped = file.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES, arena);
+    }
+  }
+
+  private static boolean exists(Path path) throws IOException {
+    return Files.isRegularFile(path) && Files.size(path) == Long.BYTES;
+  }
+
+  /** The size and its checksum share one word, so that a process cannot die between them. */
+  private static long encode(long size) {
+    return size | (~(size ^ (size >>> 16) ^ (size >>> 32)) << SIZE_BITS);
   }
 
   /** 0 if it is missing or damaged. */
   public static long read(Path overlay) throws IOException {
     Path path = overlay.resolve(NAME);
-    if (!Files.isRegularFile(path) || Files.size(path) != BYTES) {
-      return 0;
-    }
-    byte[] bytes = Files.readAllBytes(path);
-    long size = LittleEndian.i64(bytes, 0);
-    return size == ~LittleEndian.i64(bytes, Long.BYTES) ? Math.max(0, size) : 0;
+    long word = exists(path) ? LittleEndian.i64(Files.readAllBytes(path), 0) : 0;
+    return word == encode(word & SIZE_MASK) ? word & SIZE_MASK : 0;
   }
 
   /** Asks for the size only under the lock, so that concurrent appends leave the largest. */
-  synchronized void grow(LongSupplier current) throws IOException {
-    long size = current.getAsLong();
-    ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    bytes.putLong(size).putLong(~size).flip();
-    while (bytes.hasRemaining()) {
-      file.write(bytes, bytes.position());
-    }
+  synchronized void grow(LongSupplier current) {
+    mapped.set(WORD, 0, encode(current.getAsLong()));
   }
 
   /** Syncs, or a power failure could bring the larger size back. */
   void shrink(long size) throws IOException {
     grow(() -> size);
-    file.force(false);
+    try {
+      mapped.force();
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   @Override
-  public void close() throws IOException {
-    file.close();
+  public void close() {
+    arena.close();
   }
 }
