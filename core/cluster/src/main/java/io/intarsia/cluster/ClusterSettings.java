@@ -31,7 +31,7 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * The cluster file, documented in docs/guides/cluster.md.
+ * The cluster file, documented in docs/reference/cluster.md.
  *
  * @param endpoint of the S3 service; null for AWS
  * @param pathStyle whether to use path-style instead of virtual-hosted bucket addressing
@@ -123,7 +123,7 @@ public record ClusterSettings(
     ClusterSettings settings = of(entries, warnings);
     for (String unknown : entries.unknown()) {
       warnings.accept(
-          file + ": unknown setting " + unknown + "; docs/guides/cluster.md lists all settings");
+          file + ": unknown setting " + unknown + "; docs/reference/cluster.md lists all settings");
     }
     return settings;
   }

@@ -128,7 +128,7 @@ public final class DriverOptions {
           throw new ClusterException(
               "the database setting "
                   + name
-                  + " is not supported; docs/guides/cluster.md lists the TLS settings");
+                  + " is not supported; docs/reference/cluster.md lists the TLS settings");
         }
         warnings.accept("the parameter " + name + " of database.url has no effect");
         options.remove(name);
