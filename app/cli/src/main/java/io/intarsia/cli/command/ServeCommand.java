@@ -71,8 +71,8 @@ final class ServeCommand extends LibraryCommand {
           "--keystone",
           "URL",
           ServeCommand::keystone,
-          "Accept tokens from the OpenStack identity service (Keystone) at URL, and serve the"
-              + " OpenStack image API at /image.");
+          "Accept tokens from the OpenStack identity service (Keystone) at URL. Without this"
+              + " option, the Image API at /image accepts only Intarsia's own credentials.");
   private final Argument<String> issuer =
       option(
           "--oidc-issuer",
