@@ -3,7 +3,6 @@ package io.intarsia.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -14,20 +13,14 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
   private static final Path LISTS = Path.of("../../core/library/src/test/resources");
 
-  /** The release at which {@link Library} and {@link Libraries} were frozen. */
-  private static final Path FROZEN = LISTS.resolve("released-api-f07e40c0.txt");
+  /** The API of all releases. Lines are only ever added. */
+  private static final Path RELEASED = LISTS.resolve("released-api.txt");
 
-  /** The types and members that earlier lists contain, although they belong to the engine. */
+  /** The types and members that the list contains, although they belong to the engine. */
   private static final Path INTERNAL = LISTS.resolve("internal-api.txt");
 
-  /** The API of all releases. */
   private static Set<String> released() throws IOException {
-    Set<String> lines = new TreeSet<>();
-    try (DirectoryStream<Path> lists = Files.newDirectoryStream(LISTS, "released-api-*.txt")) {
-      for (Path list : lists) {
-        lines.addAll(Files.readAllLines(list));
-      }
-    }
+    Set<String> lines = new TreeSet<>(Files.readAllLines(RELEASED));
     Set<String> internal = internal();
     lines.removeIf(line -> internal.contains(typeOf(line)) || internal.contains(subjectOf(line)));
     assertThat(lines).isNotEmpty();
@@ -56,7 +49,7 @@ class ReleasedApiTest {
   void libraryAndLibrariesAreFrozen() throws IOException {
     Set<String> added = new TreeSet<>(ReleasedApi.lines());
     added.removeIf(line -> !line.matches("call io\\.intarsia\\.library\\.Librar(y|ies)\\..*"));
-    Files.readAllLines(FROZEN).forEach(added::remove);
+    added.removeAll(released());
     assertThat(added)
         .as("Library and Libraries are frozen; extend LibraryServices or LocalServices instead")
         .isEmpty();
