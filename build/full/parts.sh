@@ -226,7 +226,7 @@ interop_part() {
   for class in $interop_classes; do
     for pattern in "${@:2}"; do
       # shellcheck disable=SC2053
-      [[ $class != $pattern && ${class#*/} != $pattern ]] || { taken+="|$class" && continue 2; }
+      [[ $class != $pattern && ${class##*/} != $pattern ]] || { taken+="|$class" && continue 2; }
     done
     rest+=" $class"
   done

@@ -1,9 +1,9 @@
-import io.intarsia.cli.command.HelpPage;
-import io.intarsia.cli.command.HelpPage.Entry;
-import io.intarsia.cli.command.HelpPage.Example;
-import io.intarsia.cli.command.ProgramCommands;
-import io.intarsia.command.CommandGroup;
+import io.intarsia.cli.ProgramCommands;
+import io.intarsia.cli.command.other.HelpPage;
+import io.intarsia.cli.command.other.HelpPage.Entry;
+import io.intarsia.cli.command.other.HelpPage.Example;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.table.CommandGroup;
 import io.intarsia.command.terminal.Streams;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 @import io.intarsia.bytes.security.Passwords
 @import io.intarsia.remote.download.Origin
-@import io.intarsia.server.page.Downloads
+@import io.intarsia.server.page.VersionDownloads
 @import io.intarsia.server.page.PageUrl
-@param Downloads downloads
+@param VersionDownloads downloads
 !{var version = downloads.details().summary();}
 !{var disks = downloads.details().disks();}
 !{String folder = PageUrl.of("files", version.image(), version.version()) + "/";}
@@ -19,10 +19,10 @@
 @if(downloads.isBox())<dt>Vagrant</dt><dd><a href="${PageUrl.of("vagrant", version.image(), version.version() + ".box").toString()}" download="${version.image()}-${version.version()}.box">box</a></dd>@endif
 <dt>Checksums</dt><dd><a href="${folder}SHA256SUMS">SHA256SUMS</a><br><span class="muted">The first qcow2 or checksum download takes a while to start, because the server reads the whole disk first.</span></dd>
 @if(origin != null)
-!{String url = Downloads.web(origin.source().url());}
+!{String url = VersionDownloads.web(origin.source().url());}
 !{String list = origin.source().checksums();}
 <dt>Upstream</dt><dd>@if(url == null)not a web address@elseif(url.contains("?") || url.contains(Passwords.HIDDEN_LINK))${url}@else<a href="${url}" rel="noreferrer">${url}</a>@endif <div class="muted">${origin.checksum().algorithm()} <code>${origin.checksum().hex()}</code></div></dd>
-<dt>Verified</dt><dd>@if(!origin.isVerified())no@elseif(list == null)against a given checksum@else against ${java.util.Objects.requireNonNullElse(Downloads.web(list), "a checksum list")}; @if(origin.signer() == null)signature not checked@else good signature by key <code>${origin.signer()}</code>@endif@endif <span class="muted">(as reported at check-in)</span></dd>
+<dt>Verified</dt><dd>@if(!origin.isVerified())no@elseif(list == null)against a given checksum@else against ${java.util.Objects.requireNonNullElse(VersionDownloads.web(list), "a checksum list")}; @if(origin.signer() == null)signature not checked@else good signature by key <code>${origin.signer()}</code>@endif@endif <span class="muted">(as reported at check-in)</span></dd>
 @endif
 </dl>
 </section>

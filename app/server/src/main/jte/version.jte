@@ -2,7 +2,7 @@
 @import io.intarsia.library.view.VersionDetails
 @import io.intarsia.packages.InstalledSoftware
 @import io.intarsia.remote.download.Origin
-@import io.intarsia.server.page.Downloads
+@import io.intarsia.server.page.VersionDownloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
 @import io.intarsia.server.page.PageUrl
@@ -12,7 +12,7 @@
 @param ImageHeader head
 @param VersionDetails details
 @param InstalledSoftware software
-@param Downloads downloads
+@param VersionDownloads downloads
 @param String before
 @param io.intarsia.server.page.RestoreSection restore
 @param List<Unexamined> unexamined

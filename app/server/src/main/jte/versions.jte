@@ -1,6 +1,6 @@
 @import io.intarsia.library.history.VersionSummary
 @import io.intarsia.server.page.PageUrl
-@import io.intarsia.server.page.Downloads
+@import io.intarsia.server.page.VersionDownloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHeader
 @import io.intarsia.server.page.ImageMarks
@@ -11,7 +11,7 @@
 @param Paginated<VersionSummary> versions
 @param java.util.List<io.intarsia.server.page.Mark> marks
 @param java.util.Map<Integer, io.intarsia.server.page.VersionChanges> changes
-@param Downloads downloads
+@param VersionDownloads downloads
 @param io.intarsia.server.page.ImageOrigin origin
 @template.image(frame = frame, head = head, content = @`
 @template.state(frame = frame, marks = marks)

@@ -14,7 +14,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /** Headless Chromium with a phone-sized viewport. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final int MAX_TAB_PRESSES = 60;
@@ -25,7 +25,7 @@ final class Browser implements AutoCloseable {
   /**
    * @param server its address, without a slash at the end
    */
-  Browser(String server) {
+  public Browser(String server) {
     this.server = server;
     driver = Chromium.start(Chromium.BINARY);
     driver.executeCdpCommand(
@@ -33,12 +33,12 @@ final class Browser implements AutoCloseable {
         Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
   }
 
-  void open(String address) {
+  public void open(String address) {
     driver.get(address.startsWith("http") ? address : server + address);
   }
 
   /** The path and query of the present page. */
-  String path() {
+  public String path() {
     return Objects.requireNonNull(driver.getCurrentUrl()).substring(server.length());
   }
 
@@ -46,7 +46,7 @@ final class Browser implements AutoCloseable {
    * The visible text. Pages reload themselves, and ChromeDriver reports a read that a navigation
    * interrupts with various errors, some untyped, so the read is repeated on the new page.
    */
-  String text() {
+  public String text() {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {
@@ -61,14 +61,14 @@ final class Browser implements AutoCloseable {
   }
 
   /** Replaces the text of the named field. */
-  void fill(String name, String text) {
+  public void fill(String name, String text) {
     WebElement field = driver.findElement(By.name(name));
     field.clear();
     field.sendKeys(text);
   }
 
   /** Clicks the button, link or label with this text in the main content. */
-  void click(String text) {
+  public void click(String text) {
     driver
         .findElement(
             By.xpath(
@@ -79,7 +79,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Presses keys wherever the focus is. */
-  void press(CharSequence... keys) {
+  public void press(CharSequence... keys) {
     driver.switchTo().activeElement().sendKeys(keys);
   }
 
@@ -104,14 +104,14 @@ final class Browser implements AutoCloseable {
   }
 
   /** Follows a link by keyboard, and waits for the expected text. */
-  void follow(String link, String expected) {
+  public void follow(String link, String expected) {
     tabTo(link);
     press(Keys.ENTER);
     await(expected);
   }
 
   /** Waits until the page contains the text. */
-  void await(String text) {
+  public void await(String text) {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!hasText(text)) {
       if (System.nanoTime() > end) {
@@ -121,7 +121,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  boolean hasText(String text) {
+  public boolean hasText(String text) {
     return text().contains(text);
   }
 
@@ -134,7 +134,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Fetches a URL without navigating, and returns its status and content type. */
-  String answer(String address) {
+  public String answer(String address) {
     return String.valueOf(
         driver.executeAsyncScript(
             "const done = arguments[1];fetch(arguments[0]).then(a => done(a.status + ' ' +"
@@ -143,7 +143,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Returns the console messages and the layout and accessibility problems of the current page. */
-  List<String> problems() {
+  public List<String> problems() {
     List<String> problems = new ArrayList<>();
     for (LogEntry entry : driver.manage().logs().get(LogType.BROWSER)) {
       problems.add("console: " + entry.getMessage());

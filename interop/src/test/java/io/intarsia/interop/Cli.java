@@ -31,7 +31,8 @@ public final class Cli {
   /** Another command to test, such as the launcher; else the classes of this build. */
   private static final @Nullable String COMMAND = System.getenv("INTARSIA_COMMAND");
 
-  static final boolean ALWAYS_PROCESSES = COMMAND != null || Boolean.getBoolean("intarsia.long");
+  public static final boolean ALWAYS_PROCESSES =
+      COMMAND != null || Boolean.getBoolean("intarsia.long");
 
   /** A timeout that is generous even on a heavily loaded machine. */
   private static final long LIMIT_MINUTES = 20;
@@ -79,7 +80,7 @@ public final class Cli {
     return new Outcome(status, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
   }
 
-  List<String> words(Object... args) {
+  public List<String> words(Object... args) {
     List<String> words = new ArrayList<>(List.of("--store", store.toString()));
     for (Object arg : args) {
       words.add(arg.toString());
@@ -183,7 +184,7 @@ public final class Cli {
   }
 
   /** The JVM options with which a command starts the program under test as its own child. */
-  static List<String> launcherOptions() {
+  public static List<String> launcherOptions() {
     return PROGRAM == null ? List.of() : List.of("-Dintarsia.launcher=" + PROGRAM);
   }
 
@@ -191,7 +192,7 @@ public final class Cli {
    * The command that runs a class of this build. It uses the AOT cache of the assembled program, if
    * there is one, but none of the launcher's options.
    */
-  static List<String> jvm(String mainClass) {
+  public static List<String> jvm(String mainClass) {
     List<String> words = new ArrayList<>(plainJvm());
     String classPath = CLASS_PATH;
     if (COMMAND == null && PROGRAM != null) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Uses debugfs as the reference, which needs no root. Names must not contain newlines. */
-final class Debugfs {
+public final class Debugfs {
   private static final long ROOT_INODE = 2;
 
   /** The tool prints ids past 2^31 as negative numbers. */
@@ -44,7 +44,7 @@ final class Debugfs {
   }
 
   /** Everything in the image, by path. */
-  static Map<String, Entry> list(Path image) {
+  public static Map<String, Entry> list(Path image) {
     try {
       Path scratch = Files.createTempDirectory("debugfs");
       Map<String, Entry> entries = new Debugfs(image, scratch).entries();
@@ -56,7 +56,7 @@ final class Debugfs {
   }
 
   /** Runs commands that change the image. */
-  static void change(Path image, String... commands) {
+  public static void change(Path image, String... commands) {
     try {
       Path script = Files.createTempFile("debugfs", ".script");
       byte[] text = (String.join("\n", commands) + "\n").getBytes(StandardCharsets.ISO_8859_1);

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param size in bytes for a file or link target, otherwise -1
  * @param device decimal {@code major:minor} for a device
  */
-record Entry(
+public record Entry(
     String type,
     String mode,
     long uid,
@@ -38,7 +38,7 @@ record Entry(
   }
 
   /** Parses the output of {@code ls -R --json}, by path. */
-  static Map<String, Entry> ofListing(JsonNode listing) {
+  public static Map<String, Entry> ofListing(JsonNode listing) {
     TreeMap<String, Entry> entries = new TreeMap<>();
     for (JsonNode node : listing) {
       String type = node.get("type").stringValue();
@@ -65,7 +65,7 @@ record Entry(
   }
 
   /** Describes the first few differences between two listings, one line per path. */
-  static List<String> differences(Map<String, Entry> listed, Map<String, Entry> expected) {
+  public static List<String> differences(Map<String, Entry> listed, Map<String, Entry> expected) {
     TreeSet<String> paths = new TreeSet<>(listed.keySet());
     paths.addAll(expected.keySet());
     List<String> differences = new ArrayList<>();

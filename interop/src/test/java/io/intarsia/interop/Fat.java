@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** FAT volumes that are created with mkfs.fat and accessed with mtools. */
-final class Fat {
+public final class Fat {
   private Fat() {}
 
   /** Creates an empty volume over random data. */
-  static Path make(Path image, String options, long seed, int size) throws IOException {
+  public static Path make(Path image, String options, long seed, int size) throws IOException {
     Images.random(image, seed, size);
     Tool.script(Path.of("/"), "mkfs.fat " + options + " " + image);
     return image;
@@ -29,7 +29,7 @@ final class Fat {
    * @param words the tool, then its arguments; names on the volume begin with {@code ::}
    * @return what it wrote, one character per byte
    */
-  static String mtools(Path image, Object... words) {
+  public static String mtools(Path image, Object... words) {
     List<Object> command =
         new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8", "MTOOLS_SKIP_CHECK=1", words[0]));
     command.addAll(List.of("-i", image));
@@ -38,7 +38,7 @@ final class Fat {
   }
 
   /** Lists the volume with mtools. Modes derive from the attributes, the rest from a copy. */
-  static Map<String, Entry> list(Path image) throws IOException {
+  public static Map<String, Entry> list(Path image) throws IOException {
     Path out = Files.createTempDirectory("copied");
     mtools(image, "mcopy", "-s", "-m", "-n", "::/*", out);
     Map<String, Entry> copied = Kernel.list(out);

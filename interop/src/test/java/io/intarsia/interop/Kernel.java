@@ -137,19 +137,19 @@ public final class Kernel {
    * Whether this kernel can mount the image. Use it to choose cases, never to leave out an
    * assertion.
    */
-  static boolean canMount(Path image, String options) {
+  public static boolean canMount(Path image, String options) {
     return mountAndRun(image, "auto", options, _ -> {}).status() == 0;
   }
 
   /** Everything in the image, by path. */
-  static Map<String, Entry> list(Path image, String options) {
+  public static Map<String, Entry> list(Path image, String options) {
     TreeMap<String, Entry> entries = new TreeMap<>();
     mounted(image, options, point -> entries.putAll(list(point)));
     return entries;
   }
 
   /** Everything below a directory, by path; the directory itself is {@code /}. */
-  static Map<String, Entry> list(Path root) {
+  public static Map<String, Entry> list(Path root) {
     Map<String, String> digests = new HashMap<>();
     String small = "-" + (SMALL_FILE_BYTES + 1) + "c";
     String sums =
@@ -225,7 +225,7 @@ public final class Kernel {
     return text.isEmpty() ? new String[0] : text.substring(0, text.length() - 1).split("\0", -1);
   }
 
-  static String type(String letter) {
+  public static String type(String letter) {
     return switch (letter) {
       case "f" -> "file";
       case "d" -> "dir";

@@ -10,14 +10,14 @@ import java.util.Arrays;
  * Disks with volume groups, created by the LVM tools on loop devices without the device mapper.
  * Tests write file systems directly to the volumes' extents.
  */
-final class Lvm {
-  static final long EXTENT = 4L << 20;
+public final class Lvm {
+  public static final long EXTENT = 4L << 20;
 
   /** Where the first extent of a physical volume begins. */
-  static final long DATA = 1L << 20;
+  public static final long DATA = 1L << 20;
 
-  static final long FIRST = 2048 * 512L;
-  static final long SECOND = 86016 * 512L;
+  public static final long FIRST = 2048 * 512L;
+  public static final long SECOND = 86016 * 512L;
 
   private static final String SCRIPT =
       """
@@ -48,19 +48,19 @@ final class Lvm {
    * first, and from the first of the second) and {@code both}, which begins on the second physical
    * volume after {@code striped} and ends on the first.
    */
-  static Path disk(Path file) {
+  public static Path disk(Path file) {
     Kernel.required();
     Tool.run("bash", "-euc", SCRIPT, "bash", file);
     return file;
   }
 
   /** Puts a file system into {@code linear}. */
-  static void putLinear(Path fileSystem, Path disk) throws IOException {
+  public static void putLinear(Path fileSystem, Path disk) throws IOException {
     Images.put(fileSystem, disk, FIRST + DATA);
   }
 
   /** Puts a file system into {@code striped}. */
-  static void putStriped(Path fileSystem, Path disk) {
+  public static void putStriped(Path fileSystem, Path disk) {
     try {
       byte[] bytes = Files.readAllBytes(fileSystem);
       int unit = 64 << 10;

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** NTFS volumes that mkntfs makes and ntfs-3g mounts, through FUSE on a loop device. */
-final class Ntfs {
+public final class Ntfs {
   private static final String OPTIONS = "loop,locale=C.UTF-8,streams_interface=xattr";
 
   private Ntfs() {}
 
   /** An empty volume. */
-  static Path make(Path image, String options, String size) throws IOException {
+  public static Path make(Path image, String options, String size) throws IOException {
     Files.deleteIfExists(image);
     Tool.script(Path.of("/"), "truncate -s " + size + " " + image);
     Tool.script(Path.of("/"), "mkntfs -q -F " + options + " " + image);
@@ -25,14 +25,14 @@ final class Ntfs {
    *
    * @param more options of ntfs-3g, each after a comma
    */
-  static void work(Path image, String more, String script) {
+  public static void work(Path image, String more, String script) {
     Kernel.mounted(image, OPTIONS + more, point -> Tool.script(point, script));
   }
 
   /**
    * Everything that ntfs-3g shows, by path. Absolute targets of links begin at the volume's root.
    */
-  static Map<String, Entry> list(Path image) {
+  public static Map<String, Entry> list(Path image) {
     TreeMap<String, Entry> entries = new TreeMap<>();
     Kernel.mounted(
         image,

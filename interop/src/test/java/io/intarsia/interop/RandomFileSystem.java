@@ -12,7 +12,7 @@ import java.util.Random;
  * @param options the command that created it, for messages
  * @param work the mount options with which it is populated
  */
-record RandomFileSystem(Path image, Kind kind, String options, String work) {
+public record RandomFileSystem(Path image, Kind kind, String options, String work) {
   private static final int ATTEMPTS = 50;
   private static final List<String> EXT2 =
       List.of("^dir_index", "^resize_inode", "^sparse_super", "^filetype", "^large_file");
@@ -40,7 +40,7 @@ record RandomFileSystem(Path image, Kind kind, String options, String work) {
           "project,quota");
 
   /** The file system type, and the options with which the kernel mounts a copy for comparison. */
-  enum Kind {
+  public enum Kind {
     EXT2("loop,noatime"),
     EXT3("loop,noatime"),
     EXT4("loop,noatime"),
@@ -54,13 +54,13 @@ record RandomFileSystem(Path image, Kind kind, String options, String work) {
       this.referenceMountOptions = referenceMountOptions;
     }
 
-    String referenceMountOptions() {
+    public String referenceMountOptions() {
       return referenceMountOptions;
     }
   }
 
   /** Creates a file system, choosing new options whenever the tools or the kernel reject them. */
-  static RandomFileSystem make(Path image, Random random, Kind kind) {
+  public static RandomFileSystem make(Path image, Random random, Kind kind) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       RandomFileSystem drawn =
           switch (kind) {
@@ -79,17 +79,17 @@ record RandomFileSystem(Path image, Kind kind, String options, String work) {
   }
 
   /** With inline data, Linux crashes when small files are resized at random. */
-  boolean hasInlineData() {
+  public boolean hasInlineData() {
     return options.contains("inline_data");
   }
 
   /** Whether Intarsia and the kernel agree on a copy that is taken while it is mounted. */
-  boolean mayBeCopiedMounted() {
+  public boolean mayBeCopiedMounted() {
     return !options.contains("fast_commit");
   }
 
   /** Syncs and copies the mounted image. The copy's journal needs recovery. */
-  void copyMounted(Path point, Path copy) {
+  public void copyMounted(Path point, Path copy) {
     Tool.run("sync", "-f", point);
     Tool.run("cp", "--sparse=always", image, copy);
   }

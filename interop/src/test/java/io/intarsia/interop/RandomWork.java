@@ -12,7 +12,7 @@ import java.util.Random;
  * A random workload for a mounted file system, run as shell scripts. It tracks the existing files
  * and directories, so that most steps have something to change. Names hold one character per byte.
  */
-final class RandomWork {
+public final class RandomWork {
   private static final int POOL_BYTES = 1 << 20;
   private static final int LARGE = 400_000;
   private static final long LAST_SECOND = (1L << 34) - 1;
@@ -30,7 +30,7 @@ final class RandomWork {
    * @param wholeFiles files are written once and not changed: Linux has crashed while it changed
    *     the lengths of inline data
    */
-  RandomWork(Random random, Path scratch, boolean wholeFiles) throws IOException {
+  public RandomWork(Random random, Path scratch, boolean wholeFiles) throws IOException {
     this.random = random;
     this.wholeFiles = wholeFiles;
     byte[] bytes = new byte[POOL_BYTES];
@@ -42,7 +42,7 @@ final class RandomWork {
   }
 
   /** Runs random steps in the file system at this mount point. */
-  void runSteps(Path point, int steps) throws IOException {
+  public void runSteps(Path point, int steps) throws IOException {
     script.setLength(0);
     // Without these tools, the optional steps would always fail silently.
     script.append("command -v setfattr >/dev/null\ncommand -v fallocate >/dev/null\n");

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code intarsia nbd} or {@code serve} in this process. Closing it acts like Ctrl-C. */
-final class Served implements AutoCloseable {
+public final class Served implements AutoCloseable {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final CountDownLatch ready = new CountDownLatch(1);
   private final ByteArrayOutputStream out =
@@ -24,12 +24,12 @@ final class Served implements AutoCloseable {
   private volatile int status = -1;
 
   /** {@code intarsia nbd}. */
-  Served(Path store, Object... words) {
+  public Served(Path store, Object... words) {
     this("nbd", store, words);
   }
 
   /** Another command that serves. */
-  Served(String command, Path store, Object... words) {
+  public Served(String command, Path store, Object... words) {
     List<String> all = new ArrayList<>(List.of("--store", store.toString(), "--json", command));
     for (Object word : words) {
       all.add(word.toString());
@@ -51,17 +51,17 @@ final class Served implements AutoCloseable {
   }
 
   /** The listen address that the server reported. */
-  String address() {
+  public String address() {
     return startupField("listen");
   }
 
   /** A field of the JSON document that the server printed at startup. */
-  String startupField(String key) {
+  public String startupField(String key) {
     return JsonMapper.shared().readTree(out.toString(StandardCharsets.UTF_8)).get(key).asString();
   }
 
   /** An export's address, on a Unix socket. */
-  String uri(String export) {
+  public String uri(String export) {
     return "nbd+unix:///" + export + "?socket=" + address().substring("unix:".length());
   }
 

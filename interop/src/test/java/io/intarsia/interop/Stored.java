@@ -56,7 +56,7 @@ public final class Stored {
   }
 
   /** All files of a place such as {@code image:p0:}. Those stored without a SHA-256 are read. */
-  static Map<String, Entry> listing(Path store, String place) {
+  public static Map<String, Entry> listing(Path store, String place) {
     Map<String, Entry> listed = Entry.ofListing(Cli.at(store).json("ls", "-R", place + "/"));
     try (Library library = Libraries.open(store, KeySource.NONE)) {
       for (Map.Entry<String, Entry> each : listed.entrySet()) {
@@ -71,7 +71,7 @@ public final class Stored {
     return listed;
   }
 
-  static String sha256(Path store, String path) {
+  public static String sha256(Path store, String path) {
     try (Library library = Libraries.open(store, KeySource.NONE)) {
       return sha256(library, path);
     } catch (IOException e) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** XFS in files, made by mkfs.xfs. */
-final class XfsImages {
+public final class XfsImages {
   private XfsImages() {}
 
   /**
@@ -20,7 +20,7 @@ final class XfsImages {
    *
    * @param options for mkfs.xfs, separated by spaces
    */
-  static Path make(Path file, String options, Path tree, long bytes) throws IOException {
+  public static Path make(Path file, String options, Path tree, long bytes) throws IOException {
     Path proto = Files.writeString(Path.of(file + ".proto"), "/\n0 0\n" + proto(tree));
     Images.resize(Files.exists(file) ? file : Files.createFile(file), bytes);
     List<Object> command = new ArrayList<>(List.of("mkfs.xfs", "-q", "-f", "-K", "--unsupported"));

@@ -2,11 +2,12 @@ package io.intarsia.cli;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Budget;
-import io.intarsia.cli.command.HelpCommand;
+import io.intarsia.cli.command.other.HelpCommand;
 import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.ThreadLimit;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.library.reference.NameBytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ record Execution(Intarsia program) implements IExecutionStrategy {
       throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
     if (parsed.hasSubcommand()) {
-      SoftHeapLimit.setFloor(program.command().profile);
+      SoftHeapLimit.setFloor(CommandType.running(program).profile);
     }
     if (Budget.maxHeap() < MIN_HEAP_BYTES) {
       // The kernel would kill the process without a message.

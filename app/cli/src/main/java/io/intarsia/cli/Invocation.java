@@ -3,14 +3,14 @@ package io.intarsia.cli;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.cli.command.DebugSetting;
-import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.cli.command.SwappedArguments;
-import io.intarsia.cli.command.UpstreamHint;
+import io.intarsia.cli.command.images.UpstreamHint;
+import io.intarsia.cli.command.other.HelpCommand;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.HostFiles;
+import io.intarsia.command.terminal.FileArguments;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.reference.NearestName;
@@ -63,7 +63,7 @@ final class Invocation {
     line.setErr(writer(streams.err()));
     line.setExpandAtFiles(false);
     line.setAllowSubcommandsAsOptionParameters(true); // as in --key-file key
-    line.registerConverter(Path.class, text -> Converters.parsed(() -> HostFiles.path(text)));
+    line.registerConverter(Path.class, text -> Converters.parsed(() -> FileArguments.path(text)));
     line.setExecutionStrategy(new Execution(program));
     line.setParameterExceptionHandler((e, words) -> wrongUsage(e, streams));
     line.setExecutionExceptionHandler((e, command, parsed) ->
@@ -143,7 +143,7 @@ final class Invocation {
               : nearest);
     }
     return command.getParent() == null
-        ? ProgramCommands.unknown(word)
+        ? HelpCommand.unknownCommand(word)
         : "unexpected argument '" + word + "'";
   }
 }

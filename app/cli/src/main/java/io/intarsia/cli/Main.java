@@ -1,6 +1,6 @@
 package io.intarsia.cli;
 
-import io.intarsia.cli.command.FstabLine;
+import io.intarsia.cli.command.inspect.FstabLine;
 import io.intarsia.cli.terminal.RawArguments;
 import io.intarsia.command.terminal.Streams;
 

@@ -1,7 +1,7 @@
 package io.intarsia.cli;
 
 import io.intarsia.bytes.work.Budget;
-import io.intarsia.command.JvmProfile;
+import io.intarsia.command.table.JvmProfile;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;

@@ -2,11 +2,10 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.command.Command;
-import io.intarsia.command.CommandType;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.command.terminal.Streams;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,18 +45,27 @@ class CommandTypeTest {
 
   @Test
   void everyCommandClassIsDeclared() throws Exception {
-    for (String name : List.of("command", "cli.command")) {
-      String module = name.equals("command") ? "app/command" : "app/cli";
-      Path directory =
-          ROOT.resolve(module + "/src/main/java/io/intarsia/" + name.replace('.', '/'));
-      for (String file : Objects.requireNonNull(directory.toFile().list())) {
-        if (file.endsWith("Command.java")) {
-          Class<?> type = Class.forName("io.intarsia." + name + "." + file.replace(".java", ""));
-          assertThat(!Subcommand.class.isAssignableFrom(type) || isCreated(type))
-              .as("%s is declared in CommandType", file)
-              .isTrue();
-        }
-      }
+    List<String> names =
+        CompiledClass.all().stream()
+            .map(CompiledClass::name)
+            .filter(name -> name.matches("io\\.intarsia\\.(cli\\.)?command\\.[\\w.]*Command"))
+            .toList();
+    assertThat(names).isNotEmpty();
+    for (String name : names) {
+      Class<?> type = Class.forName(name);
+      assertThat(!Subcommand.class.isAssignableFrom(type) || isCreated(type))
+          .as("%s is declared in CommandType", name)
+          .isTrue();
+    }
+  }
+
+  @Test
+  void commandsAreInThePackageOfTheirHelpTopic() {
+    for (CommandLine command : COMMANDS) {
+      CommandType type = Objects.requireNonNull(CommandType.named(command.getCommandName()));
+      assertThat(command.getCommandSpec().userObject().getClass().getPackageName())
+          .as(type.word)
+          .endsWith(".command." + type.group.topic().replace("-", ""));
     }
   }
 

@@ -49,24 +49,24 @@ import tools.jackson.databind.json.JsonMapper;
  * A store with every kind of file. It has a current mirror, and a stale one that still has a token,
  * a share, a publication and an OpenStack image that were removed since.
  */
-final class CompleteStore implements AutoCloseable {
-  static final String SHARED = new UUID(0, 1).toString();
-  static final String DELETED = new UUID(0, 2).toString();
+public final class CompleteStore implements AutoCloseable {
+  public static final String SHARED = new UUID(0, 1).toString();
+  public static final String DELETED = new UUID(0, 2).toString();
 
   private static final String KEY = "01".repeat(32);
   private static final String IMAGES = "/image/v2/images";
   private static final String JSON = "application/json";
 
-  final Path store;
-  final Path mirror;
-  final Path staleMirror;
+  public final Path store;
+  public final Path mirror;
+  public final Path staleMirror;
 
   private final Path home;
   private final List<String> options = new ArrayList<>();
   private final HttpServer webhook =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-  CompleteStore(Path home, boolean isEncrypted) throws Exception {
+  public CompleteStore(Path home, boolean isEncrypted) throws Exception {
     this.home = Files.createDirectories(home);
     store = home.resolve(".intarsia");
     mirror = home.resolve("mirror");
@@ -240,7 +240,7 @@ final class CompleteStore implements AutoCloseable {
    * What users see, apart from temporary state and live images, and from measurements such as sizes
    * and ages.
    */
-  Map<String, Object> view() throws Exception {
+  public Map<String, Object> view() throws Exception {
     Map<String, Object> view = new TreeMap<>();
     for (String command : List.of("list", "user", "token", "publish", "search os-release")) {
       view.put(command, json(command.split(" ", -1)));
@@ -286,19 +286,19 @@ final class CompleteStore implements AutoCloseable {
     return Libraries.open(store, CompleteStore::key);
   }
 
-  static Secret key() throws IOException {
+  public static Secret key() throws IOException {
     return Secret.of(KEY.getBytes(StandardCharsets.US_ASCII));
   }
 
-  Run run(String... words) {
+  public Run run(String... words) {
     return Run.at(home, withOptions(words));
   }
 
-  Run good(String... words) {
+  public Run good(String... words) {
     return Run.good(home, withOptions(words));
   }
 
-  JsonNode json(String... words) {
+  public JsonNode json(String... words) {
     return Run.json(home, withOptions(words));
   }
 
@@ -307,21 +307,21 @@ final class CompleteStore implements AutoCloseable {
   }
 
   /** Returns the store and its mirror to their first state. */
-  void reset() throws IOException {
+  public void reset() throws IOException {
     resetStore();
     copy(saved(mirror), mirror);
   }
 
-  void resetStore() throws IOException {
+  public void resetStore() throws IOException {
     copy(saved(store), store);
   }
 
   /** The first state of the store or its mirror. */
-  static Path saved(Path directory) {
+  public static Path saved(Path directory) {
     return Path.of(directory + "-saved");
   }
 
-  static List<String> files(Path directory) throws IOException {
+  public static List<String> files(Path directory) throws IOException {
     try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(Files::isRegularFile)
           .map(file -> directory.relativize(file).toString())

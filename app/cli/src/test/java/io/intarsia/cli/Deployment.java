@@ -33,8 +33,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An empty store of some kind, and a user who reaches it in some way. */
-final class Deployment implements AutoCloseable {
-  enum Setting {
+public final class Deployment implements AutoCloseable {
+  public enum Setting {
     PLAIN,
     ENCRYPTED,
     CLUSTER,
@@ -62,13 +62,13 @@ final class Deployment implements AutoCloseable {
   private @Nullable LocalServices served;
   private @Nullable LibraryServer server;
 
-  Deployment(Path home) {
+  public Deployment(Path home) {
     this.home = home;
     onHost.put("HOME", home.toString());
     ofUser.put("HOME", home.toString());
   }
 
-  void start(Setting setting) throws IOException {
+  public void start(Setting setting) throws IOException {
     Path store = home.resolve("store");
     if (setting == Setting.CLUSTER) {
       TestCluster cluster = new TestCluster();
@@ -116,29 +116,29 @@ final class Deployment implements AutoCloseable {
   }
 
   /** Replaces the user's token. */
-  void useToken(String secret) {
+  public void useToken(String secret) {
     ofUser.put("INTARSIA_TOKEN", secret);
   }
 
-  int port() {
+  public int port() {
     return Objects.requireNonNull(server).port();
   }
 
-  void restartServer() throws Exception {
+  public void restartServer() throws Exception {
     int port = port();
     Objects.requireNonNull(server).close();
     listen(Objects.requireNonNull(served), port);
   }
 
   /** Runs a command on the host that must succeed. */
-  String prepare(String command) {
+  public String prepare(String command) {
     Run run = runOnHost(command);
     assertThat(run.status()).as(run.err()).isZero();
     return run.text().strip();
   }
 
   /** Opens the store directly. */
-  Library open() throws IOException {
+  public Library open() throws IOException {
     Path store = Path.of(Objects.requireNonNull(onHost.get("INTARSIA_STORE")));
     if (Files.isDirectory(store)) {
       return Libraries.open(store, () -> Secret.of(KEY.getBytes(UTF_8)));
@@ -149,13 +149,13 @@ final class Deployment implements AutoCloseable {
   }
 
   /** Runs a command as the user. {@code $STORE} is the default store, and {@code ~} the home. */
-  Run run(String command) throws Exception {
+  public Run run(String command) throws Exception {
     String[] words = words(command, ofUser);
     return ssh == null ? Run.in(ofUser, false, words) : ssh.run(ofUser, words);
   }
 
   /** Runs a command with direct access to the store. */
-  Run runOnHost(String command) {
+  public Run runOnHost(String command) {
     return Run.in(onHost, false, words(command, onHost));
   }
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Runs a shell script that builds disks with the standard tools. */
-final class DiskScript {
+public final class DiskScript {
   private static final String FUNCTIONS =
       """
       put() { mkdir -p "$(dirname "$1")"; printf '%s\\n' "${@:2}" >"$1"; }
@@ -25,7 +25,7 @@ final class DiskScript {
 
   private DiskScript() {}
 
-  static void run(Path directory, String script) throws IOException {
+  public static void run(Path directory, String script) throws IOException {
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-ec", FUNCTIONS + script).directory(directory.toFile());
     shell.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);

@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.cli.command.vmbackup.RestoreCommandTest;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;

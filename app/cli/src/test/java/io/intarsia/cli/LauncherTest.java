@@ -2,8 +2,8 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.command.CommandType;
-import io.intarsia.command.JvmProfile;
+import io.intarsia.command.table.CommandType;
+import io.intarsia.command.table.JvmProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

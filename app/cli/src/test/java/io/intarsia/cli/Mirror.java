@@ -14,54 +14,54 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A loopback web server that supports range requests and can truncate responses. */
-final class Mirror implements AutoCloseable {
+public final class Mirror implements AutoCloseable {
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
   private final Map<String, Queue<String>> redirects = new ConcurrentHashMap<>();
 
   /** The path of each request, followed by its Range and Authorization headers if it has them. */
-  final List<String> requests = new CopyOnWriteArrayList<>();
+  public final List<String> requests = new CopyOnWriteArrayList<>();
 
   /** Each response is truncated after this many bytes. */
-  volatile int limitBytes = Integer.MAX_VALUE;
+  public volatile int limitBytes = Integer.MAX_VALUE;
 
   /** The status with which range requests are refused, or 0. */
-  volatile int rangeStatus;
+  public volatile int rangeStatus;
 
   /** The Content-Encoding of all files, or "". */
-  volatile String encoding = "";
+  public volatile String encoding = "";
 
   /** The Last-Modified header of all files, or "". */
-  volatile String modified = "";
+  public volatile String modified = "";
 
   /** Whether a file disappears after one response. */
-  volatile boolean servesOnce;
+  public volatile boolean servesOnce;
 
-  volatile boolean requiresLogin;
+  public volatile boolean requiresLogin;
 
   /** Whether ETags are marked as weak. */
-  volatile boolean hasWeakTags;
+  public volatile boolean hasWeakTags;
 
   /** Paths whose next request gets status 503, with this Retry-After header. */
-  final Map<String, String> busy = new ConcurrentHashMap<>();
+  public final Map<String, String> busy = new ConcurrentHashMap<>();
 
-  Mirror() throws IOException {
+  public Mirror() throws IOException {
     server.createContext("/", this::handle);
     server.start();
   }
 
-  String url(String path) {
+  public String url(String path) {
     return "http://127.0.0.1:" + server.getAddress().getPort() + path;
   }
 
-  String put(String path, byte[] content) {
+  public String put(String path, byte[] content) {
     files.put(path, content);
     return url(path);
   }
 
   /** Redirects to each of the locations in turn. */
-  String redirect(String path, String... locations) {
+  public String redirect(String path, String... locations) {
     redirects.put(path, new ConcurrentLinkedQueue<>(List.of(locations)));
     return url(path);
   }

@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A server with one user, for tests that read its pages and send their forms. */
-final class PageVisitor implements AutoCloseable {
+public final class PageVisitor implements AutoCloseable {
   private static final Pattern HIDDEN =
       Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\"");
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final LibraryServer server;
 
-  PageVisitor(Library library, Principal user) throws IOException {
+  public PageVisitor(Library library, Principal user) throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     server =
         LibraryServer.start(
@@ -43,16 +43,16 @@ final class PageVisitor implements AutoCloseable {
     return HttpRequest.newBuilder(URI.create(url() + address));
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.port();
   }
 
   /** Sends one request, without retries. */
-  HttpResponse<String> get(String address) throws Exception {
+  public HttpResponse<String> get(String address) throws Exception {
     return client.send(request(address).build(), BodyHandlers.ofString());
   }
 
-  HttpResponse<String> get(String address, String header, String value) throws Exception {
+  public HttpResponse<String> get(String address, String header, String value) throws Exception {
     return send(request(address).header(header, value).build());
   }
 
@@ -80,14 +80,14 @@ final class PageVisitor implements AutoCloseable {
     return response.body();
   }
 
-  String page(String address) throws Exception {
+  public String page(String address) throws Exception {
     HttpResponse<String> response = send(request(address).build());
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     return response.body();
   }
 
   /** Reloads a page until its background work has ended. */
-  String finishedPage(String address) throws Exception {
+  public String finishedPage(String address) throws Exception {
     String page = page(address);
     while (page.contains("This page refreshes automatically")) {
       page = page(address);
@@ -96,12 +96,12 @@ final class PageVisitor implements AutoCloseable {
   }
 
   /** A page's text, without markup. */
-  String text(String address) throws Exception {
+  public String text(String address) throws Exception {
     return page(address).replaceAll("(?s)^.*<main|<[^>]*>", " ").replaceAll("\\s+", " ");
   }
 
   /** The hidden fields of a page, as a browser sends them. */
-  String form(String address) throws Exception {
+  public String form(String address) throws Exception {
     return HIDDEN
         .matcher(page(address))
         .results()
@@ -110,7 +110,7 @@ final class PageVisitor implements AutoCloseable {
   }
 
   /** Returns the redirect target, or else the error page. */
-  String post(String address, String form) throws Exception {
+  public String post(String address, String form) throws Exception {
     HttpResponse<String> response =
         send(
             request(address)
@@ -121,7 +121,7 @@ final class PageVisitor implements AutoCloseable {
   }
 
   /** Waits for a job to finish, and returns the text of its page. */
-  String ended(String job) throws Exception {
+  public String ended(String job) throws Exception {
     String text = text(job);
     while (text.contains("Cancel job")) {
       Thread.sleep(50);

@@ -22,9 +22,9 @@ import java.util.concurrent.FutureTask;
  *
  * @param directory gets the last login's traffic, in the files {@code sent} and {@code received}
  */
-record PipedSsh(Path directory, List<String> forcedCommand) {
+public record PipedSsh(Path directory, List<String> forcedCommand) {
   /** Runs a client, which may log in once. */
-  Run run(Map<String, String> environment, String... args) throws Exception {
+  public Run run(Map<String, String> environment, String... args) throws Exception {
     Path pipes = Files.createTempDirectory(directory, "login");
     assertThat(new ProcessBuilder("mkfifo", pipes + "/up", pipes + "/down").start().waitFor())
         .isZero();

@@ -15,11 +15,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One command run in this process. */
-record Run(int status, byte[] out, String err) {
+public record Run(int status, byte[] out, String err) {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   /** Runs a command whose default store is {@code home/.intarsia}. */
-  static Run at(Path home, String... args) {
+  public static Run at(Path home, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Run run = into(out, home, args);
     return new Run(run.status, out.toByteArray(), run.err);
@@ -28,7 +28,7 @@ record Run(int status, byte[] out, String err) {
   /**
    * Runs a command with these environment variables, optionally with standard error on a terminal.
    */
-  static Run in(Map<String, String> environment, boolean terminal, String... args) {
+  public static Run in(Map<String, String> environment, boolean terminal, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Run run = into(out, environment, terminal, args);
     return new Run(run.status, out.toByteArray(), run.err);
@@ -54,8 +54,13 @@ record Run(int status, byte[] out, String err) {
     return new Run(status, new byte[0], err.toString(StandardCharsets.UTF_8));
   }
 
+  /** Runs a command with these streams, and returns its exit status. */
+  public static int statusOf(String[] args, Streams streams) {
+    return Invocation.run(args, streams);
+  }
+
   /** Starts a server command, runs an action once it has printed its address, and stops it. */
-  static Run serving(Path home, Runnable meanwhile, String... args) {
+  public static Run serving(Path home, Runnable meanwhile, String... args) {
     Thread server = Thread.currentThread();
     ByteArrayOutputStream out =
         new ByteArrayOutputStream() {
@@ -75,7 +80,7 @@ record Run(int status, byte[] out, String err) {
   }
 
   /** Runs a command that must succeed. */
-  static Run good(Path home, String... args) {
+  public static Run good(Path home, String... args) {
     Run run = at(home, args);
     if (run.status != ExitStatus.DONE) {
       throw new AssertionError(String.join(" ", args) + ": " + run.status + ", " + run.err);
@@ -84,18 +89,18 @@ record Run(int status, byte[] out, String err) {
   }
 
   /** Runs a command that must succeed, with {@code --json} appended, and parses its output. */
-  static JsonNode json(Path home, String... args) {
+  public static JsonNode json(Path home, String... args) {
     String[] words = new String[args.length + 1];
     System.arraycopy(args, 0, words, 0, args.length);
     words[args.length] = "--json";
     return MAPPER.readTree(good(home, words).out);
   }
 
-  String text() {
+  public String text() {
     return new String(out, StandardCharsets.UTF_8);
   }
 
-  static Run withInput(Map<String, String> environment, String input, List<String> words) {
+  public static Run withInput(Map<String, String> environment, String input, List<String> words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Streams streams =

@@ -33,19 +33,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A mounted live directory without the kernel or threads, and with a simulated clock. */
-final class SimulatedMount implements Closeable {
-  final List<String> notes = new CopyOnWriteArrayList<>();
+public final class SimulatedMount implements Closeable {
+  public final List<String> notes = new CopyOnWriteArrayList<>();
 
   private final Path store;
   private final AtomicLong nanos = new AtomicLong();
   private @Nullable LocalServices library;
   private @Nullable LiveDirectory directory;
 
-  SimulatedMount(Path store) {
+  public SimulatedMount(Path store) {
     this.store = store;
   }
 
-  SimulatedMount mount() throws IOException {
+  public SimulatedMount mount() throws IOException {
     LocalServices opened = LocalServices.of(Libraries.open(store));
     try {
       int user = (Integer) Files.getAttribute(store, "unix:uid");
@@ -62,21 +62,21 @@ final class SimulatedMount implements Closeable {
     }
   }
 
-  LiveDirectory directory() {
+  public LiveDirectory directory() {
     return Objects.requireNonNull(directory);
   }
 
-  OpenFiles files() {
+  public OpenFiles files() {
     return directory().files();
   }
 
   /** Lets time pass, and then does the background work. */
-  void pass(Duration time) throws IOException {
+  public void pass(Duration time) throws IOException {
     nanos.addAndGet(time.toNanos());
     directory().background().runOnce();
   }
 
-  @Nullable Node find(String path) throws IOException {
+  public @Nullable Node find(String path) throws IOException {
     Node node = files().names().node(Names.TOP);
     for (String name : path.split("/", -1)) {
       node =
@@ -87,7 +87,7 @@ final class SimulatedMount implements Closeable {
     return node;
   }
 
-  Node create(String name, int mode, int user) throws IOException {
+  public Node create(String name, int mode, int user) throws IOException {
     return new Tree(files().names())
         .create(
             Names.TOP,
@@ -96,7 +96,7 @@ final class SimulatedMount implements Closeable {
   }
 
   /** Runs an action on a file, which is created if necessary. */
-  <T> T with(String path, IoFunction<FileBytes, T> action) throws IOException {
+  public <T> T with(String path, IoFunction<FileBytes, T> action) throws IOException {
     FileBytes file = open(path);
     try {
       return action.apply(file);
@@ -111,11 +111,11 @@ final class SimulatedMount implements Closeable {
   }
 
   /** Keeps a file open until the directory is unmounted, as a VM does. */
-  void hold(String path) throws IOException {
+  public void hold(String path) throws IOException {
     open(path);
   }
 
-  void write(String path, long offset, byte[] bytes) throws IOException {
+  public void write(String path, long offset, byte[] bytes) throws IOException {
     with(
         path,
         file -> {
@@ -124,7 +124,7 @@ final class SimulatedMount implements Closeable {
         });
   }
 
-  byte[] read(String path) throws IOException {
+  public byte[] read(String path) throws IOException {
     return with(
         path,
         file -> {
@@ -134,13 +134,13 @@ final class SimulatedMount implements Closeable {
         });
   }
 
-  void delete(String name) throws IOException {
+  public void delete(String name) throws IOException {
     files()
         .unlinked(
             new Tree(files().names()).remove(Names.TOP, name.getBytes(StandardCharsets.UTF_8)));
   }
 
-  void rename(String from, String to) throws IOException {
+  public void rename(String from, String to) throws IOException {
     Node replaced =
         new Tree(files().names())
             .rename(
@@ -155,7 +155,7 @@ final class SimulatedMount implements Closeable {
   }
 
   /** The SHA-256 of each regular file, by path. */
-  Map<String, String> digests() throws IOException {
+  public Map<String, String> digests() throws IOException {
     Map<String, String> digests = new TreeMap<>();
     addDigests(Names.TOP, "", digests);
     return digests;
@@ -173,12 +173,12 @@ final class SimulatedMount implements Closeable {
     }
   }
 
-  static String digest(byte[] bytes) {
+  public static String digest(byte[] bytes) {
     return HexFormat.of().formatHex(MessageDigests.sha256().digest(bytes));
   }
 
   /** Leaves the directory's files as they are at this instant, without a last checkpoint. */
-  void kill() throws IOException {
+  public void kill() throws IOException {
     Path root = store.resolve("directory");
     Path saved = store.resolve("tmp/killed");
     copy(root, saved);
@@ -195,7 +195,7 @@ final class SimulatedMount implements Closeable {
   }
 
   /** Replaces a file or directory with a sparse copy of another. */
-  static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     FileTrees.delete(to);
     Process cp = new ProcessBuilder("cp", "-a", from.toString(), to.toString()).inheritIO().start();
     Waits.await("cp", cp::waitFor);

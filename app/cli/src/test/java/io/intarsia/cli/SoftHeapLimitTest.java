@@ -2,7 +2,7 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.command.CommandType;
+import io.intarsia.command.table.CommandType;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;

@@ -52,7 +52,7 @@ public final class Transcript {
   }
 
   /** Lets a path or remote on the page stand for a path of the test. Relative paths need this. */
-  Transcript path(String shown, Path actual) {
+  public Transcript path(String shown, Path actual) {
     paths.put(shown, actual.toString());
     return this;
   }
@@ -64,19 +64,19 @@ public final class Transcript {
   }
 
   /** Sets an environment variable for {@code intarsia}. */
-  Transcript variable(String name, String value) {
+  public Transcript variable(String name, String value) {
     environment.put(name, value);
     return this;
   }
 
   /** Adds an option that the page does not show to each use of a subcommand. */
-  Transcript option(String subcommand, String option) {
+  public Transcript option(String subcommand, String option) {
     options.put(subcommand, option);
     return this;
   }
 
   /** Masks what depends on the clock or on the layout that mke2fs has chosen, and alignment. */
-  Transcript maskSizesAndTimes() {
+  public Transcript maskSizesAndTimes() {
     return mask("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d", "TIME")
         .mask("[\\d.]+ ([KM]i)?B\\b", "SIZE")
         .mask(" +", " ")
@@ -87,13 +87,13 @@ public final class Transcript {
    * Runs {@code intarsia} in the shell too, in commands that contain a match. That costs a JVM, but
    * allows shell syntax, and shows the output of the programs that it starts.
    */
-  Transcript inShell(String regex) {
+  public Transcript inShell(String regex) {
     needsShell = Pattern.compile(regex).asPredicate();
     return this;
   }
 
   /** Lets a command that starts a server run for as long as its client does. */
-  Transcript server(String command, Runnable client) {
+  public Transcript server(String command, Runnable client) {
     clients.put(command, client);
     return this;
   }
@@ -106,7 +106,7 @@ public final class Transcript {
   }
 
   /** Checks one block, so that the test can prepare the one after it. */
-  void checkNext() throws IOException, InterruptedException {
+  public void checkNext() throws IOException, InterruptedException {
     String block = blocks.remove();
     Queue<String> commands =
         new ArrayDeque<>(block.lines().filter(line -> line.startsWith("$ ")).toList());
@@ -131,7 +131,7 @@ public final class Transcript {
   private static void awaitMountProcess(String point) throws IOException {
     for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
       if (List.of(process.info().arguments().orElse(new String[0])).contains(point)) {
-        TwoNodes.eventually(() -> hasExited(process));
+        Polling.eventually(() -> hasExited(process));
       }
     }
   }
@@ -154,7 +154,8 @@ public final class Transcript {
   }
 
   /** Runs a shell command that must succeed, to prepare what a page assumes. */
-  static void shell(Path directory, String command) throws IOException, InterruptedException {
+  public static void shell(Path directory, String command)
+      throws IOException, InterruptedException {
     Run run = runShell(directory, Map.of(), command);
     assertThat(run.status()).as("%s: %s", command, run.text()).isZero();
   }

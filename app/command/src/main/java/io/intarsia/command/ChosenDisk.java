@@ -14,8 +14,8 @@ import picocli.CommandLine.TypeConversionException;
  * @param image the exact version if a name was looked up, since numbers differ between versions
  * @param number null without the option
  */
-record ChosenDisk(ImageReference image, @Nullable Integer number) {
-  static final String FORMS =
+public record ChosenDisk(ImageReference image, @Nullable Integer number) {
+  public static final String FORMS =
       "its number (0 is the first) or its name as printed by 'show', such as vdb";
 
   static String parse(String text) {
@@ -25,7 +25,7 @@ record ChosenDisk(ImageReference image, @Nullable Integer number) {
     return text;
   }
 
-  static ChosenDisk of(Library library, ImageReference image, @Nullable String disk)
+  public static ChosenDisk of(Library library, ImageReference image, @Nullable String disk)
       throws IOException {
     Integer number = disk == null ? null : DiskNames.number(disk);
     if (disk == null || number != null) {

@@ -4,7 +4,9 @@ import io.intarsia.command.terminal.Argument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
@@ -36,6 +38,7 @@ public abstract class Command implements Callable<Integer> {
       };
 
   private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
+  private @Nullable StoreSupport storeSupport;
   private int parameters;
   private boolean offersJson = true;
 
@@ -46,7 +49,7 @@ public abstract class Command implements Callable<Integer> {
     spec.usageMessage().description(description);
   }
 
-  final CommandSpec spec() {
+  public final CommandSpec spec() {
     return spec;
   }
 
@@ -218,12 +221,18 @@ public abstract class Command implements Callable<Integer> {
   }
 
   /** Registers this as a subcommand, which inherits the global options. */
-  final void addTo(CommandLine program, CommandType type) {
-    program.addSubcommand(type.word, spec.name(type.word));
+  public final void addTo(CommandLine program, String name, StoreSupport stores) {
+    storeSupport = stores;
+    program.addSubcommand(name, spec.name(name));
     if (!offersJson) {
       OptionSpec json = spec.findOption(JSON);
       spec.remove(json).addOption(OptionSpec.builder(json).hidden(true).build());
     }
+  }
+
+  /** The stores that this command was registered with. */
+  final StoreSupport storeSupport() {
+    return Objects.requireNonNull(storeSupport);
   }
 
   private ArgSpec add(OptionSpec.Builder option) {

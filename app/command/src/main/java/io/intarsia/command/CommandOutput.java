@@ -107,7 +107,7 @@ public final class CommandOutput {
   }
 
   /** Passes a result to the job that runs this command, if there is one. */
-  void reportToJob(JobResult result) {
+  public void reportToJob(JobResult result) {
     if (context != null && context.progress() != null) {
       result.reportTo(context.progress());
     }

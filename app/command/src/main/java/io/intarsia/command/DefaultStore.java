@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the variable or configuration file that names it; null for {@code ~/.intarsia}
  * @param text the location as it was given
  */
-record DefaultStore(Path location, @Nullable String source, String text) {
+public record DefaultStore(Path location, @Nullable String source, String text) {
   private static final String VARIABLE = "INTARSIA_STORE";
   private static final String HOST_FILE_VARIABLE = "INTARSIA_HOST_CONFIG";
   private static final String NAME = ".intarsia";
@@ -65,7 +65,7 @@ record DefaultStore(Path location, @Nullable String source, String text) {
   }
 
   /** The store that the host's configuration file names, if any. */
-  static @Nullable DefaultStore ofHost(Map<String, String> environment) throws IOException {
+  public static @Nullable DefaultStore ofHost(Map<String, String> environment) throws IOException {
     return read(hostFile(environment), null);
   }
 

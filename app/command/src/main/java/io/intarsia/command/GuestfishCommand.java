@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.text.ShellQuoting;
-import io.intarsia.command.terminal.PartitionTypes;
+import io.intarsia.command.terminal.PartitionTypeNames;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ record GuestfishCommand(VersionDetails version) {
   private boolean looksLikeSystem() {
     return places()
         .anyMatch(place ->
-            PartitionTypes.text(place.type())
+            PartitionTypeNames.text(place.type())
                     .matches("EFI system|BIOS boot|Linux boot|Linux root.*|Windows re.*")
                 || place.root()
                 || (place.filesystem() != null

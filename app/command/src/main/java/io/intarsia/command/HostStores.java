@@ -181,7 +181,7 @@ final class HostStores {
 
   private static String text(Path store) {
     try {
-      return WhereCommand.text(store);
+      return StoreAccess.locationText(store);
     } catch (IOException e) {
       return store.toString();
     }

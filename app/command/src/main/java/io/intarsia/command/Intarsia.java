@@ -77,7 +77,7 @@ public final class Intarsia extends Command {
   /**
    * @param context the context for all commands; overrides {@code --store}
    */
-  Intarsia(Streams streams, ServerContext context) {
+  public Intarsia(Streams streams, ServerContext context) {
     this(streams, (named, _) -> StoreLocation.of(named), context);
   }
 
@@ -119,7 +119,7 @@ public final class Intarsia extends Command {
   }
 
   /** Attaches the parser. Called once, before parsing. */
-  void runBy(CommandLine whole) {
+  public void runBy(CommandLine whole) {
     line = whole;
   }
 
@@ -134,14 +134,16 @@ public final class Intarsia extends Command {
     return parsed.hasSubcommand() ? parsed.subcommand().commandSpec().commandLine() : line();
   }
 
-  /** The declaration of the running command. A command must have been given. */
-  public CommandType command() {
-    return Objects.requireNonNull(CommandType.named(running().getCommandName()));
+  /**
+   * The name of the running command; null for the nightly job's own instance, which parses nothing.
+   */
+  public @Nullable String commandName() {
+    return line == null ? null : running().getCommandName();
   }
 
-  /** Like {@link #command}, but null for the nightly job's own instance, which parses nothing. */
-  public @Nullable CommandType commandIfAny() {
-    return line == null ? null : command();
+  /** The stores that the running command supports. A command must have been given. */
+  StoreSupport supportedStores() {
+    return ((Command) running().getCommandSpec().userObject()).storeSupport();
   }
 
   /** Creates the exception for a usage error. */
@@ -212,7 +214,7 @@ public final class Intarsia extends Command {
   }
 
   /** Whether a server runs this command for a client, who sees only its document. */
-  boolean isRunByServer() {
+  public boolean isRunByServer() {
     return context != null;
   }
 
@@ -232,7 +234,7 @@ public final class Intarsia extends Command {
   }
 
   /** Checks in the file named in the request, or the image that the server supplied. */
-  CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
+  public CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
     return context == null
         ? library.checkIn(request, progress())
         : context.checkIn(request, progress());

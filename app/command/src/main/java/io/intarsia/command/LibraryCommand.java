@@ -101,7 +101,7 @@ public abstract class LibraryCommand extends Subcommand {
   }
 
   /** Records the work in the store's history. A server does that for its jobs and clients. */
-  final <T> T recorded(LibraryServices library, String object, CommandRuns.Work<T> work)
+  protected final <T> T recorded(LibraryServices library, String object, CommandRuns.Work<T> work)
       throws IOException {
     return program.stores().opensStoreItself()
         ? CommandRuns.record(LocalServices.of(library), spec().name(), object, work)
@@ -124,7 +124,7 @@ public abstract class LibraryCommand extends Subcommand {
   public Integer call() throws IOException {
     MirrorAddress mirror = program.stores().mirror();
     if (mirror != null) {
-      program.command().stores.requireAllowed(program.running(), mirror);
+      program.supportedStores().requireAllowed(program.running(), mirror);
     }
     try {
       check();
@@ -174,7 +174,7 @@ public abstract class LibraryCommand extends Subcommand {
 
   private void noteSharedStore(LibraryServices library) throws IOException {
     String shared =
-        program.command().stores.writes() && program.stores().server() == null
+        program.supportedStores().writes() && program.stores().server() == null
             ? Libraries.sharedFileSystem(library.directory())
             : null;
     if (shared != null) {

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.List;
 
 /** Looks after the bases of this host's live images on mirrors. */
-final class MirrorBaseGuard {
+public final class MirrorBaseGuard {
   private MirrorBaseGuard() {}
 
   /** Keeps them from a retention policy. */
-  static void protect(LibraryServices library, Intarsia program) throws IOException {
+  public static void protect(LibraryServices library, Intarsia program) throws IOException {
     if (!program.isRunByServer()) {
       new MirrorBases(library, program.streams().environment())
           .protect(List.of(), program.progress());
@@ -19,7 +19,7 @@ final class MirrorBaseGuard {
   }
 
   /** Warns of those that are in danger, and returns whether there may be any. */
-  static boolean warn(LibraryServices library, Intarsia program) {
+  public static boolean warn(LibraryServices library, Intarsia program) {
     if (program.isRunByServer()) {
       return false; // the server's own live images are not its clients' concern
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Ends a listing early, so that the Cockpit page need not wait for millions of files. */
-final class ResultLimit {
+public final class ResultLimit {
   private long remaining;
 
   private static final class Reached extends RuntimeException {
@@ -18,14 +18,15 @@ final class ResultLimit {
     this.remaining = remaining;
   }
 
-  static OptionSpec.Builder option() {
+  public static OptionSpec.Builder option() {
     return Command.described("--max-results", "N", "Stop after N files, for the Cockpit page.")
         .converters(Converters.number(1, "a positive number"))
         .hidden(true);
   }
 
   /** Runs the listing until it has counted the maximum, if there is one. */
-  static void run(@Nullable Integer maximum, IoConsumer<ResultLimit> listing) throws IOException {
+  public static void run(@Nullable Integer maximum, IoConsumer<ResultLimit> listing)
+      throws IOException {
     try {
       listing.accept(new ResultLimit(maximum == null ? Long.MAX_VALUE : maximum));
     } catch (Reached expected) {
@@ -34,7 +35,7 @@ final class ResultLimit {
   }
 
   /** Call this after each result. */
-  void count() {
+  public void count() {
     if (--remaining == 0) {
       throw new Reached();
     }

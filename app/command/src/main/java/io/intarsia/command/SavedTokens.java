@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  * The tokens saved by {@code intarsia login}. The file is readable only by the user and has one
  * line per server: the URL and the token. Other connection settings come from the environment.
  */
-final class SavedTokens {
+public final class SavedTokens {
   private static final String NAME = "intarsia/tokens";
 
   private final Map<String, String> environment;
   private final Path file;
 
-  SavedTokens(Map<String, String> environment) {
+  public SavedTokens(Map<String, String> environment) {
     this.environment = environment;
     this.file = directory("XDG_CONFIG_HOME", ".config").resolve(NAME);
   }
 
-  Path file() {
+  public Path file() {
     return file;
   }
 
@@ -44,7 +44,8 @@ final class SavedTokens {
             : token.isEmpty() ? read().get(address.toString()) : requireToken(token));
   }
 
-  ServerAccess access(ServerAddress address, @Nullable String token) throws LibraryException {
+  public ServerAccess access(ServerAddress address, @Nullable String token)
+      throws LibraryException {
     String caFile = environment.getOrDefault("SSL_CERT_FILE", "");
     return new ServerAccess(
             address,
@@ -77,21 +78,21 @@ final class SavedTokens {
    *
    * @throws LibraryException if it contains invalid characters
    */
-  static String requireToken(String text) throws LibraryException {
+  public static String requireToken(String text) throws LibraryException {
     if (!text.matches("[\\x21-\\x7E]{1,4096}")) {
       throw new LibraryException("invalid token: expected printable ASCII without spaces");
     }
     return text;
   }
 
-  void save(ServerAddress address, String token) throws IOException {
+  public void save(ServerAddress address, String token) throws IOException {
     Map<String, String> tokens = read();
     tokens.put(address.toString(), token);
     write(tokens);
   }
 
   /** Deletes a server's token; returns whether one was saved. */
-  boolean delete(ServerAddress address) throws IOException {
+  public boolean delete(ServerAddress address) throws IOException {
     Map<String, String> tokens = read();
     boolean wasSaved = tokens.remove(address.toString()) != null;
     if (wasSaved) {

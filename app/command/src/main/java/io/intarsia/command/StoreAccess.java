@@ -71,7 +71,7 @@ public final class StoreAccess {
   }
 
   /** Names the store if the host has another one, unless {@code --store} selected it. */
-  void warnOfOtherStores() {
+  public void warnOfOtherStores() {
     String warning = otherStores();
     if (warning != null && !program.isNightlyStep()) {
       program.progress().inform(warning);
@@ -109,7 +109,7 @@ public final class StoreAccess {
 
   /** The store that {@code --store} names, or null. */
   public @Nullable String storeOption() throws IOException {
-    return store.isAbsent() ? null : WhereCommand.text(store.get());
+    return store.isAbsent() ? null : locationText(store.get());
   }
 
   /** The given options that select and unlock the store, for a command that is suggested. */
@@ -127,11 +127,11 @@ public final class StoreAccess {
   /** The store that the host's configuration file names, or null. */
   public @Nullable String hostStore() throws IOException {
     DefaultStore ofHost = DefaultStore.ofHost(streams.environment());
-    return ofHost == null ? null : WhereCommand.text(ofHost.location());
+    return ofHost == null ? null : locationText(ofHost.location());
   }
 
   /** Uses the nightly job's store if the user has none, and its key file if no key is given. */
-  synchronized void defaultToNightlyJob() {
+  public synchronized void defaultToNightlyJob() {
     if (context != null) {
       return;
     }
@@ -149,7 +149,7 @@ public final class StoreAccess {
   }
 
   /** The store, and what selects it. */
-  synchronized DefaultStore chosen() {
+  public synchronized DefaultStore chosen() {
     if (chosen == null) {
       Path option = store.orNull();
       try {
@@ -258,7 +258,7 @@ public final class StoreAccess {
   }
 
   /** Like {@link #withLocalClones}, but null unless a server's client has this live image. */
-  @Nullable LibraryServices withLocalClone(LibraryServices library, String live)
+  public @Nullable LibraryServices withLocalClone(LibraryServices library, String live)
       throws IOException {
     if (context != null || server() == null) {
       return null;
@@ -269,7 +269,7 @@ public final class StoreAccess {
         : null;
   }
 
-  StoreLocation place() throws IOException {
+  public StoreLocation place() throws IOException {
     MirrorAddress mirror = mirror();
     return mirror == null ? place(storeDirectory()) : place(mirror);
   }
@@ -302,7 +302,7 @@ public final class StoreAccess {
   }
 
   /** Refuses to create an unencrypted store while a key is configured. */
-  void requireNoKey() throws KeyException {
+  public void requireNoKey() throws KeyException {
     if (!keyFile.isAbsent()) {
       throw new KeyException("--key-file requires --encrypt when creating a store");
     }
@@ -325,7 +325,7 @@ public final class StoreAccess {
    *
    * @param first an image that must be readable for the store to be created, or null
    */
-  LibraryServices openOrCreate(@Nullable CheckInRequest first) throws IOException {
+  public LibraryServices openOrCreate(@Nullable CheckInRequest first) throws IOException {
     if (!opensStoreItself()) {
       return open();
     }
@@ -359,5 +359,13 @@ public final class StoreAccess {
   private static boolean mayCreate(Path directory) {
     return !Files.exists(directory, LinkOption.NOFOLLOW_LINKS)
         || Files.isDirectory(directory.resolve("packs"));
+  }
+
+  /** The absolute path or the address of a store. */
+  public static String locationText(Path store) throws LibraryException {
+    ServerAddress server = ServerAddress.parse(store.toString());
+    return server == null
+        ? LocalPath.ofStore(store).toAbsolutePath().normalize().toString()
+        : server.toString();
   }
 }

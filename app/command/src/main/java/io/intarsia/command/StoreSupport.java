@@ -14,16 +14,16 @@ import picocli.CommandLine;
  */
 public record StoreSupport(
     boolean server, boolean mirror, boolean writes, @Nullable String writingOption) {
-  static final StoreSupport ANY_STORE = new StoreSupport(true, true, false, null);
-  static final StoreSupport NO_MIRROR = new StoreSupport(true, false, false, null);
-  static final StoreSupport NO_SERVER = new StoreSupport(false, true, false, null);
-  static final StoreSupport DIRECT_ONLY = new StoreSupport(false, false, false, null);
+  public static final StoreSupport ANY_STORE = new StoreSupport(true, true, false, null);
+  public static final StoreSupport NO_MIRROR = new StoreSupport(true, false, false, null);
+  public static final StoreSupport NO_SERVER = new StoreSupport(false, true, false, null);
+  public static final StoreSupport DIRECT_ONLY = new StoreSupport(false, false, false, null);
 
-  StoreSupport writing() {
+  public StoreSupport writing() {
     return new StoreSupport(server, mirror, true, writingOption);
   }
 
-  StoreSupport writingWith(String option) {
+  public StoreSupport writingWith(String option) {
     return new StoreSupport(server, mirror, writes, option);
   }
 

@@ -60,7 +60,7 @@ public final class UnexaminedParts {
   }
 
   /** Adds those of one image, or of all images if it is null. */
-  UnexaminedParts ofImages(
+  public UnexaminedParts ofImages(
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     try {
@@ -75,7 +75,7 @@ public final class UnexaminedParts {
   }
 
   /** Adds the package databases that could not be read in one image, or in all if it is null. */
-  void ofPackages(
+  public void ofPackages(
       @Nullable String image, boolean allVersions, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     try {
@@ -89,7 +89,7 @@ public final class UnexaminedParts {
   }
 
   /** Adds the package databases that could not be read in a version. */
-  UnexaminedParts of(ImageReference version, InstalledSoftware software) throws IOException {
+  public UnexaminedParts of(ImageReference version, InstalledSoftware software) throws IOException {
     if (!software.notes().isEmpty()) {
       ImageReference exact = exact(library.show(version));
       software.notes().forEach(note -> parts.add(Unexamined.ofPackages(exact, note)));
@@ -98,13 +98,13 @@ public final class UnexaminedParts {
   }
 
   /** Removes the mounts, for a command whose result already lists them. */
-  UnexaminedParts withoutMounts() {
+  public UnexaminedParts withoutMounts() {
     parts.removeIf(Unexamined::isMount);
     return this;
   }
 
   /** Removes the general warning about absent data, for a command that names each such file. */
-  UnexaminedParts withoutAbsentData() {
+  public UnexaminedParts withoutAbsentData() {
     parts.removeIf(part -> part.kind() == Kind.ABSENT_DATA);
     return this;
   }

@@ -1,4 +1,7 @@
-/** The commands that work on a library. */
+/**
+ * The base classes of commands, the global options, and access to the store and the output. The
+ * commands that work on a library are in one subpackage for each help topic.
+ */
 @NullMarked
 package io.intarsia.command;
 

@@ -120,14 +120,14 @@ public final class DryRun {
 
   private void previewNarrowing(StoreConnection store, List<Vm> defined, List<BackupStatus> listed)
       throws IOException {
-    Takeover takeover = new Takeover(settings, host.name());
-    var wider = settings.otherJobs().wider(takeover.expectedVms(defined, listed));
+    InheritedRetention inheritance = new InheritedRetention(settings, host.name());
+    var wider = settings.otherJobs().wider(inheritance.expectedVms(defined, listed));
     if (!wider.isEmpty()) {
       List<Vm> vms = settings.included(Vm.known(defined, listed));
       narrowing =
           new NarrowingPreview(
               settings,
-              takeover.otherJobs(store, vms),
+              inheritance.otherJobs(store, vms),
               wider,
               vms,
               (vm, kept) -> store.call(library -> predict(library, vm, kept)));

@@ -2,9 +2,9 @@ package io.intarsia.nightly;
 
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.nightly.settings.JobStoreSettings;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.nightly.settings.StoreSettings;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.store.Store;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public record ExpectedStore(NightlySettings settings, NightlyHost host, StoreCon
 
   /** Whether the store's directory has no store. Fails if it had one in an earlier run. */
   public boolean isNew() throws IOException {
-    StoreSettings place = settings.store();
+    JobStoreSettings place = settings.store();
     if (place.recoverFrom() != null
         || store.bounded(() -> !place.isDirectory() || Store.exists(place.path()))) {
       return false;

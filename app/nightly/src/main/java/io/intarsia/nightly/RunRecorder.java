@@ -123,17 +123,17 @@ final class RunRecorder {
     if (isPartial) {
       return;
     }
-    Takeover takeover = new Takeover(settings, host);
+    InheritedRetention inheritance = new InheritedRetention(settings, host);
     store.call(library -> {
       // The record replaces the previous run's. A hook may have mounted another store meanwhile.
       if (!store.equals(policiesSource)) {
-        policies = takeover.policies(takeover.lastRuns(library.backups()));
+        policies = inheritance.policies(inheritance.lastRuns(library.backups()));
         policiesSource = store;
       }
       library.backups().recordRun(snapshot());
       return true;
     });
-    takeover.end();
+    inheritance.end();
     wasRecorded = true;
     hasFailed = false;
   }

@@ -36,13 +36,13 @@ record SettingsCheck(NightlySettings settings, NightlyHost host, StoreConnection
 
   /** Makes retention keep what the store's recorded policies keep. */
   void respectOtherJobs(List<Vm> defined) {
-    Takeover takeover = new Takeover(settings, host.name());
-    List<Vm> vms = takeover.expectedVms(defined, defined.isEmpty() ? listed() : List.of());
+    InheritedRetention inheritance = new InheritedRetention(settings, host.name());
+    List<Vm> vms = inheritance.expectedVms(defined, defined.isEmpty() ? listed() : List.of());
     try {
-      OtherJobs jobs = takeover.otherJobs(store, vms);
+      OtherJobs jobs = inheritance.otherJobs(store, vms);
       settings.respect(jobs);
       jobs.warnings(vms).forEach(settings::addWarning);
-      takeover.warnings(jobs, vms).forEach(settings::addWarning);
+      inheritance.warnings(jobs, vms).forEach(settings::addWarning);
     } catch (UnknownOperationException e) {
       DebugLog.ignored("the server is too old to record policies", e);
     } catch (IOException e) {

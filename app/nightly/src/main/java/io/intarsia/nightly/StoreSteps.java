@@ -8,9 +8,9 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.mirror.MirrorStatus;
 import io.intarsia.mirror.KnownMirrors;
 import io.intarsia.mirror.Remote;
+import io.intarsia.nightly.settings.JobStoreSettings;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
-import io.intarsia.nightly.settings.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +160,7 @@ record StoreSteps(NightlySettings settings, StepCommands commands, StoreConnecti
   private void gc(Step step) throws IOException {
     if (!settings.problems().isEmpty()) {
       step.skip("a setting is wrong");
-    } else if (settings.store().kind() == StoreSettings.Kind.URL) {
+    } else if (settings.store().kind() == JobStoreSettings.Kind.URL) {
       step.skip("a server frees its own space"); // tokens rarely have permission to run gc
     } else {
       commands.require(step, List.of("gc"));

@@ -109,7 +109,7 @@ import io.intarsia.library.search.IndexText;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.PackageSearch;
 import io.intarsia.library.search.PackageVisitor;
-import io.intarsia.library.search.PathPattern;
+import io.intarsia.library.search.PathGlob;
 import io.intarsia.library.search.PathRanking;
 import io.intarsia.library.search.PathSearch;
 import io.intarsia.library.search.RankedPaths;
@@ -759,7 +759,7 @@ final class LocalLibrary implements LocalServices {
   public List<PathReference> expand(PathReference pattern) throws IOException {
     return workspaces.call(workspace -> {
       VersionTree tree = new VersionTree(workspace, find(workspace, pattern.image()));
-      return new PathPattern(tree.reader()::readObject, tree).expand(pattern);
+      return new PathGlob(tree.reader()::readObject, tree).expand(pattern);
     });
   }
 

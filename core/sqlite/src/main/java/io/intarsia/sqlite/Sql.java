@@ -34,7 +34,7 @@ public final class Sql implements Closeable {
    * Opens or creates the database and runs the {@code settings} statements.
    *
    * @throws InUseException if another process has it locked exclusively
-   * @throws DamagedException if the file is not a database
+   * @throws DamagedDatabaseException if the file is not a database
    */
   public Sql(Path file, String... settings) throws IOException {
     this.file = file;
@@ -184,7 +184,7 @@ public final class Sql implements Closeable {
   public void check() throws IOException {
     String found = first("PRAGMA quick_check(1)", rows -> rows.getString(1));
     if (!"ok".equals(found)) {
-      throw new DamagedException(file, found, null);
+      throw new DamagedDatabaseException(file, found, null);
     }
   }
 
@@ -228,7 +228,7 @@ public final class Sql implements Closeable {
       return new InUseException(file, e);
     }
     if (code == SQLiteErrorCode.SQLITE_CORRUPT.code || code == SQLiteErrorCode.SQLITE_NOTADB.code) {
-      return new DamagedException(file, e.getMessage(), e);
+      return new DamagedDatabaseException(file, e.getMessage(), e);
     }
     return new IOException("the database " + file + " cannot be used: " + e.getMessage(), e);
   }

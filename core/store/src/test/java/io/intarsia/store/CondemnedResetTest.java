@@ -8,7 +8,7 @@ import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.repair.CondemnedReset;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.session.Condemned;
@@ -35,7 +35,7 @@ class CondemnedResetTest {
       library.check(reader);
       resetWhileImageIsSpooled();
       library.removeAll();
-      GcResult whileReading = gc(library);
+      StoreGcResult whileReading = gc(library);
       assertThat(whileReading.freedBytes()).isZero();
       assertThat(whileReading.waitingBytes()).isPositive();
     }
@@ -64,7 +64,7 @@ class CondemnedResetTest {
     assertThat(Condemned.read(blobs).epoch()).isEqualTo(1);
   }
 
-  private GcResult gc(ModelLibrary library) throws IOException {
+  private StoreGcResult gc(ModelLibrary library) throws IOException {
     try (Store store = Store.open(directory, Access.WRITE)) {
       return Gc.run(store, library);
     }

@@ -15,9 +15,9 @@ import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.LocalCoordination;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -68,13 +68,13 @@ class DamageTest {
     }
   }
 
-  private VerifyResult verify() throws IOException {
+  private StoreVerifyResult verify() throws IOException {
     return Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (done, of) -> {});
   }
 
   @Test
   void verifiesIntactStoreInEveryMode() throws IOException {
-    VerifyResult result = verify();
+    StoreVerifyResult result = verify();
     assertThat(result.damaged()).isEmpty();
     assertThat(result.checkedChunks()).isPositive();
     assertThat(
@@ -100,7 +100,7 @@ class DamageTest {
     DirectoryBlobs blobs = new DirectoryBlobs(other, "none");
     List<String> packs = blobs.list(PackLayout.PREFIX);
     assertThat(packs).hasSize(1);
-    VerifyResult result =
+    StoreVerifyResult result =
         Verify.run(
             StoreLocation.of(other),
             VerifyOptions.full(),
@@ -235,7 +235,7 @@ class DamageTest {
     try (Store store = Store.open(directory, Access.READ)) {
       library.check(store);
     }
-    VerifyResult result = verify();
+    StoreVerifyResult result = verify();
     assertThat(result.damaged()).isNotEmpty();
     assertThat(result.damaged()).allMatch(damage -> damage.lost().isEmpty());
     RebuildIndex.run(StoreLocation.of(directory));
@@ -391,7 +391,7 @@ class DamageTest {
     }
     Set<Fingerprint> affected = new HashSet<>();
     Set<Fingerprint> lost = new HashSet<>();
-    for (VerifyResult.Damage damage : verify().damaged()) {
+    for (StoreVerifyResult.Damage damage : verify().damaged()) {
       affected.addAll(damage.affected());
       lost.addAll(damage.lost());
     }

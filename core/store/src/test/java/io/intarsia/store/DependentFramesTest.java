@@ -8,9 +8,9 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.SegmentMerger;
@@ -20,9 +20,9 @@ import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.repair.Restoration;
 import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class DependentFramesTest {
     return new RootsSource.Roots(List.copyOf(versions.keySet()), 0);
   }
 
-  private GcResult gc() throws IOException {
+  private StoreGcResult gc() throws IOException {
     try (Store store = open()) {
       return Gc.run(store, this::roots);
     }
@@ -133,7 +133,7 @@ class DependentFramesTest {
     }
   }
 
-  private VerifyResult verify(VerifyOptions options) throws IOException {
+  private StoreVerifyResult verify(VerifyOptions options) throws IOException {
     return Verify.run(StoreLocation.of(directory), options, (done, of) -> {});
   }
 
@@ -244,7 +244,7 @@ class DependentFramesTest {
   void gcReclaimsBasesOfRemovedVersion() throws IOException {
     createWithTwoVersions();
     removeFirst();
-    GcResult result = gc();
+    StoreGcResult result = gc();
     assertAllReadable();
     assertThat(result.rewrittenPacks()).isPositive();
     assertThat(packBytes()).isLessThan(COUNT * 4096 * 11 / 10);
@@ -308,7 +308,7 @@ class DependentFramesTest {
     RebuildIndex.run(StoreLocation.of(directory));
     assertThat(verify(VerifyOptions.full()).damaged())
         .isNotEmpty()
-        .allMatch(VerifyResult.Damage::isLeftBehind);
+        .allMatch(StoreVerifyResult.Damage::isLeftBehind);
     gc();
     assertThat(verify(VerifyOptions.full()).damaged()).isEmpty();
   }
@@ -317,7 +317,7 @@ class DependentFramesTest {
   void leftoversAreLostOnlyUntilACheckInStoresThemAgain() throws IOException {
     createLeftovers();
     RebuildIndex.run(StoreLocation.of(directory));
-    List<VerifyResult.Damage> found = verify(VerifyOptions.full()).damaged();
+    List<StoreVerifyResult.Damage> found = verify(VerifyOptions.full()).damaged();
     List<Fingerprint> chunks = second.stream().map(Samples::fingerprint).toList();
     Fingerprint root;
     try (Store store = open();
@@ -378,7 +378,7 @@ class DependentFramesTest {
     for (Path pack : packsOf(first)) {
       Files.setLastModifiedTime(pack, FileTime.fromMillis(0)); // differs even on a coarse clock
     }
-    VerifyResult resumed = verify(all.resuming());
+    StoreVerifyResult resumed = verify(all.resuming());
     Set<Path> dependentPacks = packsOf(second);
     // A pack that was read would be reported with the offset of its first unreadable frame.
     assertThat(resumed.damaged())
@@ -407,7 +407,7 @@ class DependentFramesTest {
         .hasMessage("enough");
   }
 
-  private static Set<Fingerprint> lost(VerifyResult result) {
+  private static Set<Fingerprint> lost(StoreVerifyResult result) {
     return result.damaged().stream()
         .flatMap(damage -> damage.lost().stream())
         .collect(Collectors.toSet());

@@ -87,7 +87,7 @@ class FrameSizeTest {
     }
     assertThat(costliestRead(second)).isEqualTo(2L * LARGE);
 
-    Progress canceling =
+    StoreProgress canceling =
         (done, total) -> {
           if (done > total / 2) {
             throw new CancellationException();
@@ -118,7 +118,7 @@ class FrameSizeTest {
 
     List<String> warnings = new ArrayList<>();
     optimizeNewest(
-        new Progress() {
+        new StoreProgress() {
           @Override
           public void reached(long done, long total) {}
 
@@ -142,7 +142,7 @@ class FrameSizeTest {
   }
 
   /** Returns the number of rewritten packs. */
-  private int optimizeNewest(Progress progress) throws IOException {
+  private int optimizeNewest(StoreProgress progress) throws IOException {
     RootsSource newest = () -> new RootsSource.Roots(List.of(versions.getLast()), 0);
     try (Store store = Store.open(directory, Access.WRITE)) {
       return Gc.optimize(store, all, newest, Duration.ZERO, progress).gc().rewrittenPacks();

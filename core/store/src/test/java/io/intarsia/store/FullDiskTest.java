@@ -11,9 +11,9 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
-import io.intarsia.store.gc.OptimizeResult;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
+import io.intarsia.store.gc.StoreOptimizeResult;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
@@ -78,7 +78,7 @@ class FullDiskTest {
     SmallDisk disk = new SmallDisk(directory, Long.MAX_VALUE);
     disk.fill(Reserve.LENGTH - (freeKib << 10));
     long before = packBytes(directory);
-    GcResult blocked = gc(disk, library);
+    StoreGcResult blocked = gc(disk, library);
     assertThat(blocked.freedBytes()).isEqualTo(before - packBytes(directory)).isNotNegative();
     if (freeKib <= 10) {
       assertThat(blocked.blockedBytes()).isPositive();
@@ -121,7 +121,7 @@ class FullDiskTest {
     disk.fill(Reserve.LENGTH - 150); // enough for a session and the condemned file
     RootsSource roots = () -> new RootsSource.Roots(List.of(liveObject.fingerprint()), 0);
     try (Store store = Store.open(disk, Access.WRITE, StoreKeys.none())) {
-      GcResult result = Gc.run(store, roots);
+      StoreGcResult result = Gc.run(store, roots);
       assertThat(result.freedBytes()).isPositive();
       assertThat(result.blockedBytes()).isPositive();
     }
@@ -140,7 +140,8 @@ class FullDiskTest {
     SmallDisk disk = new SmallDisk(directory, Long.MAX_VALUE);
     disk.fill(Reserve.LENGTH);
     try (Store store = Store.open(disk, Access.WRITE, StoreKeys.none())) {
-      OptimizeResult result = Gc.optimize(store, library, library, Duration.ZERO, (_, _) -> {});
+      StoreOptimizeResult result =
+          Gc.optimize(store, library, library, Duration.ZERO, (_, _) -> {});
       assertThat(result.gc().blockedBytes()).isPositive();
       assertThat(result.readBytes()).isPositive();
       assertThat(result.readBytesAfter()).isEqualTo(result.readBytes());
@@ -166,7 +167,7 @@ class FullDiskTest {
     return library;
   }
 
-  private static GcResult gc(StoreLocation disk, ModelLibrary library) throws IOException {
+  private static StoreGcResult gc(StoreLocation disk, ModelLibrary library) throws IOException {
     try (Store store = Store.open(disk, Access.WRITE, StoreKeys.none())) {
       return Gc.run(store, library);
     }

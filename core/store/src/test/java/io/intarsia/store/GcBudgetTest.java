@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.insert.Pipeline.Framing;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
@@ -93,15 +93,15 @@ class GcBudgetTest {
   @Test
   void onlyNewDataPaysForRewriting() throws IOException {
     createWithGarbage();
-    GcResult first = gc();
+    StoreGcResult first = gc();
     for (int run = 0; run < 5; run++) {
-      GcResult again = gc();
+      StoreGcResult again = gc();
       assertThat(again.rewrittenPacks()).isZero();
       assertThat(again.deferredBytes()).isPositive().isEqualTo(first.deferredBytes());
     }
     backUp(IntStream.range(0, 100), false);
     long newBytes = uploadPacks();
-    GcResult forecast;
+    StoreGcResult forecast;
     try (Store store = Store.open(directory, Access.READ)) {
       forecast = Gc.plan(store, this::roots, RewriteLimit.NEW_DATA).expected().gc();
     }
@@ -183,7 +183,7 @@ class GcBudgetTest {
     backups.pollFirstEntry();
     gc();
     limit = RewriteLimit.toFree(CHUNKS * 200L);
-    GcResult result = gc();
+    StoreGcResult result = gc();
     assertThat(result.freedBytes()).isGreaterThan(limit.shortageBytes());
     assertThat(result.deferredBytes()).isPositive();
     assertReadable();
@@ -311,13 +311,13 @@ class GcBudgetTest {
     return new RootsSource.Roots(backups.values().stream().map(Backup::root).toList(), 0);
   }
 
-  private GcResult gc() throws IOException {
+  private StoreGcResult gc() throws IOException {
     try (Store store = Store.open(directory, Access.WRITE)) {
       return gc(store);
     }
   }
 
-  private GcResult gc(Store store) throws IOException {
+  private StoreGcResult gc(Store store) throws IOException {
     return Gc.run(store, this::roots, limit, Duration.ZERO, (_, _) -> {});
   }
 

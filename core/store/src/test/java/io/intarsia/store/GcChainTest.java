@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
@@ -73,7 +73,7 @@ class GcChainTest {
       }
     }
 
-    GcResult gc(boolean dryRun) throws IOException {
+    StoreGcResult gc(boolean dryRun) throws IOException {
       try (Store store = Store.open(directory, Access.WRITE)) {
         return dryRun ? Gc.plan(store, this).expected().gc() : Gc.run(store, this);
       }
@@ -158,9 +158,9 @@ class GcChainTest {
 
   private void compare(ChainStore store, ChainStore fresh) throws IOException {
     long before = store.packBytes();
-    GcResult forecast = store.gc(true);
+    StoreGcResult forecast = store.gc(true);
     assertThat(store.packBytes()).isEqualTo(before);
-    GcResult result = store.gc(false);
+    StoreGcResult result = store.gc(false);
     String description = "versions " + store.roots.keySet();
     assertThat(before - store.packBytes()).as(description).isEqualTo(result.freedBytes());
     assertThat(result.freedBytes()).as(description).isNotNegative();

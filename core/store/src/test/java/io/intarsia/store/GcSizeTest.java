@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class GcSizeTest {
     directory = temporary.resolve("store");
   }
 
-  private static GcResult gc(Path directory, ModelLibrary library, boolean dryRun)
+  private static StoreGcResult gc(Path directory, ModelLibrary library, boolean dryRun)
       throws IOException {
     try (Store store = Store.open(directory, Access.WRITE)) {
       return dryRun ? Gc.plan(store, library).expected().gc() : Gc.run(store, library);
@@ -67,9 +67,9 @@ class GcSizeTest {
       }
     }
     long packsBefore = bytes(directory.resolve("packs"));
-    GcResult forecast = gc(directory, library, true);
+    StoreGcResult forecast = gc(directory, library, true);
     assertThat(bytes(directory.resolve("packs"))).isEqualTo(packsBefore);
-    GcResult result = gc(directory, library, false);
+    StoreGcResult result = gc(directory, library, false);
     assertThat(result.condemnedPacks()).isEqualTo(forecast.condemnedPacks());
     assertThat(result.liveChunks()).isEqualTo(forecast.liveChunks());
     assertThat(forecast.freedBytes())

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.CondemnedException;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class GcTest {
   }
 
   /** Runs gc in its own session, as the command does. */
-  private GcResult gc(ModelLibrary library) throws IOException {
+  private StoreGcResult gc(ModelLibrary library) throws IOException {
     try (Store store = open()) {
       return Gc.run(store, library);
     }
@@ -88,11 +88,11 @@ class GcTest {
     library.removeAll();
     long before = bytesOf("packs");
     try (Store store = open()) {
-      GcResult forecast = Gc.plan(store, library).expected().gc();
+      StoreGcResult forecast = Gc.plan(store, library).expected().gc();
       assertThat(forecast.freedBytes()).isEqualTo(before);
       assertThat(bytesOf("packs")).isEqualTo(before);
     }
-    GcResult result = gc(library);
+    StoreGcResult result = gc(library);
     assertThat(result.freedBytes()).isEqualTo(before);
     assertThat(result.waitingBytes()).isZero();
     assertThat(bytesOf("packs")).isZero();
@@ -110,7 +110,7 @@ class GcTest {
     Store reader = Store.open(directory, Access.READ);
     library.check(reader);
     library.removeAll();
-    GcResult result = gc(library);
+    StoreGcResult result = gc(library);
     assertThat(result.freedBytes()).isZero();
     assertThat(result.waitingBytes()).isEqualTo(before);
     reader.close();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.OptimizeResult;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreOptimizeResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class OptimizeTest {
     return Store.open(directory, Access.WRITE);
   }
 
-  private OptimizeResult optimize(boolean dryRun) throws IOException {
+  private StoreOptimizeResult optimize(boolean dryRun) throws IOException {
     try (Store store = open()) {
       return dryRun
           ? Gc.plan(store, all, newest).expected()
@@ -115,9 +115,9 @@ class OptimizeTest {
       Gc.run(store, all);
     }
     long before = packBytes();
-    OptimizeResult forecast = optimize(true);
+    StoreOptimizeResult forecast = optimize(true);
     assertThat(packBytes()).isEqualTo(before);
-    OptimizeResult result = optimize(false);
+    StoreOptimizeResult result = optimize(false);
     assertThat(result.readBytes()).isEqualTo(forecast.readBytes());
     assertThat(result.readBytesAfter()).isEqualTo(forecast.readBytesAfter());
     assertThat(result.gc().rewrittenPacks()).isEqualTo(forecast.gc().rewrittenPacks());
@@ -125,7 +125,7 @@ class OptimizeTest {
     assertThat(result.readBytesAfter()).isLessThan(result.neededBytes() * 11 / 10);
     assertThat(packBytes()).isLessThan(before * 11 / 10);
     assertAllReadable();
-    OptimizeResult again = optimize(false);
+    StoreOptimizeResult again = optimize(false);
     assertThat(again.readBytes()).isEqualTo(result.readBytesAfter());
     assertThat(again.gc().rewrittenPacks()).isZero();
     try (Store store = open()) {
@@ -147,7 +147,7 @@ class OptimizeTest {
       killed = backend.hasFailed();
     }
     assertThat(runs).isBetween(3, 40);
-    OptimizeResult last = optimize(false);
+    StoreOptimizeResult last = optimize(false);
     assertThat(last.readBytes()).isLessThan(last.neededBytes() * 11 / 10);
     try (Store store = Store.open(directory, Access.READ)) {
       Set<FrameId> frames = new LinkedHashSet<>();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.store.gc.Gc;
-import io.intarsia.store.gc.GcResult;
+import io.intarsia.store.gc.StoreGcResult;
 import io.intarsia.store.session.LocalCoordination;
 import io.intarsia.store.session.ReadOnlyCoordination;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class TwoProcessesTest {
     }
   }
 
-  private GcResult gc() throws IOException {
+  private StoreGcResult gc() throws IOException {
     try (Store store = Store.open(directory, Access.WRITE)) {
       return Gc.run(store, library);
     }
@@ -40,7 +40,7 @@ class TwoProcessesTest {
   void gcWaitsForAReaderUntilItIsKilled() throws IOException {
     library.removeAll();
     try (OtherProcess reader = new OtherProcess(directory, "read")) {
-      GcResult result = gc();
+      StoreGcResult result = gc();
       assertThat(result.freedBytes()).isZero();
       assertThat(result.waitingBytes()).isPositive();
       assertThat(gc().waitingBytes()).isEqualTo(result.waitingBytes());

@@ -3,9 +3,9 @@ package io.intarsia.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class VerifyResumeTest {
     }
   }
 
-  private VerifyResult verify(VerifyOptions options) throws IOException {
+  private StoreVerifyResult verify(VerifyOptions options) throws IOException {
     return Verify.run(StoreLocation.of(directory), options, (done, of) -> {});
   }
 
@@ -70,7 +70,7 @@ class VerifyResumeTest {
   void resumesWhereItWasInterrupted() throws IOException {
     long all = verify(ALL).readFrameBytes();
     interruptVerification();
-    VerifyResult resumed = verify(ALL.resuming());
+    StoreVerifyResult resumed = verify(ALL.resuming());
     assertThat(resumed.skippedBytes()).isBetween(all / 4, all * 3 / 4);
     assertThat(resumed.readFrameBytes()).isEqualTo(all - resumed.skippedBytes());
     assertThat(resumed.damaged()).isEmpty();
@@ -81,7 +81,7 @@ class VerifyResumeTest {
   void startsOverUnlessAskedToResume() throws IOException {
     long all = verify(ALL).readFrameBytes();
     interruptVerification();
-    VerifyResult restarted = verify(ALL);
+    StoreVerifyResult restarted = verify(ALL);
     assertThat(restarted.skippedBytes()).isZero();
     assertThat(restarted.readFrameBytes()).isEqualTo(all);
   }
@@ -102,7 +102,7 @@ class VerifyResumeTest {
       Files.delete(first);
       Files.move(other, first);
     }
-    VerifyResult resumed = verify(ALL.resuming());
+    StoreVerifyResult resumed = verify(ALL.resuming());
     assertThat(resumed.skippedBytes()).isPositive();
     assertThat(directlyDamaged(resumed)).containsExactly("packs/" + name(first));
   }
@@ -134,8 +134,8 @@ class VerifyResumeTest {
     byte[] bytes = Files.readAllBytes(first);
     bytes[100] ^= 1;
     Files.write(first, bytes);
-    VerifyResult serial = verify(ALL);
-    VerifyResult parallel = verify(new VerifyOptions(100, 16));
+    StoreVerifyResult serial = verify(ALL);
+    StoreVerifyResult parallel = verify(new VerifyOptions(100, 16));
     assertThat(directlyDamaged(parallel)).containsExactly("packs/" + name(first));
     assertThat(parallel.checkedChunks()).isEqualTo(serial.checkedChunks());
     assertThat(parallel.readFrameBytes()).isEqualTo(serial.readFrameBytes());
@@ -146,10 +146,10 @@ class VerifyResumeTest {
   }
 
   /** The damaged files, excluding those that only depend on a damaged delta base. */
-  private static List<String> directlyDamaged(VerifyResult result) {
+  private static List<String> directlyDamaged(StoreVerifyResult result) {
     return result.damaged().stream()
         .filter(damage -> !damage.what().contains("delta base"))
-        .map(VerifyResult.Damage::file)
+        .map(StoreVerifyResult.Damage::file)
         .toList();
   }
 }

@@ -1,7 +1,7 @@
 package io.intarsia.directory;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.directory.checkpoint.Checkpoint;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.recovery.DatabaseFile;
 import io.intarsia.directory.recovery.DirectoryLayout;
 import io.intarsia.fuse.kernel.StoreMounts;
@@ -65,7 +65,7 @@ public final class DirectoryMaintenance implements DirectoryService {
   /** Recreates the directory in a store that has only its checkpoint. Returns warnings. */
   public static List<String> restore(LocalServices library) throws IOException {
     ServiceImages images = library.serviceImages();
-    if (images.names(Checkpoint.IMAGE_PREFIX).isEmpty()
+    if (images.names(DirectoryCheckpoint.IMAGE_PREFIX).isEmpty()
         && images.names(DatabaseFile.IMAGE_PREFIX).isEmpty()) {
       return List.of();
     }

@@ -1,8 +1,8 @@
 package io.intarsia.directory;
 
-import io.intarsia.directory.checkpoint.Checkpoint;
-import io.intarsia.directory.names.Contents;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.names.Tree;
@@ -31,7 +31,7 @@ record DirectoryReports(DatabaseFile database, FileCheck check) {
     for (Node node : nodes.large()) {
       pendingBytes += check.host().writtenBytes(node.bytes().written());
     }
-    for (StoredContent frozen : new Contents(check.names()).withVersion(0)) {
+    for (StoredContent frozen : new NodeContents(check.names()).withVersion(0)) {
       pendingBytes += frozen.dataBytes();
     }
     return new DirectoryUsage(
@@ -70,7 +70,7 @@ record DirectoryReports(DatabaseFile database, FileCheck check) {
   /** What a hidden version, given as {@code NAME@V}, holds; empty if it is not this directory's. */
   List<String> paths(String version) throws IOException {
     String image = check.versions().image();
-    if (version.startsWith(Checkpoint.imageFor(image) + "@")) {
+    if (version.startsWith(DirectoryCheckpoint.imageFor(image) + "@")) {
       return List.of(CHECKPOINT);
     }
     if (!version.startsWith(image + "@")) {
@@ -78,7 +78,7 @@ record DirectoryReports(DatabaseFile database, FileCheck check) {
     }
     List<String> paths = new ArrayList<>();
     int number = Integer.parseInt(version.substring(image.length() + 1));
-    for (StoredContent content : new Contents(check.names()).withVersion(number)) {
+    for (StoredContent content : new NodeContents(check.names()).withVersion(number)) {
       for (Node node : new NodeQueries(check.names()).backedBy(content.id())) {
         if (node.links() > 0 && paths.size() < MAX_PATHS && check.has(content)) {
           paths.add(path(node));

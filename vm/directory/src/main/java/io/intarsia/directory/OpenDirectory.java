@@ -3,8 +3,8 @@ package io.intarsia.directory;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.bytes.file.FileTrees;
 import io.intarsia.directory.background.Reclaimer;
-import io.intarsia.directory.checkpoint.Checkpoint;
 import io.intarsia.directory.checkpoint.Checkpoints;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.files.DirectoryLock;
 import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
@@ -87,9 +87,9 @@ public final class OpenDirectory implements Closeable {
       DirectoryOwner.createDirectories(layout.scratch());
       String image = found == null ? database.findImage() : new DirectoryRow(found).image();
       StoredVersions contents = own(StoredVersions.of(library, image));
-      StoredVersions saved = own(StoredVersions.of(library, Checkpoint.imageFor(image)));
+      StoredVersions saved = own(StoredVersions.of(library, DirectoryCheckpoint.imageFor(image)));
       boolean rollsBack = found == null || options.repairs();
-      try (Checkpoint checkpoint = rollsBack ? checkpoint(saved, options) : null) {
+      try (DirectoryCheckpoint checkpoint = rollsBack ? checkpoint(saved, options) : null) {
         Names names =
             found != null
                 ? found
@@ -133,10 +133,10 @@ public final class OpenDirectory implements Closeable {
   }
 
   /** A repair has already tried to recover a damaged checkpoint, and must do without it. */
-  private @Nullable Checkpoint checkpoint(StoredVersions saved, Options options)
+  private @Nullable DirectoryCheckpoint checkpoint(StoredVersions saved, Options options)
       throws IOException {
     try {
-      return Checkpoint.open(saved, layout.scratch());
+      return DirectoryCheckpoint.open(saved, layout.scratch());
     } catch (StoreException | DamagedVersionException e) {
       if (!options.repairs()) {
         throw new LibraryException(
@@ -146,7 +146,7 @@ public final class OpenDirectory implements Closeable {
     }
   }
 
-  private static String replacement(@Nullable Checkpoint checkpoint) {
+  private static String replacement(@Nullable DirectoryCheckpoint checkpoint) {
     return checkpoint == null
         ? ", and there is no usable checkpoint, so the live directory has lost its names"
         : ", so the live directory has the names and permissions of its checkpoint from "
@@ -159,7 +159,7 @@ public final class OpenDirectory implements Closeable {
     DirectoryOwner.createDirectories(layout.written());
     names.prepareChanges();
     DirectoryRow row = new DirectoryRow(names);
-    if (!row.isSaved() || row.checkpoint() != Checkpoint.newestNumber(saved)) {
+    if (!row.isSaved() || row.checkpoint() != DirectoryCheckpoint.newestNumber(saved)) {
       names.markChanged();
     }
     row.setSaved(false);

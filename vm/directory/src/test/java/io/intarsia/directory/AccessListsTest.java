@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.intarsia.directory.names.Attributes;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeAttributes;
 import io.intarsia.directory.names.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ class AccessListsTest {
   @Test
   void inheritsTheDefaultAclAndKeepsItInSyncWithTheMode(@TempDir Path work) throws IOException {
     try (Names names = Names.create(work.resolve("names"), "i", 0, 0)) {
-      Attributes attributes = new Attributes(names);
+      NodeAttributes attributes = new NodeAttributes(names);
       attributes.put(Names.TOP, DEFAULT, acl(7, 7, 0), 0);
       Tree.NewNode newFile = new Tree.NewNode(Node.FILE | 0666, 077, 0, 0, 0, null);
       long file = new Tree(names).create(Names.TOP, bytes("file"), newFile).id();

@@ -5,7 +5,7 @@ import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
-import io.intarsia.library.defaults.Succession;
+import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.progress.Progress;
@@ -75,16 +75,17 @@ final class Commit {
     if (base != null && base.image().equals(result.image()) && live.wasCommitted()) {
       return result;
     }
-    Succession.Check check =
-        succession -> {
+    ReplacementWarnings.Check check =
+        replacement -> {
           if (base == null || !base.hasVersion()) {
-            return succession.unrelated();
+            return replacement.unrelated();
           }
-          String warning = succession.ofOtherImage();
-          return warning == null ? succession.ofClone(live.name()) : warning;
+          String warning = replacement.ofOtherImage();
+          return warning == null ? replacement.ofClone(live.name()) : warning;
         };
     CheckInResult warned = result;
-    for (String warning : Succession.warnings(library, result.image(), result.version(), check)) {
+    for (String warning :
+        ReplacementWarnings.warnings(library, result.image(), result.version(), check)) {
       warned = warned.withNote(warning);
     }
     return warned;

@@ -12,13 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The saved files of a boot test. Each is null if there is none. */
-record BootArtifacts(@Nullable Path consoleLog, @Nullable Path screenshot) {
+public record BootArtifacts(@Nullable Path consoleLog, @Nullable Path screenshot) {
   /**
    * Replaces the files of an earlier test. A failure is only a warning, since the result stands.
    *
    * @param directory null for the version's directory in the user's state directory
    */
-  static BootArtifacts save(Intarsia program, BootResult result, @Nullable Path directory) {
+  public static BootArtifacts save(Intarsia program, BootResult result, @Nullable Path directory) {
     Path target =
         (directory == null ? defaultDirectory(program, result) : directory).toAbsolutePath();
     String log = result.consoleLog();
@@ -42,7 +42,7 @@ record BootArtifacts(@Nullable Path consoleLog, @Nullable Path screenshot) {
   }
 
   /** Where the user's VMs keep their console logs and SSH settings. */
-  static Path vmDirectory(Intarsia program) {
+  public static Path vmDirectory(Intarsia program) {
     return stateDirectory(program).resolve("vm").toAbsolutePath();
   }
 

@@ -4,7 +4,7 @@ import io.intarsia.fuse.kernel.ServerProcess;
 import java.io.IOException;
 
 /** Prepares a process to serve disks that the kernel mounts. */
-final class DiskServer {
+public final class DiskServer {
   /** The JVM's main class and arguments. In tests, the main class is not ours. */
   private static final String COMMAND = System.getProperty("sun.java.command", "");
 
@@ -13,7 +13,7 @@ final class DiskServer {
   private DiskServer() {}
 
   /** Must be called before the process opens any files. */
-  static void prepare() throws IOException {
+  public static void prepare() throws IOException {
     if (COMMAND.startsWith(PROGRAM)) {
       ServerProcess.becomeServer();
     }

@@ -40,7 +40,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The options and the NBD server that {@code nbd} and {@code node} share. */
-abstract class DiskServerCommand extends LibraryCommand {
+public abstract class DiskServerCommand extends LibraryCommand {
   private static final int MAX_SHOWN = 20;
 
   private final Argument<List<String>> exports =
@@ -86,7 +86,7 @@ abstract class DiskServerCommand extends LibraryCommand {
   /**
    * @param listenOption the name of the option for the NBD address
    */
-  DiskServerCommand(Intarsia program, String listenOption, String... description) {
+  protected DiskServerCommand(Intarsia program, String listenOption, String... description) {
     super(program, description);
     this.listenOption = listenOption;
     this.listen =
@@ -99,14 +99,14 @@ abstract class DiskServerCommand extends LibraryCommand {
   }
 
   /** The cluster node through which the library reads, if any. */
-  abstract @Nullable Node node();
+  protected abstract @Nullable Node node();
 
   /** How often a node commits its live images by itself; null for never. */
-  @Nullable Duration commitInterval() {
+  protected @Nullable Duration commitInterval() {
     return null;
   }
 
-  static ListenAddress address(String text) {
+  public static ListenAddress address(String text) {
     return Converters.parsed(() -> ListenAddress.parse(text));
   }
 

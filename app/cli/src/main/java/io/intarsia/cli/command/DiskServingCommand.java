@@ -7,8 +7,8 @@ import io.intarsia.library.LibraryServices;
 import java.io.IOException;
 
 /** A command whose process will serve a disk that the kernel mounts. */
-abstract class DiskServingCommand extends LibraryCommand {
-  DiskServingCommand(Intarsia program, String... description) {
+public abstract class DiskServingCommand extends LibraryCommand {
+  protected DiskServingCommand(Intarsia program, String... description) {
     super(program, description);
   }
 

@@ -1,10 +1,10 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.bytes.work.Retrying;
-import io.intarsia.command.CommandType;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.JvmProfile;
 import io.intarsia.command.MirrorAddress;
+import io.intarsia.command.table.CommandType;
+import io.intarsia.command.table.JvmProfile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.HostPackage;
 import io.intarsia.live.MirrorDirectories;
@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Opens mirrors in place, and chooses the directories for their local state. */
-final class MirrorOpening {
+public final class MirrorOpening {
 
   /** The variables through which rclone finds its configuration, credentials and network. */
   private static final Pattern VARIABLES =
@@ -46,7 +46,7 @@ final class MirrorOpening {
         state == null
             ? address.text()
             : Files.readString(state.resolve(MirrorAddress.FILE)).strip();
-    CommandType command = program.commandIfAny();
+    CommandType command = CommandType.runningIfAny(program);
     return MirrorLocation.open(
         source(path, environment, program::note),
         id ->
@@ -107,7 +107,7 @@ final class MirrorOpening {
    * Lets a process that outlives this one open the mirror with {@code --store STATE}, which keeps
    * credentials off its command line. Returns the variables that it needs.
    */
-  static Map<String, String> handOver(
+  public static Map<String, String> handOver(
       MirrorAddress address, Path state, Map<String, String> environment) throws IOException {
     if (namedState(address) == null) {
       Blobs.write(

@@ -3,10 +3,10 @@ package io.intarsia.cli.command;
 import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.NodeCacheSize;
-import io.intarsia.command.CommandType;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.JvmProfile;
 import io.intarsia.command.MirrorAddress;
+import io.intarsia.command.table.CommandType;
+import io.intarsia.command.table.JvmProfile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.mirror.read.MirrorLocation;
 import io.intarsia.store.StoreLocation;
@@ -29,7 +29,7 @@ public final class StoreLocator implements Intarsia.Locator {
   /**
    * @param caller the running command, if it opens mirrors with an environment other than its own
    */
-  StoreLocator(@Nullable Intarsia caller) {
+  public StoreLocator(@Nullable Intarsia caller) {
     this.caller = caller;
   }
 
@@ -71,7 +71,7 @@ public final class StoreLocator implements Intarsia.Locator {
    *
    * @throws LibraryException if the store is not a cluster
    */
-  static ClusterSettings cluster(Intarsia program) throws IOException {
+  public static ClusterSettings cluster(Intarsia program) throws IOException {
     Path named = program.stores().storeDirectory();
     if (!program.stores().isCluster()) {
       throw new LibraryException(
@@ -85,7 +85,7 @@ public final class StoreLocator implements Intarsia.Locator {
   private static ClusterSettings settings(Path named, Intarsia program) throws IOException {
     ClusterSettings settings =
         ClusterSettings.read(named, program.streams().environment(), program::note);
-    CommandType command = program.commandIfAny();
+    CommandType command = CommandType.runningIfAny(program);
     return command != null
             && (command.profile == JvmProfile.VM_SERVER || command == CommandType.MOUNT)
         ? settings.forVms()

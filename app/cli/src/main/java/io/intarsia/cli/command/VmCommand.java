@@ -16,7 +16,7 @@ import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 
 /** A command that boots a version in QEMU. */
-abstract class VmCommand extends LibraryCommand {
+public abstract class VmCommand extends LibraryCommand {
   private static final long MIN_MEMORY_BYTES = 16 << 20;
 
   private final Argument<Duration> timeout =
@@ -42,7 +42,7 @@ abstract class VmCommand extends LibraryCommand {
   private final Argument<Boolean> noKvm =
       flag("--no-kvm", "Use emulation even if KVM is available.");
 
-  VmCommand(Intarsia program, String... description) {
+  protected VmCommand(Intarsia program, String... description) {
     super(program, description);
   }
 

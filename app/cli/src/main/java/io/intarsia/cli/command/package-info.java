@@ -1,6 +1,6 @@
 /**
- * Commands that need more than a store, such as QEMU, libvirt, mounts, downloads or a listening
- * socket. The table of all commands, help and shell completion are here too.
+ * Base classes for commands that need more than a store, such as QEMU, libvirt, mounts, downloads
+ * or a listening socket. The commands are in one subpackage for each help topic.
  */
 @NullMarked
 package io.intarsia.cli.command;

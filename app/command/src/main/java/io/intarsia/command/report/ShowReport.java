@@ -4,7 +4,7 @@ import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
-import io.intarsia.command.terminal.PartitionTypes;
+import io.intarsia.command.terminal.PartitionTypeNames;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
@@ -250,7 +250,7 @@ public final class ShowReport {
 
   private static String type(PartitionDetails part) {
     return part.kind() == StoredPlace.Kind.PARTITION
-        ? PartitionTypes.text(part.type())
+        ? PartitionTypeNames.text(part.type())
         : part.type();
   }
 

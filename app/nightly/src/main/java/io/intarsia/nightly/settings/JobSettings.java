@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * to a command remain text, in the form that its option accepts.
  */
 public record JobSettings(
-    StoreSettings store,
+    JobStoreSettings store,
     @Nullable String connect,
     int jobs,
     Duration timeout,
@@ -68,7 +68,7 @@ public record JobSettings(
   static JobSettings parse(NightlySettings from) {
     String bootShare = from.optional(Key.TEST_BOOT);
     return new JobSettings(
-        StoreSettings.parse(from),
+        JobStoreSettings.parse(from),
         from.optional(Key.CONNECT),
         Integer.parseInt(from.get(Key.JOBS)),
         from.duration(Key.TIMEOUT, null),

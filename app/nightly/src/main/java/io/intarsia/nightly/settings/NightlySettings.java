@@ -162,7 +162,7 @@ public final class NightlySettings {
     return general;
   }
 
-  public StoreSettings store() {
+  public JobStoreSettings store() {
     return general.store();
   }
 

@@ -28,9 +28,9 @@ import io.intarsia.library.workspace.Threads;
 import io.intarsia.nightly.ExpectedStore;
 import io.intarsia.nightly.HostRuns;
 import io.intarsia.nightly.HostVms;
+import io.intarsia.nightly.InheritedRetention;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
-import io.intarsia.nightly.Takeover;
 import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -188,9 +188,9 @@ public final class JobStatus {
   /** Reads no backups, so the policy of a VM's former host may appear only after the next run. */
   private void checkRetention() throws IOException {
     if (storeState.equals("ready") && libvirt != null) {
-      Takeover takeover = new Takeover(settings, host.name());
-      List<Vm> vms = takeover.expectedVms(libvirt.defined(), backups);
-      inherited.addAll(takeover.warnings(takeover.policies(latest).otherJobs(), vms));
+      InheritedRetention inheritance = new InheritedRetention(settings, host.name());
+      List<Vm> vms = inheritance.expectedVms(libvirt.defined(), backups);
+      inherited.addAll(inheritance.warnings(inheritance.policies(latest).otherJobs(), vms));
       inherited.forEach(settings::addWarning);
     }
   }

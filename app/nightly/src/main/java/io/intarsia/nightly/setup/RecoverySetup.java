@@ -11,10 +11,10 @@ import io.intarsia.mirror.Rclone;
 import io.intarsia.mirror.Remote;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.settings.EditedFile;
+import io.intarsia.nightly.settings.JobStoreSettings;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
 import io.intarsia.nightly.settings.SettingsDraft;
-import io.intarsia.nightly.settings.StoreSettings;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.crypt.Secret;
@@ -41,7 +41,7 @@ record RecoverySetup(
 
   /** Changes and checks the draft. Returns whether a recovery provides the store. */
   boolean prepare() throws IOException {
-    StoreSettings store = draft.settings().store();
+    JobStoreSettings store = draft.settings().store();
     String mirror = store.recoverFrom();
     if (mirror == null) {
       if (hasKey()) {
@@ -98,7 +98,7 @@ record RecoverySetup(
     }
   }
 
-  private static void requireRoom(StoreSettings store, String mirror) throws IOException {
+  private static void requireRoom(JobStoreSettings store, String mirror) throws IOException {
     if (!store.isDirectory() || Store.exists(store.path())) {
       throw new LibraryException(
           "the mirror cannot be downloaded to %s; choose a new or empty directory as the store"
@@ -161,7 +161,7 @@ record RecoverySetup(
   }
 
   /** The key's file stays, because a VM may still be running from the mirror. */
-  private void abandon(StoreSettings store) throws IOException {
+  private void abandon(JobStoreSettings store) throws IOException {
     if (request.isTrue(SetupRequest.TIMER)) {
       throw new LibraryException("the job cannot resume until the store has been downloaded");
     }

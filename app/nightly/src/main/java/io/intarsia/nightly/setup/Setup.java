@@ -5,9 +5,9 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.NearestName;
+import io.intarsia.nightly.InheritedRetention;
 import io.intarsia.nightly.NightlyHost;
 import io.intarsia.nightly.StoreConnection;
-import io.intarsia.nightly.Takeover;
 import io.intarsia.nightly.VmTables;
 import io.intarsia.nightly.settings.Key;
 import io.intarsia.nightly.settings.NightlySettings;
@@ -62,7 +62,7 @@ public record Setup(
             && (draft.hasChanged(Key.STORE)
                 || (draft.hasChanged(Key.RECOVER_FROM) && settings.isOn(Key.RECOVER_FROM)));
     if (takesOver) {
-      new Takeover(settings, hosts.apply(settings).name()).begin();
+      new InheritedRetention(settings, hosts.apply(settings).name()).begin();
     }
     List<String> changed = new ArrayList<>();
     for (Map.Entry<SshDestination, HostKey> each : hostKeys.entrySet()) {
@@ -118,14 +118,14 @@ public record Setup(
 
   private void warnOfInheritedRetention(NightlySettings settings) {
     NightlyHost host = hosts.apply(settings);
-    Takeover takeover = new Takeover(settings, host.name());
+    InheritedRetention inheritance = new InheritedRetention(settings, host.name());
     try (StoreConnection store =
         new StoreConnection(host, settings.store().location(), WARNING_TIMEOUT)) {
       var listed = store.call(library -> StoredBackups.listBriefly(library.backups()));
       List<Vm> defined = host.vms();
       new VmTables(settings, defined, listed, store).follow();
-      List<Vm> vms = takeover.expectedVms(defined, listed);
-      takeover.warnings(takeover.otherJobs(store, vms), vms).forEach(warnings);
+      List<Vm> vms = inheritance.expectedVms(defined, listed);
+      inheritance.warnings(inheritance.otherJobs(store, vms), vms).forEach(warnings);
     } catch (IOException e) {
       DebugLog.ignored("cannot read the store's policies", e); // the job and its test warn too
     }

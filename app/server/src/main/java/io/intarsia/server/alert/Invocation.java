@@ -1,8 +1,8 @@
 package io.intarsia.server.alert;
 
 import io.intarsia.bytes.text.ShellQuoting;
-import io.intarsia.command.CommandType;
 import io.intarsia.command.notify.Alert;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.library.LocalServices;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.intarsia.server.api;
 
-import io.intarsia.command.CommandDocuments;
-import io.intarsia.command.CommandHelp;
-import io.intarsia.command.CommandType;
-import io.intarsia.command.CommandType.Cost;
 import io.intarsia.command.ServerContext;
+import io.intarsia.command.table.CommandDocuments;
+import io.intarsia.command.table.CommandHelp;
+import io.intarsia.command.table.CommandType;
+import io.intarsia.command.table.CommandType.Cost;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.rights.ImagePermissions;

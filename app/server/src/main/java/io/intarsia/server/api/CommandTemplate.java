@@ -1,6 +1,6 @@
 package io.intarsia.server.api;
 
-import io.intarsia.command.CommandType;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.intarsia.server.api;
 
-import io.intarsia.command.CommandDocuments;
 import io.intarsia.command.ServerContext;
+import io.intarsia.command.table.CommandDocuments;
 import io.intarsia.remote.protocol.RemoteDamageException;
 import io.intarsia.server.job.FailedJobException;
 import io.intarsia.server.job.JobWork;

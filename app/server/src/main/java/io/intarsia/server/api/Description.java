@@ -1,6 +1,6 @@
 package io.intarsia.server.api;
 
-import io.intarsia.command.CommandHelp;
+import io.intarsia.command.table.CommandHelp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

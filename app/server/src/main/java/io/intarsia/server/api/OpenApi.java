@@ -1,6 +1,6 @@
 package io.intarsia.server.api;
 
-import io.intarsia.command.CommandHelp;
+import io.intarsia.command.table.CommandHelp;
 import io.intarsia.server.user.ServerUrl;
 import java.io.IOException;
 import java.io.InputStream;

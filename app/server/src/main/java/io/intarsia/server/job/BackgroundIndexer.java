@@ -1,7 +1,7 @@
 package io.intarsia.server.job;
 
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class BackgroundIndexer implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    Workers.join(thread);
+    Futures.join(thread);
   }
 
   /** Throttles the work that reports progress to it. */

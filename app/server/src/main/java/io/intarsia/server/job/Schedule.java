@@ -1,6 +1,6 @@
 package io.intarsia.server.job;
 
-import io.intarsia.command.CommandType;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.command.terminal.Durations;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;

@@ -83,7 +83,7 @@ final class PublishPage {
   /** Null unless the version is public. */
   private static @Nullable Published open(Visit visit, ImageHeader head, List<Publication> all)
       throws IOException {
-    Downloads files = Downloads.of(visit.library(), head);
+    VersionDownloads files = VersionDownloads.of(visit.library(), head);
     for (Publication each : all) {
       if (files != null && each.link() == null && each.versions().contains(head.version())) {
         return files.published(visit.library(), each, each.image());

@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.command.CommandType;
+import io.intarsia.command.table.CommandType;
 import io.intarsia.server.api.CommandWork;
 import io.intarsia.server.http.RequestGate;
 import io.intarsia.server.job.Job;

@@ -23,7 +23,7 @@ final class VersionPage {
     VersionSummary version = details.summary();
     ImageHeader head = ImageHeader.of(visit, ImageHeader.VERSIONS, version.version());
     Map<String, Object> values = new HashMap<>(Map.of("head", head, "details", details));
-    values.put("downloads", Downloads.of(visit.library(), head));
+    values.put("downloads", VersionDownloads.of(visit.library(), head));
     values.put("restore", RestoreSection.of(visit, details));
     values.put("software", software(visit, version));
     values.put("unexamined", visit.library().coverage().ofVersion(visit.version()));

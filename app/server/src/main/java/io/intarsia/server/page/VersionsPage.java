@@ -21,7 +21,7 @@ final class VersionsPage {
     values.put("marks", ImageMarks.of(visit, List.of(name)).ofImage(name));
     values.put("versions", page);
     values.put("changes", VersionChanges.of(visit, versions, page.items()));
-    values.put("downloads", Downloads.of(visit.library(), head));
+    values.put("downloads", VersionDownloads.of(visit.library(), head));
     values.put("origin", ImageOrigin.of(visit.library(), head.image()));
     visit.show(head.image().name(), "versions.jte", values);
   }

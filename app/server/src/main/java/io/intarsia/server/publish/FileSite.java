@@ -13,7 +13,7 @@ import io.intarsia.library.stable.StableFiles.Kind;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.server.api.ByteResponse;
 import io.intarsia.server.api.Validators;
-import io.intarsia.server.page.Downloads;
+import io.intarsia.server.page.VersionDownloads;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.util.List;
@@ -93,7 +93,7 @@ final class FileSite implements Site {
       throws IOException {
     var publication = new Publication(image.name(), false, image.versions(), null, null);
     var published =
-        Downloads.of(download.library(), version)
+        VersionDownloads.of(download.library(), version)
             .published(download.library(), publication, download.path().getFirst());
     download.response().getHeaders().put("X-Robots-Tag", "noindex");
     Visit.send(

@@ -65,7 +65,7 @@ class NamesakeTest {
   }
 
   @Test
-  void inheritsImagesOnlyOnExplicitTakeover() throws IOException {
+  void inheritsImagesOnlyOnRequest() throws IOException {
     accounts.removeAccount(NAME);
     assertThat(library.image("own").owner()).isEqualTo(NAME);
     accounts.addAccount(NEW, null);

@@ -9,7 +9,7 @@ import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.database.NodeRows.Agreement;
 import io.intarsia.cluster.database.NodeRows.Filters;
 import io.intarsia.cluster.database.Task;
-import io.intarsia.sqlite.DamagedException;
+import io.intarsia.sqlite.DamagedDatabaseException;
 import io.intarsia.sqlite.Sql;
 import java.io.Closeable;
 import java.io.IOException;
@@ -81,7 +81,7 @@ final class MirrorFile implements Closeable {
     }
     try {
       return checked(file);
-    } catch (DamagedException e) {
+    } catch (DamagedDatabaseException e) {
       DebugLog.retry("the node's copy of the database is damaged", e);
       for (String end : List.of("", "-wal", "-shm")) {
         Files.deleteIfExists(Path.of(file + end));

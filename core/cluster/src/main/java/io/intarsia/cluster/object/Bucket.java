@@ -3,7 +3,7 @@ package io.intarsia.cluster.object;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.cluster.outage.Credentials;
 import io.intarsia.cluster.outage.Outages;
 import java.io.EOFException;
@@ -268,7 +268,7 @@ public final class Bucket implements AutoCloseable {
     }
     for (Future<Boolean> worker : workers) {
       if (worker.state() == Future.State.FAILED) {
-        Workers.rethrow(worker.exceptionNow());
+        Futures.rethrow(worker.exceptionNow());
       }
     }
   }

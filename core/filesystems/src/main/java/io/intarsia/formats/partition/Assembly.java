@@ -9,4 +9,5 @@ import java.util.Map;
  * @param problems by member name. A member without one is fully described by the volumes
  * @param mirrors lets the copies of a mirrored file share its stored content
  */
-public record Assembly(List<Volume> volumes, Map<String, String> problems, List<Mirror> mirrors) {}
+public record Assembly(
+    List<Volume> volumes, Map<String, String> problems, List<MirrorPair> mirrors) {}

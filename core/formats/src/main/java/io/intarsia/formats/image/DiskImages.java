@@ -5,9 +5,9 @@ import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.archive.ArchiveFiles;
+import io.intarsia.formats.image.archive.ArchiveMember;
 import io.intarsia.formats.image.archive.Archives;
 import io.intarsia.formats.image.archive.ExtraMembers;
-import io.intarsia.formats.image.archive.Member;
 import io.intarsia.formats.image.archive.TarReader;
 import io.intarsia.formats.image.archive.ZipReader;
 import io.intarsia.formats.image.compressed.Compression;
@@ -161,7 +161,8 @@ public final class DiskImages {
 
   /** Opens the disk in an archive, or the appliance if it has a descriptor. */
   private DiskImage fromArchive(
-      ByteSource file, List<Member> members, BackingOpener opener, int depth) throws IOException {
+      ByteSource file, List<ArchiveMember> members, BackingOpener opener, int depth)
+      throws IOException {
     checkNesting(file, depth);
     DiskImage box = ApplianceImage.openBox(file, members, opener, options.checksManifests());
     if (box != null) {
@@ -170,7 +171,7 @@ public final class DiskImages {
     if (ApplianceImage.isAppliance(members)) {
       return ApplianceImage.openArchive(file, members, opener, options.checksManifests());
     }
-    Member disk = Archives.disk(file.description(), members);
+    ArchiveMember disk = Archives.disk(file.description(), members);
     ArchiveFiles files = ArchiveFiles.around(file.description(), members, disk);
     files.opened().add(disk);
     BackingFiles.Backing inside = new BackingFiles.Backing(disk.open(), files);
@@ -204,7 +205,7 @@ public final class DiskImages {
     }
   }
 
-  private List<Member> members(ByteSource file) throws IOException {
+  private List<ArchiveMember> members(ByteSource file) throws IOException {
     return ZipReader.isZip(file) ? ZipReader.list(file, options.unpacking()) : TarReader.list(file);
   }
 }

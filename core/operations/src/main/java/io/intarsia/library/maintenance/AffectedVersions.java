@@ -25,7 +25,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.verify.LossWalk;
-import io.intarsia.store.verify.VerifyResult;
+import io.intarsia.store.verify.StoreVerifyResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -144,7 +144,7 @@ public final class AffectedVersions implements AutoCloseable {
    * @param found the damage that a verification found
    * @throws StoreException if the store cannot be opened, or its index is damaged
    */
-  Loss loss(List<VerifyResult.Damage> found) throws IOException {
+  Loss loss(List<StoreVerifyResult.Damage> found) throws IOException {
     Store store = workspace.store(); // its session protects the current versions from gc
     while (true) {
       List<Root> roots = presentRoots();

@@ -17,6 +17,7 @@ import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.RewriteLimit;
+import io.intarsia.store.gc.StoreGcResult;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     if (dryRun) {
       return freed.expected(Gc.plan(workspace.store(), roots, limit));
     }
-    io.intarsia.store.gc.GcResult done;
+    StoreGcResult done;
     try (Position position = position()) {
       done =
           Gc.run(workspace.store(), roots, limit, GcSignal.timeout(workspace.location()), position);
@@ -75,7 +76,7 @@ public record CollectGarbage(Workspace workspace, Progress progress) {
     }
     FreedSpace freed = new FreedSpace(workspace);
     RewriteLimit limit = limit();
-    Optional<io.intarsia.store.gc.GcResult> done;
+    Optional<StoreGcResult> done;
     try (Position position = position()) {
       done =
           Gc.runIfDead(

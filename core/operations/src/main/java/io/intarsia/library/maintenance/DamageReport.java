@@ -12,6 +12,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.record.RecordFile;
+import io.intarsia.store.verify.StoreVerifyResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ final class DamageReport {
 
   private static final String INDEX = "index";
 
-  private final io.intarsia.store.verify.VerifyResult checked;
+  private final StoreVerifyResult checked;
   private final CatalogCheck.@Nullable Problem catalogProblem;
   private final List<Damage> damaged = new ArrayList<>();
   private final Set<PackId> packs = new HashSet<>();
@@ -37,9 +38,7 @@ final class DamageReport {
   private long leftOut;
 
   /** Takes the problem with the catalog or its records, if any. */
-  DamageReport(
-      io.intarsia.store.verify.VerifyResult checked,
-      CatalogCheck.@Nullable Problem catalogProblem) {
+  DamageReport(StoreVerifyResult checked, CatalogCheck.@Nullable Problem catalogProblem) {
     this.checked = checked;
     this.catalogProblem = catalogProblem;
   }
@@ -113,7 +112,7 @@ final class DamageReport {
    * Adds one entry for each lost chunk and object that a version needs; false if there are none.
    */
   private boolean addLost(
-      io.intarsia.store.verify.VerifyResult.Damage damage,
+      StoreVerifyResult.Damage damage,
       PackId pack,
       AffectedVersions.Loss found,
       Set<Fingerprint> reported) {

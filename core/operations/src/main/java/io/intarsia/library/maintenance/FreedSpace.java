@@ -3,6 +3,7 @@ package io.intarsia.library.maintenance;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.gc.GcPlan;
+import io.intarsia.store.gc.StoreGcResult;
 import java.io.IOException;
 
 /** Reports the space that gc freed, including in stores that retain deleted files for a time. */
@@ -16,7 +17,7 @@ final class FreedSpace {
     this.keptBefore = workspace.store().location().keptBytes(); // opening upgrades the location
   }
 
-  GcResult after(io.intarsia.store.gc.GcResult done) throws IOException {
+  GcResult after(StoreGcResult done) throws IOException {
     StoreLocation location = workspace.location();
     long orphanedBytes = location.collectObjects();
     if (location.host() != null) {
@@ -32,13 +33,13 @@ final class FreedSpace {
   }
 
   GcResult expected(GcPlan plan) throws IOException {
-    io.intarsia.store.gc.GcResult gc = plan.expected().gc();
+    StoreGcResult gc = plan.expected().gc();
     long kept = retainsPacks(workspace) ? gc.freedBytes() + plan.writtenBytes() : 0;
     return result(gc, gc.freedBytes() - kept, true, keptBefore + kept);
   }
 
   private static GcResult result(
-      io.intarsia.store.gc.GcResult gc, long freedBytes, boolean dryRun, long keptBytes) {
+      StoreGcResult gc, long freedBytes, boolean dryRun, long keptBytes) {
     return new GcResult(
         freedBytes,
         gc.waitingBytes(),

@@ -18,6 +18,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.GcPlan;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.gc.StoreOptimizeResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +36,14 @@ public record OptimizeLayout(Workspace workspace, Progress progress) {
       return result(plan.expected(), freed.expected(plan));
     }
     try (Position position = new Position(progress, "optimizing")) {
-      io.intarsia.store.gc.OptimizeResult done =
+      StoreOptimizeResult done =
           Gc.optimize(
               workspace.store(), roots, selected, GcSignal.timeout(workspace.location()), position);
       return result(done, freed.after(done.gc()));
     }
   }
 
-  private static OptimizeResult result(io.intarsia.store.gc.OptimizeResult done, GcResult gc) {
+  private static OptimizeResult result(StoreOptimizeResult done, GcResult gc) {
     return new OptimizeResult(done.neededBytes(), done.readBytes(), done.readBytesAfter(), gc);
   }
 

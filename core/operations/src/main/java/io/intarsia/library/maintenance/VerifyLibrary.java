@@ -6,6 +6,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
 import io.intarsia.store.pack.PackLayout;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
@@ -57,15 +58,13 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   }
 
   /** Describes and remembers the result of a check that read the {@code suspects} in full. */
-  VerifyResult report(io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects)
-      throws IOException {
+  VerifyResult report(StoreVerifyResult checked, Set<PackId> suspects) throws IOException {
     return describe(checked, suspects, new ReferenceCatalog().confirms(workspace, 1));
   }
 
   /** Unless the catalog is known to be intact, it is compared with one built from all records. */
   private VerifyResult describe(
-      io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects, boolean isCatalogIntact)
-      throws IOException {
+      StoreVerifyResult checked, Set<PackId> suspects, boolean isCatalogIntact) throws IOException {
     DamageReport report =
         new DamageReport(checked, isCatalogIntact ? null : CatalogCheck.check(workspace));
     try (AffectedVersions touched = new AffectedVersions(workspace, isCatalogIntact)) {
@@ -88,13 +87,12 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   }
 
   /** Checks the store's files, always including the packs known to be damaged. */
-  public io.intarsia.store.verify.VerifyResult check(VerifyRequest request) throws IOException {
+  public StoreVerifyResult check(VerifyRequest request) throws IOException {
     return check(request, KnownDamage.packs(workspace));
   }
 
   /** Checks the store's files, always including the given packs. */
-  public io.intarsia.store.verify.VerifyResult check(VerifyRequest request, Set<PackId> suspects)
-      throws IOException {
+  public StoreVerifyResult check(VerifyRequest request, Set<PackId> suspects) throws IOException {
     return check(options(request, suspects), (_, _) -> {});
   }
 
@@ -103,8 +101,8 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
     return request.resume() ? options.resuming() : options;
   }
 
-  private io.intarsia.store.verify.VerifyResult check(
-      VerifyOptions options, ObjLongConsumer<byte[]> records) throws IOException {
+  private StoreVerifyResult check(VerifyOptions options, ObjLongConsumer<byte[]> records)
+      throws IOException {
     try (Position position = new Position(progress, "verifying")) {
       return Verify.run(workspace.location(), workspace.keys(), options, records, position);
     }

@@ -44,6 +44,7 @@ import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.Session;
 import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.StoreVerifyResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -228,8 +229,7 @@ public final class Repair {
   }
 
   /** Leftovers of a check-in are not damage, but may be needed. */
-  private void collectDamage(
-      io.intarsia.store.verify.VerifyResult found, Set<String> files, Set<PackId> packs) {
+  private void collectDamage(StoreVerifyResult found, Set<String> files, Set<PackId> packs) {
     for (var damage : found.damaged()) {
       if (!damage.isLeftBehind()) {
         files.add(damage.file());

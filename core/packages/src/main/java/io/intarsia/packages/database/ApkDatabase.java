@@ -5,7 +5,7 @@ import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.PackageOrigin;
 import io.intarsia.packages.PackageOrigin.Publisher;
 import io.intarsia.packages.PackageSink;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import io.intarsia.packages.files.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,12 +44,12 @@ public final class ApkDatabase {
   }
 
   /** Visits the files that have one of these names. */
-  public static void listFiles(ByteSource source, Set<String> names, ListedFile.Visitor visitor)
+  public static void listFiles(ByteSource source, Set<String> names, PackagedFile.Visitor visitor)
       throws IOException {
     String owner = "";
     String directory = "/";
     boolean isWanted = false;
-    List<ListedFile> files = new ArrayList<>();
+    List<PackagedFile> files = new ArrayList<>();
     Iterator<String> lines = Stream.concat(TextFile.lines(source), Stream.of("")).iterator();
     while (lines.hasNext()) {
       String line = lines.next();
@@ -63,9 +63,9 @@ public final class ApkDatabase {
       } else if (line.startsWith("F:")) {
         directory = "/" + TextFile.value(line.substring(2)) + "/";
       } else if (line.startsWith("R:")) {
-        isWanted = files.size() < ListedFile.MAX_PER_PACKAGE && names.contains(line.substring(2));
+        isWanted = files.size() < PackagedFile.MAX_PER_PACKAGE && names.contains(line.substring(2));
         if (isWanted) {
-          files.add(new ListedFile(directory + line.substring(2), "SHA-1", ""));
+          files.add(new PackagedFile(directory + line.substring(2), "SHA-1", ""));
         }
       } else if (line.startsWith("Z:") && isWanted) {
         files.add(withChecksum(files.removeLast().path(), line.substring(2)));
@@ -74,13 +74,13 @@ public final class ApkDatabase {
   }
 
   /** {@code Q} stands for Base64, and is followed by 1 for SHA-1 or 2 for SHA-256. */
-  private static ListedFile withChecksum(String path, String checksum) {
+  private static PackagedFile withChecksum(String path, String checksum) {
     return BASE64_CHECKSUM.matcher(checksum).matches()
-        ? new ListedFile(
+        ? new PackagedFile(
             path,
             checksum.startsWith("Q1") ? "SHA-1" : "SHA-256",
             HexFormat.of().formatHex(Base64.getDecoder().decode(checksum.substring(2))))
-        : new ListedFile(path, "MD5", checksum);
+        : new PackagedFile(path, "MD5", checksum);
   }
 
   private static void add(PackageSink packages, Map<Character, String> values) throws IOException {

@@ -3,7 +3,7 @@ package io.intarsia.packages.database;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
 import io.intarsia.packages.files.TextFile;
@@ -44,18 +44,18 @@ public final class DpkgFiles {
   }
 
   /** The files of a package that have one of these names, where dpkg has put them. */
-  public List<ListedFile> named(InstalledPackage each, Set<String> names) throws IOException {
+  public List<PackagedFile> named(InstalledPackage each, Set<String> names) throws IOException {
     List<String> paths = paths(each);
     // Distroless images have only the checksums.
     List<String> wanted =
         (paths.isEmpty() ? digests(each).keySet() : paths)
             .stream()
                 .filter(path ->
-                    path.startsWith("/") && names.contains(ListedFile.name(diverted(each, path))))
+                    path.startsWith("/") && names.contains(PackagedFile.name(diverted(each, path))))
                 .toList();
     Map<String, String> digests = wanted.isEmpty() ? Map.of() : digests(each);
     return wanted.stream()
-        .map(path -> new ListedFile(diverted(each, path), "MD5", digests.getOrDefault(path, "")))
+        .map(path -> new PackagedFile(diverted(each, path), "MD5", digests.getOrDefault(path, "")))
         .toList();
   }
 

@@ -8,7 +8,7 @@ import io.intarsia.packages.database.DpkgStatus;
 import io.intarsia.packages.database.OpkgDatabase;
 import io.intarsia.packages.database.PacmanPackage;
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
 import io.intarsia.packages.rpm.RpmDatabase;
@@ -89,7 +89,7 @@ record Databases(SystemTree tree, FoundPackages found) {
   }
 
   /** Visits the files with these names that apk and rpm have installed, up to any damage. */
-  void listFiles(Set<String> names, ListedFile.Visitor visitor) throws IOException {
+  void listFiles(Set<String> names, PackagedFile.Visitor visitor) throws IOException {
     try {
       withFirst(
           APK,

@@ -7,7 +7,7 @@ import io.intarsia.packages.OperatingSystem;
 import io.intarsia.packages.PackageOrigin;
 import io.intarsia.packages.PackageOrigin.Publisher;
 import io.intarsia.packages.database.DpkgFiles;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import io.intarsia.packages.files.SystemFile;
 import io.intarsia.packages.files.SystemTree;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class Ownership {
       }
     }
     Set<String> names = new HashSet<>(Set.of(INSTALLER));
-    unowned.keySet().forEach(location -> names.add(ListedFile.name(location)));
+    unowned.keySet().forEach(location -> names.add(PackagedFile.name(location)));
     for (InstalledPackage each : packages) {
       if (each.manager().equals("dpkg") && !unowned.isEmpty()) {
         claim(each.name(), dpkg.named(each, names));
@@ -83,11 +83,11 @@ final class Ownership {
     }
   }
 
-  private void claim(String owner, List<ListedFile> files) throws IOException {
+  private void claim(String owner, List<PackagedFile> files) throws IOException {
     Publisher publisher = publishers.getOrDefault(owner, Publisher.UNKNOWN);
-    Map<String, ListedFile> byPath = new HashMap<>();
+    Map<String, PackagedFile> byPath = new HashMap<>();
     files.forEach(file -> byPath.put(file.path(), file));
-    for (ListedFile file : files) {
+    for (PackagedFile file : files) {
       String location = locate(file);
       List<Integer> indexes = unowned.get(location);
       // A third party's libraries are checked anyway, so their files need not be read.
@@ -102,25 +102,25 @@ final class Ownership {
   }
 
   /** Follows links to directories only: a package does not own the target of its link. */
-  private @Nullable String locate(ListedFile file) throws IOException {
+  private @Nullable String locate(PackagedFile file) throws IOException {
     if (lookupsLeft == 0 || !file.path().startsWith("/")) {
       return null;
     }
     lookupsLeft--;
     SystemFile directory = tree.find(file.directory());
-    return directory == null ? null : directory.location() + "/" + ListedFile.name(file.path());
+    return directory == null ? null : directory.location() + "/" + PackagedFile.name(file.path());
   }
 
-  private boolean isReinstalled(ListedFile file, Map<String, ListedFile> listed)
+  private boolean isReinstalled(PackagedFile file, Map<String, PackagedFile> listed)
       throws IOException {
     String path = file.directory() + INSTALLER;
-    ListedFile installer = listed.get(path);
+    PackagedFile installer = listed.get(path);
     return file.path().endsWith(".dist-info/METADATA")
         && tree.file(path) != null
         && (installer == null || !isUnchanged(installer));
   }
 
-  private boolean isUnchanged(ListedFile listed) throws IOException {
+  private boolean isUnchanged(PackagedFile listed) throws IOException {
     if (listed.digest().isEmpty()) {
       return true;
     }

@@ -8,7 +8,7 @@ import io.intarsia.packages.registry.Hive;
 import io.intarsia.packages.system.Machine;
 import io.intarsia.packages.windows.Edition;
 import io.intarsia.packages.windows.HostName;
-import io.intarsia.packages.windows.Programs;
+import io.intarsia.packages.windows.InstalledPrograms;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ final class WindowsInstallation {
           try {
             edition = Edition.of(hive);
           } finally {
-            Programs.ofMachine(hive, packages);
+            InstalledPrograms.ofMachine(hive, packages);
           }
         });
     readHive(directory + "SYSTEM", (hive, _) -> hostname = HostName.of(hive));
@@ -79,7 +79,10 @@ final class WindowsInstallation {
     for (SystemFile profile : profiles.subList(0, Math.min(MAX_PROFILES, profiles.size()))) {
       for (SystemFile file : profile.list()) {
         if (file.kind() == SystemFile.Kind.FILE && file.name().equalsIgnoreCase("NTUSER.DAT")) {
-          readHive(file, directory + "/" + profile.name() + "/" + file.name(), Programs::ofUser);
+          readHive(
+              file,
+              directory + "/" + profile.name() + "/" + file.name(),
+              InstalledPrograms::ofUser);
           break;
         }
       }

@@ -3,7 +3,7 @@ package io.intarsia.packages.rpm;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.packages.PackageSink;
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,10 @@ public final class RpmDatabase {
 
   /** Visits the files that have one of these names. */
   public static void listFiles(
-      ByteSource database, @Nullable ByteSource log, Set<String> names, ListedFile.Visitor visitor)
+      ByteSource database,
+      @Nullable ByteSource log,
+      Set<String> names,
+      PackagedFile.Visitor visitor)
       throws IOException {
     visit(
         database,

@@ -1,7 +1,7 @@
 package io.intarsia.packages.rpm;
 
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,12 +109,13 @@ public record RpmFile(
   }
 
   /** The regular files that a package ships under one of these names. */
-  static List<ListedFile> named(RpmHeader header, Set<String> wanted) throws InvalidFileException {
+  static List<PackagedFile> named(RpmHeader header, Set<String> wanted)
+      throws InvalidFileException {
     List<String> names = header.strings(BASE_NAMES);
     int[] indexes =
         IntStream.range(0, names.size())
             .filter(i -> wanted.contains(decode(names.get(i))))
-            .limit(ListedFile.MAX_PER_PACKAGE)
+            .limit(PackagedFile.MAX_PER_PACKAGE)
             .toArray();
     if (indexes.length == 0) {
       return List.of();
@@ -124,13 +125,13 @@ public record RpmFile(
     long[] parents = header.numbers(DIRECTORY_INDEXES);
     require(digests.size() == names.size() && parents.length == names.size());
     String algorithm = algorithm(at(header.numbers(DIGEST_ALGORITHM), 0));
-    List<ListedFile> files = new ArrayList<>();
+    List<PackagedFile> files = new ArrayList<>();
     for (int i : indexes) {
       require(parents[i] >= 0 && parents[i] < directories.size());
       String directory = directories.get((int) parents[i]);
       // Links and ghosts have no digest.
       if (!digests.get(i).isEmpty() && directory.length() < PATH_MAX) {
-        files.add(new ListedFile(decode(directory + names.get(i)), algorithm, digests.get(i)));
+        files.add(new PackagedFile(decode(directory + names.get(i)), algorithm, digests.get(i)));
       }
     }
     return files;

@@ -5,7 +5,7 @@ import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.PackageOrigin;
 import io.intarsia.packages.PackageOrigin.Publisher;
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -113,7 +113,7 @@ public final class RpmPackage {
     return RpmFile.all(header);
   }
 
-  List<ListedFile> filesNamed(Set<String> names) throws InvalidFileException {
+  List<PackagedFile> filesNamed(Set<String> names) throws InvalidFileException {
     return RpmFile.named(header, names);
   }
 

@@ -15,13 +15,13 @@ import io.intarsia.packages.database.ApkDatabase;
 import io.intarsia.packages.database.DpkgFiles;
 import io.intarsia.packages.database.OpkgDatabase;
 import io.intarsia.packages.files.InvalidFileException;
-import io.intarsia.packages.files.ListedFile;
+import io.intarsia.packages.files.PackagedFile;
 import io.intarsia.packages.registry.Hive;
 import io.intarsia.packages.registry.TestHive;
 import io.intarsia.packages.sbom.PackageUrl;
 import io.intarsia.packages.windows.Edition;
 import io.intarsia.packages.windows.HostName;
-import io.intarsia.packages.windows.Programs;
+import io.intarsia.packages.windows.InstalledPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -95,8 +95,8 @@ class DatabasesFuzzTest {
     List<InstalledPackage> found = new ArrayList<>();
     try {
       Hive hive = new Hive(new MemorySource("hive", bytes));
-      Programs.ofMachine(hive, found::add);
-      Programs.ofUser(hive, found::add);
+      InstalledPrograms.ofMachine(hive, found::add);
+      InstalledPrograms.ofUser(hive, found::add);
       assertThat(Edition.of(hive).name()).isNotEmpty();
       assertThat(HostName.of(hive)).isNotEqualTo("");
     } catch (InvalidFileException e) {
@@ -137,7 +137,7 @@ class DatabasesFuzzTest {
       Files.write(dpkg.resolve(name), bytes);
     }
     Set<String> names = Set.of("b.jar");
-    List<ListedFile> found =
+    List<PackagedFile> found =
         new ArrayList<>(
             new DpkgFiles(HostFile.tree(root))
                 .named(new InstalledPackage("dpkg", "a", "1"), names));

@@ -1,7 +1,7 @@
 package io.intarsia.store.blob;
 
 import io.intarsia.bytes.IoAction;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,7 +23,7 @@ final class WriteBehind implements AutoCloseable {
 
   /** Waits while too many writes are pending. Throws if an earlier write has failed. */
   void submit(IoAction write) throws IOException {
-    Workers.rethrow(failure);
+    Futures.rethrow(failure);
     Runnable task = () -> run(write);
     slots.acquireUninterruptibly();
     try {
@@ -48,7 +48,7 @@ final class WriteBehind implements AutoCloseable {
   /** Waits for all writes, and throws if one has failed. */
   void finish() throws IOException {
     awaitPending();
-    Workers.rethrow(failure);
+    Futures.rethrow(failure);
   }
 
   private void awaitPending() {

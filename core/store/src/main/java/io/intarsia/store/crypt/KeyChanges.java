@@ -1,6 +1,6 @@
 package io.intarsia.store.crypt;
 
-import io.intarsia.store.Progress;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.KeyException;
@@ -153,7 +153,7 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
    *
    * @throws KeyException if the key in use is removed meanwhile
    */
-  public ReencryptResult reencrypt(Progress progress) throws IOException {
+  public ReencryptResult reencrypt(StoreProgress progress) throws IOException {
     keys.reload();
     return new Reencryption(new SealedBlobs(raw, keys), keys.epoch(), coordination).run(progress);
   }

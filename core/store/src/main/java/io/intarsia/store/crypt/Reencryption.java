@@ -1,8 +1,8 @@
 package io.intarsia.store.crypt;
 
 import io.intarsia.store.FileTrait;
-import io.intarsia.store.Progress;
 import io.intarsia.store.StoreFile;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
@@ -44,7 +44,7 @@ final class Reencryption {
   }
 
   /** Blocks gc and index merges, so that no pack or segment is deleted meanwhile. */
-  ReencryptResult run(Progress progress) throws IOException {
+  ReencryptResult run(StoreProgress progress) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.GC)) {
       reencryptPacks(progress);
       dropOlder(StoreFile.SEARCH.folder());
@@ -75,7 +75,7 @@ final class Reencryption {
     return keys;
   }
 
-  private void reencryptPacks(Progress progress) throws IOException {
+  private void reencryptPacks(StoreProgress progress) throws IOException {
     Map<String, Long> sizes = new LinkedHashMap<>();
     for (String key : blobs.list(StoreFile.PACK.folder())) {
       try {

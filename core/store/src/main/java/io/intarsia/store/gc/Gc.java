@@ -1,10 +1,10 @@
 package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
-import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreParts;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.cache.CacheDirectory;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.heal.ParityBlobs;
@@ -29,8 +29,8 @@ public final class Gc {
    * @param progress receives the bytes of packs rewritten
    * @throws io.intarsia.store.error.StoreException if live data is unreadable; nothing is condemned
    */
-  public static GcResult run(
-      Store store, RootsSource roots, RewriteLimit limit, Duration timeout, Progress progress)
+  public static StoreGcResult run(
+      Store store, RootsSource roots, RewriteLimit limit, Duration timeout, StoreProgress progress)
       throws IOException {
     return run(store, roots, RootsSource.NONE, limit, _ -> true, timeout, progress)
         .orElseThrow()
@@ -38,7 +38,7 @@ public final class Gc {
   }
 
   /** Runs without a limit, without waiting for sessions and without progress reports. */
-  public static GcResult run(Store store, RootsSource roots) throws IOException {
+  public static StoreGcResult run(Store store, RootsSource roots) throws IOException {
     return run(store, roots, RewriteLimit.NONE, Duration.ZERO, (_, _) -> {});
   }
 
@@ -46,16 +46,20 @@ public final class Gc {
    * Like {@link #run}, but has no limit, and also defragments the {@code optimized} subset of the
    * roots.
    */
-  public static OptimizeResult optimize(
-      Store store, RootsSource roots, RootsSource optimized, Duration timeout, Progress progress)
+  public static StoreOptimizeResult optimize(
+      Store store,
+      RootsSource roots,
+      RootsSource optimized,
+      Duration timeout,
+      StoreProgress progress)
       throws IOException {
     return run(store, roots, optimized, RewriteLimit.NONE, _ -> true, timeout, progress)
         .orElseThrow();
   }
 
   /** Runs only if at least {@code deadPart} (0 to 1) of all pack bytes are dead. */
-  public static Optional<GcResult> runIfDead(
-      Store store, RootsSource roots, RewriteLimit limit, double deadPart, Progress progress)
+  public static Optional<StoreGcResult> runIfDead(
+      Store store, RootsSource roots, RewriteLimit limit, double deadPart, StoreProgress progress)
       throws IOException {
     return run(
             store,
@@ -65,7 +69,7 @@ public final class Gc {
             plan -> plan.deadPart() >= deadPart,
             Duration.ZERO,
             progress)
-        .map(OptimizeResult::gc);
+        .map(StoreOptimizeResult::gc);
   }
 
   /**
@@ -127,14 +131,14 @@ public final class Gc {
     }
   }
 
-  private static Optional<OptimizeResult> run(
+  private static Optional<StoreOptimizeResult> run(
       Store store,
       RootsSource roots,
       RootsSource optimized,
       RewriteLimit limit,
       Predicate<GcPlan> isDue,
       Duration timeout,
-      Progress progress)
+      StoreProgress progress)
       throws IOException {
     store.requireWritable();
     store.publishOrphans(); // a lost index segment leaves unindexed packs, but no dead session
@@ -149,7 +153,7 @@ public final class Gc {
       parts.reserve().release();
       store.files().postpone();
       try {
-        Optional<OptimizeResult> result =
+        Optional<StoreOptimizeResult> result =
             new GcRun(store, timeout).run(durable, optimized, limit, isDue, progress);
         store.pruneReadCache();
         return result;

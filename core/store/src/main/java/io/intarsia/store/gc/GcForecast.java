@@ -46,13 +46,13 @@ final class GcForecast {
         obsolete.add(pack);
       }
     });
-    GcResult result = result(obsolete, rewritten.size(), (long) written, deferredBytes);
+    StoreGcResult result = result(obsolete, rewritten.size(), (long) written, deferredBytes);
     return new GcPlan(
         changes,
         rewritten,
         (long) written,
         deadPart,
-        new OptimizeResult(
+        new StoreOptimizeResult(
             result, layout.neededBytes(), layout.readBytes(), layout.readBytesWithout(rewritten)));
   }
 
@@ -70,13 +70,13 @@ final class GcForecast {
   }
 
   /** Packs that other sessions may be reading cannot be deleted yet. */
-  private GcResult result(
+  private StoreGcResult result(
       Set<PackId> obsolete, int rewritten, long writtenBytes, long deferredBytes)
       throws IOException {
     boolean hasOtherSessions = activeSessions.size() > 1;
     long obsoleteBytes = files.bytes(obsolete);
     long deletable = files.deletableBytes();
-    return new GcResult(
+    return new StoreGcResult(
         deletable - writtenBytes + (hasOtherSessions ? 0 : obsoleteBytes),
         hasOtherSessions ? obsoleteBytes + files.waitingBytes() - deletable : 0,
         0,

@@ -20,7 +20,7 @@ public record GcPlan(
     Set<PackId> rewritten,
     long writtenBytes,
     double deadPart,
-    OptimizeResult expected) {
+    StoreOptimizeResult expected) {
   public GcPlan {
     changes = Map.copyOf(changes);
     rewritten = Set.copyOf(rewritten);

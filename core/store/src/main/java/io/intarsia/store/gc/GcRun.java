@@ -2,9 +2,9 @@ package io.intarsia.store.gc;
 
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.PackId;
-import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreParts;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.error.StoreFullException;
 import io.intarsia.store.index.Compaction;
 import io.intarsia.store.index.IndexLayout;
@@ -43,12 +43,12 @@ final class GcRun {
   }
 
   /** Makes a plan and executes it; returns empty if {@code isDue} rejects the plan. */
-  Optional<OptimizeResult> run(
+  Optional<StoreOptimizeResult> run(
       RootsSource roots,
       RootsSource optimized,
       RewriteLimit limit,
       Predicate<GcPlan> isDue,
-      Progress progress)
+      StoreProgress progress)
       throws IOException {
     freedBytes += files.delete();
     DeletedPacks.forget(parts, files.deleted());
@@ -94,7 +94,7 @@ final class GcRun {
   }
 
   /** Deletes, and moves what is live in retired packs. */
-  private OptimizeResult finish(GcPlan plan, GcPlanning planning, Progress progress)
+  private StoreOptimizeResult finish(GcPlan plan, GcPlanning planning, StoreProgress progress)
       throws IOException {
     parts.index().refresh();
     freedBytes += files.delete(timeout); // on a full disk, rewriting needs this space
@@ -118,10 +118,10 @@ final class GcRun {
     return result(plan, layout, blockedBytes, condemned);
   }
 
-  private OptimizeResult result(GcPlan plan, Layout layout, long blockedBytes, int condemned)
+  private StoreOptimizeResult result(GcPlan plan, Layout layout, long blockedBytes, int condemned)
       throws IOException {
-    GcResult done =
-        new GcResult(
+    StoreGcResult done =
+        new StoreGcResult(
             freedBytes,
             files.waitingBytes(),
             blockedBytes,
@@ -129,7 +129,7 @@ final class GcRun {
             rewritten.size(),
             plan.expected().gc().liveChunks(),
             plan.expected().gc().deferredBytes());
-    return new OptimizeResult(
+    return new StoreOptimizeResult(
         done, layout.neededBytes(), layout.readBytes(), layout.readBytesWithout(rewritten));
   }
 

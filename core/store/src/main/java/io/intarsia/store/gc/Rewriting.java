@@ -5,9 +5,9 @@ import io.intarsia.bytes.work.Budget;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
-import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreParts;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.DamagedException;
@@ -85,7 +85,8 @@ final class Rewriting {
   }
 
   /** Copies and publishes, {@code readFirst} first; returns the packs skipped for lack of space. */
-  List<PackUse> run(Collection<PackUse> retired, List<Fingerprint> readFirst, Progress progress)
+  List<PackUse> run(
+      Collection<PackUse> retired, List<Fingerprint> readFirst, StoreProgress progress)
       throws IOException {
     List<PackUse> ordered = new ArrayList<>(retired);
     // by kind, so that rounds end in few short packs
@@ -144,7 +145,7 @@ final class Rewriting {
     return use.hasReplacedBases() ? 2 : 0;
   }
 
-  private void runRounds(List<PackUse> ordered, Progress progress) throws IOException {
+  private void runRounds(List<PackUse> ordered, StoreProgress progress) throws IOException {
     long done = 0;
     long all = ordered.stream().mapToLong(use -> use.pack().length()).sum();
     int phase = 0;
@@ -163,7 +164,7 @@ final class Rewriting {
     finish();
   }
 
-  private void rewrite(PackUse use, Progress progress) throws IOException {
+  private void rewrite(PackUse use, StoreProgress progress) throws IOException {
     if (bytesInRound > 0 && bytesInRound + use.liveStoredBytes() > roundBytes) {
       finish();
     }

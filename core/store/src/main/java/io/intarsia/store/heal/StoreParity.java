@@ -1,8 +1,8 @@
 package io.intarsia.store.heal;
 
 import io.intarsia.store.PackId;
-import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.heal.PackParity.Outcome;
@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** Repairs a store's packs from parity, without needing its keys. Blocks gc meanwhile. */
 public record StoreParity(StoreLocation location) {
   /** Checks and repairs the chosen packs, and returns the outcome for each file. */
-  public Map<String, Outcome> heal(Predicate<PackId> chosen, Progress progress) throws IOException {
+  public Map<String, Outcome> heal(Predicate<PackId> chosen, StoreProgress progress)
+      throws IOException {
     Map<String, Outcome> outcomes = new LinkedHashMap<>();
     run(chosen, progress, (raw, file) -> outcomes.put(file, PackParity.heal(raw, file, true)));
     return outcomes;
   }
 
   /** Writes or replaces the parity of the chosen packs, which must be intact. */
-  public void writeParity(Predicate<PackId> chosen, Progress progress) throws IOException {
+  public void writeParity(Predicate<PackId> chosen, StoreProgress progress) throws IOException {
     run(chosen, progress, PackParity::writeParity);
   }
 
@@ -36,7 +37,7 @@ public record StoreParity(StoreLocation location) {
     void run(BlobStore raw, String file) throws IOException;
   }
 
-  private void run(Predicate<PackId> chosen, Progress progress, Work work) throws IOException {
+  private void run(Predicate<PackId> chosen, StoreProgress progress, Work work) throws IOException {
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();
         var _ = coordination.lock(Coordination.Lock.GC)) {

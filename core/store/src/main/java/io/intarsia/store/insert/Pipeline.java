@@ -2,7 +2,7 @@ package io.intarsia.store.insert;
 
 import com.github.luben.zstd.Zstd;
 import io.intarsia.bytes.work.Budget;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.store.PackId;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
@@ -439,6 +439,6 @@ public final class Pipeline {
   }
 
   private void throwFailure() throws IOException {
-    Workers.rethrow(failure.get());
+    Futures.rethrow(failure.get());
   }
 }

@@ -1,8 +1,8 @@
 package io.intarsia.store.read;
 
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.bytes.work.Workers;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.error.DamagedException;
@@ -167,7 +167,7 @@ public final class FrameWindow {
   public void await() throws IOException {
     try {
       for (Future<?> worker : workers) {
-        Workers.await(worker);
+        Futures.await(worker);
       }
       workers.clear();
     } finally {

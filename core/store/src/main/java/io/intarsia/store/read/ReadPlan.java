@@ -4,8 +4,8 @@ import io.intarsia.bytes.DiskCopy;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.bytes.work.Workers;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
@@ -125,7 +125,7 @@ public final class ReadPlan implements AutoCloseable {
     Set<FrameId> frames = ConcurrentHashMap.newKeySet();
     bestEffort(() -> {
       int threads = reader.isRemote() ? REMOTE_LOOKUPS : 1;
-      Workers.forEach(chunks, threads, chunk -> frames.add(reader.require(chunk).frame()));
+      Futures.forEach(chunks, threads, chunk -> frames.add(reader.require(chunk).frame()));
       reader.fetch(frames, false, () -> true);
     });
   }

@@ -2,7 +2,7 @@ package io.intarsia.store.read;
 
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
@@ -67,7 +67,7 @@ final class ReadPlanner {
     }
     if (packs.isRemote() || packs.blob(Collections.min(frames).pack()).isRemote()) {
       // opening a pack takes requests too
-      Workers.forEach(
+      Futures.forEach(
           byPack(frames), MAX_PACKS, ofPack -> download(ofPack, withNeighbors, proceed));
     } else if (frames.size() >= MIN_LOCAL_FRAMES) {
       new Sweep(proceed).run(frames);
@@ -87,7 +87,7 @@ final class ReadPlanner {
         LongStream.of(frame.offset(), last)
             .forEach(at -> bySlice.putIfAbsent(at / RangeCache.SLICE_BYTES, at));
       }
-      Workers.forEach(bySlice.values(), bySlice.size(), at -> readSlice(pack, at));
+      Futures.forEach(bySlice.values(), bySlice.size(), at -> readSlice(pack, at));
     }
     pack.willNeed(ranges(sorted));
     pack.awaitDownloads();

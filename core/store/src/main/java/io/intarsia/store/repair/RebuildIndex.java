@@ -2,8 +2,8 @@ package io.intarsia.store.repair;
 
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.store.PackId;
-import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
@@ -47,12 +47,13 @@ public final class RebuildIndex {
   private final List<String> unreadable = new ArrayList<>();
   private final Set<PackId> unreadableIds = new HashSet<>();
   private final Set<PackId> indexed = new HashSet<>();
-  private final Progress progress;
+  private final StoreProgress progress;
   private long packBytes;
   private long indexedBytes;
   private long entries;
 
-  private RebuildIndex(BlobStore blobs, SegmentNames names, Progress progress) throws IOException {
+  private RebuildIndex(BlobStore blobs, SegmentNames names, StoreProgress progress)
+      throws IOException {
     this.blobs = blobs;
     this.names = names;
     this.progress = progress;
@@ -78,7 +79,7 @@ public final class RebuildIndex {
   }
 
   /** Also supports encrypted stores; {@code progress} receives the bytes of packs indexed. */
-  public static RebuildResult run(StoreLocation location, StoreKeys keys, Progress progress)
+  public static RebuildResult run(StoreLocation location, StoreKeys keys, StoreProgress progress)
       throws IOException {
     Coordination coordination = location.coordination();
     try (Session session = coordination.begin();

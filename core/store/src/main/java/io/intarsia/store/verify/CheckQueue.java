@@ -2,9 +2,9 @@ package io.intarsia.store.verify;
 
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.bytes.work.WorkerPool;
-import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
@@ -62,7 +62,7 @@ final class CheckQueue implements AutoCloseable {
 
   private void acquire(int count) throws IOException {
     Waits.await("the verification", () -> permits.acquire(count));
-    Workers.rethrow(failure.get());
+    Futures.rethrow(failure.get());
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Collects damage; what is lost is known only at the end. Thread-safe. */
 final class Damages {
-  /** Damage whose losses are not yet known; see {@link VerifyResult.Damage}. */
+  /** Damage whose losses are not yet known; see {@link StoreVerifyResult.Damage}. */
   record Found(String file, String what, List<Fingerprint> affected, boolean isLeftBehind) {}
 
   private final List<Found> found = new ArrayList<>();

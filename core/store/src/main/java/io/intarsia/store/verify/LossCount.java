@@ -28,7 +28,7 @@ record LossCount(
     Condemned condemned,
     FrameSet damagedFrames) {
   /** The damages with what is lost, after all packs were checked. */
-  List<VerifyResult.Damage> of(Damages damages, Iterable<PackId> packs) throws IOException {
+  List<StoreVerifyResult.Damage> of(Damages damages, Iterable<PackId> packs) throws IOException {
     addLeftBehind(damages);
     if (!damages.list().isEmpty()) {
       addDependents(damages);
@@ -48,12 +48,12 @@ record LossCount(
         }
       }
     }
-    List<VerifyResult.Damage> result = new ArrayList<>();
+    List<StoreVerifyResult.Damage> result = new ArrayList<>();
     for (Damages.Found found : damages.list()) {
       List<Fingerprint> lostHere = new ArrayList<>(found.affected());
       lostHere.removeIf(fingerprint -> !lost.contains(fingerprint));
       result.add(
-          new VerifyResult.Damage(
+          new StoreVerifyResult.Damage(
               found.file(), found.what(), found.affected(), lostHere, found.isLeftBehind()));
     }
     return result;

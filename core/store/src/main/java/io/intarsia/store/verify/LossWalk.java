@@ -62,7 +62,7 @@ public final class LossWalk {
   }
 
   /** Like {@link #of(Store)}, but also counts what a verification found to be lost. */
-  public static LossWalk of(Store store, List<VerifyResult.Damage> found) throws IOException {
+  public static LossWalk of(Store store, List<StoreVerifyResult.Damage> found) throws IOException {
     Set<Fingerprint> lost = stillLost(found, store.parts().index().refresh());
     return new LossWalk(
         object -> read(object, store.reader()),
@@ -70,17 +70,17 @@ public final class LossWalk {
   }
 
   /** A retried check-in may have stored again what its first attempt left behind. */
-  private static Set<Fingerprint> stillLost(List<VerifyResult.Damage> found, IndexView view)
+  private static Set<Fingerprint> stillLost(List<StoreVerifyResult.Damage> found, IndexView view)
       throws IOException {
     Set<PackId> damaged = new HashSet<>();
-    for (VerifyResult.Damage damage : found) {
+    for (StoreVerifyResult.Damage damage : found) {
       PackId pack = PackLayout.id(damage.file());
       if (pack != null) {
         damaged.add(pack);
       }
     }
     Set<Fingerprint> lost = new HashSet<>();
-    for (VerifyResult.Damage damage : found) {
+    for (StoreVerifyResult.Damage damage : found) {
       for (Fingerprint fingerprint : damage.lost()) {
         if (!damage.isLeftBehind() || isOnlyIn(damaged, fingerprint, view)) {
           lost.add(fingerprint);

@@ -2,7 +2,7 @@ package io.intarsia.store.verify;
 
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
@@ -196,7 +196,7 @@ final class PackCheck implements AutoCloseable {
     if (isRemote) {
       blob.willNeed(ranges);
     }
-    Workers.forEach(steps, readers, step -> read(pack, blob, step, findings));
+    Futures.forEach(steps, readers, step -> read(pack, blob, step, findings));
     finishPart(pack, findings);
   }
 

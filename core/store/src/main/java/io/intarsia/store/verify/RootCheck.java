@@ -4,9 +4,9 @@ import io.intarsia.bytes.work.Budget;
 import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
-import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreParts;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
@@ -47,7 +47,7 @@ public final class RootCheck implements FrameWindow.Output {
   private long checkedBytes;
   private double storedBytes;
 
-  private RootCheck(long dataBytes, Progress progress) {
+  private RootCheck(long dataBytes, StoreProgress progress) {
     this.window = new FrameWindow(this, true, bytes -> advance(bytes, dataBytes, progress));
   }
 
@@ -63,7 +63,7 @@ public final class RootCheck implements FrameWindow.Output {
       long pieces, long storedBytes, Set<PackId> suspects, @Nullable IOException failure) {}
 
   /** Reports the bytes of chunks to {@code progress}, out of an estimated {@code dataBytes}. */
-  public static Findings run(Store store, Fingerprint root, long dataBytes, Progress progress)
+  public static Findings run(Store store, Fingerprint root, long dataBytes, StoreProgress progress)
       throws IOException {
     RootCheck check = new RootCheck(dataBytes, progress);
     StoreParts parts = store.parts();
@@ -89,7 +89,7 @@ public final class RootCheck implements FrameWindow.Output {
     return new Findings(check.pieces, (long) check.storedBytes, check.suspects, check.failure);
   }
 
-  private synchronized void advance(long bytes, long dataBytes, Progress progress) {
+  private synchronized void advance(long bytes, long dataBytes, StoreProgress progress) {
     checkedBytes += bytes;
     progress.reached(Math.min(checkedBytes, dataBytes), dataBytes);
   }

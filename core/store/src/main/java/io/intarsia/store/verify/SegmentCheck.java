@@ -1,7 +1,7 @@
 package io.intarsia.store.verify;
 
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.bytes.work.RetryPolicy;
-import io.intarsia.bytes.work.Workers;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
@@ -129,7 +129,7 @@ final class SegmentCheck {
     queue.await();
     for (FutureTask<Part> task : tasks) {
       if (task.state() == Future.State.FAILED) {
-        Workers.rethrow(task.exceptionNow());
+        Futures.rethrow(task.exceptionNow());
       }
     }
   }

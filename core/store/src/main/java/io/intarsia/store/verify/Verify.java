@@ -1,12 +1,12 @@
 package io.intarsia.store.verify;
 
 import io.intarsia.store.PackId;
-import io.intarsia.store.Progress;
 import io.intarsia.store.SettingsFiles;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreHeader;
 import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
+import io.intarsia.store.StoreProgress;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
@@ -41,13 +41,14 @@ public final class Verify {
   private final BlobStore blobs;
   private final Fingerprints fingerprints;
   private final VerifyOptions options;
-  private final Progress progress;
+  private final StoreProgress progress;
   private final Damages damages = new Damages();
   private final FrameSet damagedFrames = new FrameSet();
   private final AtomicLong checkedBytes = new AtomicLong();
   private long allBytes;
 
-  private Verify(StoreLocation location, StoreKeys keys, VerifyOptions options, Progress progress) {
+  private Verify(
+      StoreLocation location, StoreKeys keys, VerifyOptions options, StoreProgress progress) {
     this.location = location;
     this.fingerprints = keys.fingerprints();
     this.originals = location.originals();
@@ -64,13 +65,13 @@ public final class Verify {
    * @throws io.intarsia.store.error.KeyException if the key that was used is removed meanwhile
    * @throws NoSuchStoreException if there is no store at all
    */
-  public static VerifyResult run(StoreLocation location, VerifyOptions options, Progress progress)
-      throws IOException {
+  public static StoreVerifyResult run(
+      StoreLocation location, VerifyOptions options, StoreProgress progress) throws IOException {
     return run(location, StoreKeys.open(location, KeySource.NONE), options, progress);
   }
 
-  public static VerifyResult run(
-      StoreLocation location, StoreKeys keys, VerifyOptions options, Progress progress)
+  public static StoreVerifyResult run(
+      StoreLocation location, StoreKeys keys, VerifyOptions options, StoreProgress progress)
       throws IOException {
     return run(location, keys, options, (_, _) -> {}, progress);
   }
@@ -78,12 +79,12 @@ public final class Verify {
   /**
    * @param records receives the payload and number of each intact record that is read
    */
-  public static VerifyResult run(
+  public static StoreVerifyResult run(
       StoreLocation location,
       StoreKeys keys,
       VerifyOptions options,
       ObjLongConsumer<byte[]> records,
-      Progress progress)
+      StoreProgress progress)
       throws IOException {
     Verify verify = new Verify(location, keys, options, progress);
     verify.checkHeader(keys);
@@ -115,8 +116,8 @@ public final class Verify {
     return state;
   }
 
-  private VerifyResult run(Condemned condemned, VerifyState state, ObjLongConsumer<byte[]> records)
-      throws IOException {
+  private StoreVerifyResult run(
+      Condemned condemned, VerifyState state, ObjLongConsumer<byte[]> records) throws IOException {
     FrameSample choice =
         new FrameSample(options.percent(), state.sampleStart(), options.suspects());
     boolean lacksRecordCopies = checkRecords(choice, state, records);
@@ -151,9 +152,9 @@ public final class Verify {
       }
       ParityCheck parity = new ParityCheck(originals, damages);
       parity.check(all, options.percent() >= 100);
-      List<VerifyResult.Damage> damaged =
+      List<StoreVerifyResult.Damage> damaged =
           new LossCount(blobs, reader, index, states, damagedFrames).of(damages, all);
-      return new VerifyResult(
+      return new StoreVerifyResult(
           check.checkedChunks(),
           checkedBytes.get(),
           check.frameBytes(),

@@ -13,9 +13,9 @@ import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.ReferenceWalk;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -119,7 +119,7 @@ final class Checker {
   }
 
   /** The versions that need lost data, except those that are removed meanwhile. */
-  static Set<Long> affectedVersions(Store store, List<VerifyResult.Damage> found)
+  static Set<Long> affectedVersions(Store store, List<StoreVerifyResult.Damage> found)
       throws IOException {
     Map<Long, Fingerprint> versions = VersionRecord.versions(store.records());
     LossWalk walk = LossWalk.of(store, found);

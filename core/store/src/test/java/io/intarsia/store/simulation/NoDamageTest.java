@@ -18,9 +18,9 @@ import io.intarsia.store.gc.Gc;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.repair.RebuildIndex;
 import io.intarsia.store.session.Condemned;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ class NoDamageTest {
     StoreKeys second = keys.held(2).open(process);
     int[] left = {moment};
     try {
-      VerifyResult result =
+      StoreVerifyResult result =
           Verify.run(
               StoreLocation.of(process.getPath(Run.STORE)),
               second,
@@ -171,7 +171,7 @@ class NoDamageTest {
     for (int collections = 0; collections < 4; collections++) {
       assertThat(verify(process, opened).damaged())
           .as("after %s collections", collections)
-          .allMatch(VerifyResult.Damage::isLeftBehind);
+          .allMatch(StoreVerifyResult.Damage::isLeftBehind);
       collect();
     }
     assertThat(verify(process, opened).damaged()).isEmpty();
@@ -251,7 +251,8 @@ class NoDamageTest {
     return store.fingerprints().ofChunk(chunk, 0, chunk.length);
   }
 
-  private static VerifyResult verify(SimFileSystem process, StoreKeys opened) throws IOException {
+  private static StoreVerifyResult verify(SimFileSystem process, StoreKeys opened)
+      throws IOException {
     return Verify.run(StoreLocation.of(process.getPath(Run.STORE)), opened, ALL, (_, _) -> {});
   }
 

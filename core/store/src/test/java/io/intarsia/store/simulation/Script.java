@@ -19,9 +19,9 @@ import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.RewriteLimit;
 import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.repair.RebuildIndex;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -219,7 +219,8 @@ final class Script implements World.Task {
 
   /** Decides as the verify command does whether leftovers are damage. */
   private static void checkNoVersionIsAffected(
-      SimFileSystem process, StoreKeys opened, List<VerifyResult.Damage> found) throws IOException {
+      SimFileSystem process, StoreKeys opened, List<StoreVerifyResult.Damage> found)
+      throws IOException {
     try (Store store = SerialStores.open(process.getPath(Run.STORE), Access.READ, opened)) {
       Set<Long> affected = Checker.affectedVersions(store, found);
       if (!process.sawDamage() && !process.sawError()) {

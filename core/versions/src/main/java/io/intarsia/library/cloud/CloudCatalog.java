@@ -31,7 +31,7 @@ public final class CloudCatalog {
   private final Catalog catalog;
   private final Disks disks;
   private final Map<Long, ImageState> states = new HashMap<>();
-  private @Nullable Adoption adoption;
+  private @Nullable CloudStateRebuild stateRebuild;
   private @Nullable Map<Long, ImageState> logged;
   private boolean isOpened;
 
@@ -61,7 +61,7 @@ public final class CloudCatalog {
         savedPosition = saved;
         catchUp();
       } else if (saved != null || !files.ids().isEmpty()) {
-        adoptAll();
+        rebuildMissingStates();
       }
       isOpened = true;
     }
@@ -84,7 +84,7 @@ public final class CloudCatalog {
   /** Gives the store a cloud if it has none, and returns its files. */
   public CloudFiles start() throws IOException {
     if (!exists()) {
-      adoptAll();
+      rebuildMissingStates();
     }
     return files;
   }
@@ -94,23 +94,23 @@ public final class CloudCatalog {
     return files.isWriter() && record > catalog.lastRecord();
   }
 
-  private void adoptAll() throws IOException {
+  private void rebuildMissingStates() throws IOException {
     position = catalog.lastRecord();
     for (Image image : catalog.images()) {
       if (!isInternal(image)) {
         ImageState state = saved(image.id());
-        position = Math.min(position, (state == null ? adopt(image) : state).record);
+        position = Math.min(position, (state == null ? rebuildState(image) : state).record);
       }
     }
     savePosition();
     catchUp();
   }
 
-  private ImageState adopt(Image image) throws IOException {
-    if (adoption == null) {
-      adoption = new Adoption(files, catalog);
+  private ImageState rebuildState(Image image) throws IOException {
+    if (stateRebuild == null) {
+      stateRebuild = new CloudStateRebuild(files, catalog);
     }
-    ImageState state = adoption.adopt(image);
+    ImageState state = stateRebuild.rebuild(image);
     states.put(image.id(), state);
     return state;
   }
@@ -121,7 +121,7 @@ public final class CloudCatalog {
 
   /** Applies the records that were added since {@link #exists} returned true. */
   public void catchUp() throws IOException {
-    adoption = null;
+    stateRebuild = null;
     boolean isAffected = false;
     for (long last = catalog.lastRecord(); position < last; position++) {
       isAffected |= apply(position + 1);
@@ -154,7 +154,7 @@ public final class CloudCatalog {
     if (state == null) {
       boolean isNew =
           catalog.versions(id, true).stream().allMatch(each -> each.recordNumber() >= number);
-      state = isNew ? new ImageState(id) : adopt(image);
+      state = isNew ? new ImageState(id) : rebuildState(image);
     }
     if (state.record < number) {
       String oldName = state.name;
@@ -165,7 +165,7 @@ public final class CloudCatalog {
           number == catalog.lastRecord()
               ? Objects.requireNonNullElse(image.defaultVersion(), 0L)
               : state.defaultAmong(ImageState.positions(catalog, id));
-      new Succession(files, catalog, disks, state, entry).follow(oldName, oldDefault);
+      new CloudUpdate(files, catalog, disks, state, entry).follow(oldName, oldDefault);
       files.saveState(state);
     }
     return true;
@@ -191,7 +191,7 @@ public final class CloudCatalog {
       catchUp(); // the image may have been created just now
     }
     ImageState state = saved(image.id());
-    return state == null ? adopt(image) : state;
+    return state == null ? rebuildState(image) : state;
   }
 
   public Catalog catalog() {
@@ -235,7 +235,7 @@ public final class CloudCatalog {
   public void attach(GlanceImage record, Version version) throws IOException {
     ImageState state = state(Objects.requireNonNull(catalog.image(version.id().imageId())));
     long number = version.id().number();
-    GlanceImage attached = Adoption.upgraded(record, version);
+    GlanceImage attached = CloudStateRebuild.upgraded(record, version);
     if (!record.id().equals(state.ids.get(number))) {
       if (detach(state, number)) {
         attached = attached.withMark(Mark.USED, true);

@@ -9,9 +9,9 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.SuspectPacks;
 import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.StoreVerifyResult;
 import io.intarsia.store.verify.Verify;
 import io.intarsia.store.verify.VerifyOptions;
-import io.intarsia.store.verify.VerifyResult;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,14 +58,14 @@ public final class KnownDamage {
   public static DamageMarks assess(Workspace workspace) throws IOException {
     Set<PackId> suspects = packs(workspace);
     VerifyOptions options = VerifyOptions.quick().withSuspects(suspects);
-    List<VerifyResult.Damage> found =
+    List<StoreVerifyResult.Damage> found =
         Verify.run(workspace.location(), workspace.keys(), options, (_, _) -> {}).damaged();
     try (Workspace own = new Workspace(workspace)) {
       List<Root> roots = own.catalog().roots();
       LossWalk walk = LossWalk.of(own.store(), found);
       Map<VersionId, Long> versions = losses(walk, roots);
       Set<PackId> packs = new HashSet<>();
-      for (VerifyResult.Damage damage : found) {
+      for (StoreVerifyResult.Damage damage : found) {
         PackId pack = PackLayout.id(damage.file());
         if (pack != null
             && (!damage.isLeftBehind() || damage.lost().stream().anyMatch(walk::isAffected))) {

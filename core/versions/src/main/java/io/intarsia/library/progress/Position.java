@@ -1,12 +1,13 @@
 package io.intarsia.library.progress;
 
+import io.intarsia.store.StoreProgress;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Adapts the store's progress reports. The task begins with the first report and ends when this
  * object is closed.
  */
-public final class Position implements io.intarsia.store.Progress, AutoCloseable {
+public final class Position implements StoreProgress, AutoCloseable {
   private final Progress progress;
   private final String what;
   private final AtomicLong reported = new AtomicLong(-1);

@@ -1,8 +1,8 @@
 package io.intarsia.library.workspace;
 
 import io.intarsia.bytes.work.Budget;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.bytes.work.WorkerPool;
-import io.intarsia.bytes.work.Workers;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,7 +14,7 @@ public final class Threads {
 
   /** Waits for a result; throws the work's {@link IOException}, or one if interrupted. */
   public static <T> T await(Future<T> future) throws IOException {
-    return Workers.await(future);
+    return Futures.await(future);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.intarsia.backup.libvirt;
 
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
@@ -25,7 +25,7 @@ public final class Uninterrupted {
           work.run();
           return null;
         });
-    Workers.join(Thread.ofPlatform().daemon().start(task));
+    Futures.join(Thread.ofPlatform().daemon().start(task));
     Threads.await(task); // a completed task ignores the interrupt status
   }
 }

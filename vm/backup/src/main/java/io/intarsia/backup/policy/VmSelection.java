@@ -20,22 +20,22 @@ public record VmSelection(List<Vm> candidates, List<String> exclusions, List<Str
   public List<String> excludedDisks(Vm vm) {
     List<String> disks = new ArrayList<>();
     for (String word : exclusions) {
-      if (vm.is(VmSettings.vmOf(word))) {
+      if (vm.is(VmOverrides.vmOf(word))) {
         disks.add(word.substring(word.lastIndexOf(':') + 1));
       }
     }
     return disks;
   }
 
-  public VmSettings settingsOf(Vm vm) {
-    return VmSettings.of(vm, settings);
+  public VmOverrides settingsOf(Vm vm) {
+    return VmOverrides.of(vm, settings);
   }
 
   /** A warning for each exclusion that matches no candidate. */
   public List<String> exclusionWarnings() {
     List<String> warnings = new ArrayList<>();
     for (String word : exclusions) {
-      if (candidates.stream().noneMatch(vm -> vm.is(word) || vm.is(VmSettings.vmOf(word)))) {
+      if (candidates.stream().noneMatch(vm -> vm.is(word) || vm.is(VmOverrides.vmOf(word)))) {
         warnings.add("--exclude " + word + " does not match any VM to back up");
       }
     }
@@ -46,8 +46,8 @@ public record VmSelection(List<Vm> candidates, List<String> exclusions, List<Str
   public List<String> settingWarnings(List<Vm> known) {
     List<String> warnings = new ArrayList<>();
     for (String word : settings) {
-      boolean valid = VmSettings.isValid(word);
-      if (!valid || known.stream().noneMatch(vm -> vm.is(VmSettings.vmOf(word)))) {
+      boolean valid = VmOverrides.isValid(word);
+      if (!valid || known.stream().noneMatch(vm -> vm.is(VmOverrides.vmOf(word)))) {
         String why =
             valid
                 ? " does not match any VM"

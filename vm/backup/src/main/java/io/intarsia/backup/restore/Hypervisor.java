@@ -5,7 +5,7 @@ import io.intarsia.backup.libvirt.OwnScope;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Host;
-import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.HostFindings;
 import io.intarsia.backup.restore.host.Platform;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.bytes.process.Programs;
@@ -111,7 +111,7 @@ final class Hypervisor {
    *
    * @return whether the firmware can use stored UEFI variables of that size
    */
-  boolean adapt(Xml domain, long variablesBytes, boolean trusted, Findings findings)
+  boolean adapt(Xml domain, long variablesBytes, boolean trusted, HostFindings findings)
       throws IOException {
     String emulator = domain.text("devices/emulator");
     boolean isCustom = trusted && new File(emulator).isFile() && !emulators().contains(emulator);

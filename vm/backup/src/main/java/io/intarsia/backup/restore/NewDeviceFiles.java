@@ -5,7 +5,7 @@ import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Tpm;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.HostFindings;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -51,7 +51,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
     return new NewDeviceFiles(machine, Tpm.of(domain, uuid, directories), media);
   }
 
-  void check(Virsh virsh, Findings findings) throws IOException {
+  void check(Virsh virsh, HostFindings findings) throws IOException {
     if (tpm != null
         && !tpm.secret().isEmpty()
         && !virsh.run("secret-list").contains(tpm.secret())) {

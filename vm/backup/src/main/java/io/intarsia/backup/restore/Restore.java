@@ -11,7 +11,7 @@ import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.backup.restore.host.DomainDefiner;
-import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.HostFindings;
 import io.intarsia.backup.restore.host.Networks;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.LibraryServices;
@@ -66,7 +66,7 @@ public record Restore(
       UefiVariables variables,
       boolean variablesFit,
       boolean autostart,
-      Findings findings) {
+      HostFindings findings) {
     List<String> notes() {
       return Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
     }
@@ -127,7 +127,7 @@ public record Restore(
     Xml rollback = PendingRollback.of(domain); // a safety backup has one
     PendingRollback.set(domain, null);
     Identity identity = Identity.of(Xml.parse(machine.definition()), domain, host, request.name());
-    Findings findings = new Findings();
+    HostFindings findings = new HostFindings();
     UefiVariables variables = UefiVariables.of(machine);
     boolean variablesFit = hypervisor.adapt(domain, variables.size(), request.trusted(), findings);
     Networks networks = Networks.of(virsh);
@@ -237,7 +237,7 @@ public record Restore(
   }
 
   /** They are fatal only if the VM is to be started. */
-  private void reportObstacles(Findings findings, boolean start) throws LibraryException {
+  private void reportObstacles(HostFindings findings, boolean start) throws LibraryException {
     if (start && !findings.obstacles().isEmpty()) {
       throw new LibraryException(
           "nothing was restored, because the VM could not start on this host: "
@@ -249,7 +249,7 @@ public record Restore(
 
   /** libvirt would replace a VM that has the same name and UUID. */
   private void define(
-      Identity identity, Definition definition, Host host, Findings findings, Undo undo)
+      Identity identity, Definition definition, Host host, HostFindings findings, Undo undo)
       throws IOException {
     if (host.names().contains(identity.name()) || host.uuids().contains(identity.uuid())) {
       throw new LibraryException(
@@ -273,7 +273,7 @@ public record Restore(
     }
   }
 
-  private boolean enableAutostart(Identity identity, Findings findings) throws IOException {
+  private boolean enableAutostart(Identity identity, HostFindings findings) throws IOException {
     if (identity.besideOriginal()) {
       findings.changes().add("autostart is off, because the original VM still exists");
       return false;

@@ -6,7 +6,7 @@ import io.intarsia.backup.StoredVariables;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.HostFindings;
 import io.intarsia.backup.restore.host.Uefi;
 import io.intarsia.backup.take.Firmware;
 import java.io.IOException;
@@ -64,7 +64,7 @@ record UefiVariables(StoredVariables stored) {
    *
    * @param requested the definition that libvirt has accepted, which may leave the firmware to it
    */
-  void create(Path file, Xml requested, Virsh virsh, String uuid, Undo undo, Findings findings)
+  void create(Path file, Xml requested, Virsh virsh, String uuid, Undo undo, HostFindings findings)
       throws IOException {
     boolean libvirtChooses =
         requested.get("os", "firmware").equals("efi") && requested.text("os/loader").isBlank();

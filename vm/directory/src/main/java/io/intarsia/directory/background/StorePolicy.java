@@ -2,8 +2,8 @@ package io.intarsia.directory.background;
 
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.PendingWrites.Pending;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class StorePolicy {
     }
     boolean isClosed = isQuiet && files.users(node.id()) == 0;
     long dataBytes = files.contents().content(node.bytes().content()).dataBytes();
-    if (isClosed && has(node, Math.max(Contents.MIN_STORED_BYTES, dataBytes / LARGE_PART))) {
+    if (isClosed && has(node, Math.max(NodeContents.MIN_STORED_BYTES, dataBytes / LARGE_PART))) {
       return true;
     }
     // A closed file need not wait, but its next small change then does.

@@ -6,9 +6,9 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots;
 import io.intarsia.directory.names.Slots.Slot;
@@ -40,18 +40,19 @@ final class CheckpointDisk implements Closeable {
   private static final long TIME_RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final OpenFiles files;
-  private final @Nullable Checkpoint previous;
+  private final @Nullable DirectoryCheckpoint previous;
   private final Path path;
   private final FileChannel staged;
   private final long firstNewSlot;
   private long end;
   private @Nullable ByteSource source;
 
-  CheckpointDisk(OpenFiles files, @Nullable Checkpoint previous, Path path) throws IOException {
+  CheckpointDisk(OpenFiles files, @Nullable DirectoryCheckpoint previous, Path path)
+      throws IOException {
     this.files = files;
     this.previous = previous;
     this.path = path;
-    this.firstNewSlot = previous == null ? Checkpoint.SLOTS_START : previous.disk().size();
+    this.firstNewSlot = previous == null ? DirectoryCheckpoint.SLOTS_START : previous.disk().size();
     this.end = firstNewSlot;
     this.staged =
         FileChannel.open(
@@ -91,7 +92,7 @@ final class CheckpointDisk implements Closeable {
   }
 
   private static boolean isSmall(Node node) {
-    return node.size() > 0 && node.size() < Contents.MIN_STORED_BYTES;
+    return node.size() > 0 && node.size() < NodeContents.MIN_STORED_BYTES;
   }
 
   /** Null if the current data is lost, or is not saved. */
@@ -121,7 +122,8 @@ final class CheckpointDisk implements Closeable {
             isSettled && node.bytes().content() == 0 ? modified : Slots.UNKNOWN);
     write(end, bytes);
     end +=
-        Math.ceilDiv(bytes.length, Checkpoint.SLOT_UNIT_BYTES) * (long) Checkpoint.SLOT_UNIT_BYTES;
+        Math.ceilDiv(bytes.length, DirectoryCheckpoint.SLOT_UNIT_BYTES)
+            * (long) DirectoryCheckpoint.SLOT_UNIT_BYTES;
     return slot;
   }
 
@@ -132,12 +134,12 @@ final class CheckpointDisk implements Closeable {
       file = files.open(node.id());
     } catch (ErrnoException e) {
       Path host = files.host().path(node.bytes().written());
-      return Files.isRegularFile(host) && Files.size(host) <= Checkpoint.MAX_SLOT_BYTES
+      return Files.isRegularFile(host) && Files.size(host) <= DirectoryCheckpoint.MAX_SLOT_BYTES
           ? Files.readAllBytes(host)
           : null;
     }
     try {
-      return file.snapshots().readAll(Checkpoint.MAX_SLOT_BYTES);
+      return file.snapshots().readAll(DirectoryCheckpoint.MAX_SLOT_BYTES);
     } finally {
       files.close(file);
     }
@@ -152,7 +154,7 @@ final class CheckpointDisk implements Closeable {
   /** Adds the database, which must be closed, and returns the disk. */
   ChangedDisk finish(Path database, RangeList slots) throws IOException {
     long databaseBytes = Files.size(database);
-    if (databaseBytes > Checkpoint.SLOTS_START) {
+    if (databaseBytes > DirectoryCheckpoint.SLOTS_START) {
       throw new IOException("the live directory has too many files for a checkpoint");
     }
     Files.copy(database, Channels.newOutputStream(staged));
@@ -166,7 +168,8 @@ final class CheckpointDisk implements Closeable {
     }
     RangeCollector changed = new RangeCollector();
     changed.add(0, Math.max(databaseBytes, previous.databaseBytes()));
-    changed.add(new Slots(previous.names()).ranges(Checkpoint.SLOT_UNIT_BYTES).without(slots));
+    changed.add(
+        new Slots(previous.names()).ranges(DirectoryCheckpoint.SLOT_UNIT_BYTES).without(slots));
     changed.add(firstNewSlot, end);
     ChangedRanges changes = ChangedRanges.of(changed.list(), end);
     return new ChangedDisk(

@@ -5,10 +5,10 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Version;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots;
 import io.intarsia.directory.names.Slots.Slot;
@@ -48,7 +48,7 @@ record CheckpointWriter(
       try (Names copy = Names.open(database())) {
         copy.check(); // damage must not replace a good checkpoint
         for (Node unlinked : new NodeQueries(copy).unlinked()) {
-          new Contents(copy).forget(unlinked);
+          new NodeContents(copy).forget(unlinked);
         }
         late = storeLate.apply(copy);
       }
@@ -71,7 +71,7 @@ record CheckpointWriter(
 
   private CheckInResult store(List<Slot> late, boolean withSmallFiles, Progress progress)
       throws IOException {
-    try (Checkpoint previous = Checkpoint.open(checkpoints, scratch)) {
+    try (DirectoryCheckpoint previous = DirectoryCheckpoint.open(checkpoints, scratch)) {
       CheckInResult result = store(previous, late, withSmallFiles, progress);
       if (result.lost() == 0) {
         return result;
@@ -83,7 +83,10 @@ record CheckpointWriter(
   }
 
   private CheckInResult store(
-      @Nullable Checkpoint previous, List<Slot> late, boolean withSmallFiles, Progress progress)
+      @Nullable DirectoryCheckpoint previous,
+      List<Slot> late,
+      boolean withSmallFiles,
+      Progress progress)
       throws IOException {
     int number = checkpoints.nextNumber();
     new DirectoryRow(files.names()).setCheckpoint(number);
@@ -93,7 +96,7 @@ record CheckpointWriter(
       try (Names copy = Names.open(database())) {
         new DirectoryRow(copy).setCheckpoint(number);
         disk.addSlots(copy, late, withSmallFiles ? progress : null);
-        slots = new Slots(copy).ranges(Checkpoint.SLOT_UNIT_BYTES);
+        slots = new Slots(copy).ranges(DirectoryCheckpoint.SLOT_UNIT_BYTES);
       }
       return checkpoints.store(disk.finish(database(), slots), 0, null, progress);
     }

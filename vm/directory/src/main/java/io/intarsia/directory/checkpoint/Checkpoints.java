@@ -3,10 +3,10 @@ package io.intarsia.directory.checkpoint;
 import io.intarsia.bytes.IoFunction;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.UnusedFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots;
 import io.intarsia.directory.names.Slots.Slot;
@@ -129,7 +129,9 @@ public record Checkpoints(
       content =
           storer.storeDeleted(
               node.id(),
-              isFrozen ? new Contents(copy).content(bytes.content()).written() : bytes.written());
+              isFrozen
+                  ? new NodeContents(copy).content(bytes.content()).written()
+                  : bytes.written());
     }
     return content == null
         ? Slot.inDisk(node.id(), 0, 0, 0, Slots.UNKNOWN)

@@ -1,8 +1,8 @@
 package io.intarsia.directory.checkpoint;
 
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots.Slot;
 import io.intarsia.directory.names.StoredContent;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Finds what the previous checkpoint has for files whose current data cannot be saved. */
-record EarlierData(Checkpoint previous) {
+record EarlierData(DirectoryCheckpoint previous) {
   /** Follows a file's name too, since programs replace a file by renaming another over it. */
   List<Slot> of(Names copy, List<Node> nodes) throws IOException {
     List<Slot> slots = new ArrayList<>();
@@ -51,7 +51,7 @@ record EarlierData(Checkpoint previous) {
     if (slot != null) {
       slots.add(slot.forNode(node.id()));
     } else if (bytes.content() != 0) {
-      StoredContent content = new Contents(previous.names()).content(bytes.content());
+      StoredContent content = new NodeContents(previous.names()).content(bytes.content());
       if (content.version() != 0) {
         slots.add(Slot.inVersion(node.id(), bytes.contentBytes(), content));
       }

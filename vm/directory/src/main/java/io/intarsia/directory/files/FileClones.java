@@ -1,8 +1,8 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.StoredContent;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class FileClones {
 
   /** The location of the data, if other files can share it. */
   private Node.@Nullable Bytes shared() throws IOException {
-    if (file.size() >= Contents.MIN_STORED_BYTES) {
+    if (file.size() >= NodeContents.MIN_STORED_BYTES) {
       file.snapshots().freeze();
     }
     storage.lockShared();

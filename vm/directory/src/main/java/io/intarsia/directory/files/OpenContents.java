@@ -4,7 +4,7 @@ import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.file.FileSource;
-import io.intarsia.directory.names.Contents;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.StoredContent;
 import java.io.IOException;
 import java.util.HashMap;
@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The contents that are being read, each opened once. Thread-safe. */
 final class OpenContents {
-  private final Contents contents;
+  private final NodeContents contents;
   private final HostFiles host;
   private final StoredFiles stored;
   private final Map<Long, OpenContent> open = new HashMap<>();
 
-  OpenContents(Contents contents, HostFiles host, StoredFiles stored) {
+  OpenContents(NodeContents contents, HostFiles host, StoredFiles stored) {
     this.contents = contents;
     this.host = host;
     this.stored = stored;

@@ -2,9 +2,9 @@ package io.intarsia.directory.files;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import java.io.Closeable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The files that are open; users of one file share its bytes. Thread-safe. */
 public final class OpenFiles implements Closeable {
   private final Names names;
-  private final Contents contents;
+  private final NodeContents contents;
   private final HostFiles host;
   private final OpenContents open;
   private final Map<Long, Shared> files = new HashMap<>();
@@ -37,7 +37,7 @@ public final class OpenFiles implements Closeable {
 
   public OpenFiles(Names names, HostFiles host, StoredFiles stored, PendingWrites pending) {
     this.names = names;
-    this.contents = new Contents(names);
+    this.contents = new NodeContents(names);
     this.host = host;
     this.open = new OpenContents(contents, host, stored);
     this.pending = pending;
@@ -51,7 +51,7 @@ public final class OpenFiles implements Closeable {
     return names;
   }
 
-  public Contents contents() {
+  public NodeContents contents() {
     return contents;
   }
 
@@ -102,7 +102,7 @@ public final class OpenFiles implements Closeable {
     bytes.flushAttributes();
     bytes.storage().close();
     files.remove(bytes.node());
-    if (bytes.size() < Contents.MIN_STORED_BYTES && bytes.storage().location().content() == 0) {
+    if (bytes.size() < NodeContents.MIN_STORED_BYTES && bytes.storage().location().content() == 0) {
       pending.remove(bytes.node());
     }
     Node node = names.node(bytes.node());

@@ -2,8 +2,8 @@ package io.intarsia.directory.kernel;
 
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Attributes;
 import io.intarsia.directory.names.Names;
+import io.intarsia.directory.names.NodeAttributes;
 import io.intarsia.fuse.kernel.Message;
 import io.intarsia.fuse.kernel.Structures;
 import io.intarsia.fuse.node.ErrnoException;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Handles requests for attributes. Each method writes the reply. Thread-safe. */
 record AttributeRequests(
     Names names,
-    Attributes attributes,
+    NodeAttributes attributes,
     OpenFiles files,
     FileAttributes commands,
     PrivilegeRemover privileges,

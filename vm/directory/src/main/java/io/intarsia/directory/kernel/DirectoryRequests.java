@@ -2,9 +2,9 @@ package io.intarsia.directory.kernel;
 
 import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Attributes;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeAttributes;
 import io.intarsia.directory.names.Tree;
 import io.intarsia.fuse.kernel.Capability;
 import io.intarsia.fuse.kernel.Message;
@@ -31,7 +31,7 @@ public final class DirectoryRequests implements Requests {
     this.host = open.host();
     Reply reply = new Reply(names, open);
     this.byName = new NameRequests(names, tree, open, reply);
-    Attributes nodeAttributes = new Attributes(names);
+    NodeAttributes nodeAttributes = new NodeAttributes(names);
     this.privileges = new PrivilegeRemover(nodeAttributes);
     this.files = new FileRequests(open, commands.storer(), privileges);
     this.attributes =

@@ -2,7 +2,7 @@ package io.intarsia.directory.kernel;
 
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Contents;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.storing.FileStorer;
 import io.intarsia.fuse.kernel.Message;
 import io.intarsia.fuse.node.ErrnoException;
@@ -148,7 +148,7 @@ final class FileRequests {
     privileges.beforeWrite(to.node(), message.user() != 0);
     long offset = message.getLong(8);
     long end = Math.min(from.size(), offset + Math.min(message.getLong(40), MAX_COPIED));
-    if (offset == 0 && end >= Contents.MIN_STORED_BYTES && to.size() == 0) {
+    if (offset == 0 && end >= NodeContents.MIN_STORED_BYTES && to.size() == 0) {
       storer.prepareCopy(from);
     }
     if (from.node() == to.node()

@@ -1,18 +1,18 @@
 package io.intarsia.directory.kernel;
 
-import io.intarsia.directory.names.Attributes;
+import io.intarsia.directory.names.NodeAttributes;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Clears setuid bits and capabilities on write, with a cache to avoid queries. Thread-safe. */
 final class PrivilegeRemover {
-  private final Attributes attributes;
+  private final NodeAttributes attributes;
 
   /** Open files known to have neither setuid or setgid bits nor capabilities. */
   private final Set<Long> unprivileged = ConcurrentHashMap.newKeySet();
 
-  PrivilegeRemover(Attributes attributes) {
+  PrivilegeRemover(NodeAttributes attributes) {
     this.attributes = attributes;
   }
 

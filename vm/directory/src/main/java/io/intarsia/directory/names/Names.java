@@ -3,7 +3,7 @@ package io.intarsia.directory.names;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.fuse.node.ErrnoException;
-import io.intarsia.sqlite.DamagedException;
+import io.intarsia.sqlite.DamagedDatabaseException;
 import io.intarsia.sqlite.InUseException;
 import io.intarsia.sqlite.Sql;
 import java.io.Closeable;
@@ -64,7 +64,7 @@ public final class Names implements Closeable {
    * Opens an existing database. It may be changed only after {@link #prepareChanges}.
    *
    * @throws InUseException if another process has it open
-   * @throws DamagedException if it is empty or damaged
+   * @throws DamagedDatabaseException if it is empty or damaged
    */
   public static Names open(Path file) throws IOException {
     return open(file, names -> new Schema(names.sql).requireKnown(file));
@@ -110,7 +110,7 @@ public final class Names implements Closeable {
     }
   }
 
-  /** Reads the whole database; throws {@link DamagedException} if it is damaged. */
+  /** Reads the whole database; throws {@link DamagedDatabaseException} if it is damaged. */
   public void check() throws IOException {
     sql.check();
   }

@@ -15,7 +15,7 @@ public record NodeQueries(Names names) {
 
   /** The files with data on the host that is to be stored. */
   public List<Node> large() throws IOException {
-    return nodes(Contents.LARGE);
+    return nodes(NodeContents.LARGE);
   }
 
   /** The files whose size has grown beyond their content, without a write. */
@@ -27,7 +27,7 @@ public record NodeQueries(Names names) {
   public List<Node> unstored() throws IOException {
     return nodes(
         "(content = 0 AND %s) OR content IN (SELECT id FROM content WHERE version = 0)"
-            .formatted(Contents.LARGE));
+            .formatted(NodeContents.LARGE));
   }
 
   public List<Node> backedBy(long content) throws IOException {
@@ -89,7 +89,7 @@ public record NodeQueries(Names names) {
                 row ->
                     new DirectoryUsage(
                         row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)),
-                Contents.MIN_STORED_BYTES,
+                NodeContents.MIN_STORED_BYTES,
                 Node.TYPE,
                 Node.FILE));
   }

@@ -1,6 +1,6 @@
 package io.intarsia.directory.names;
 
-import io.intarsia.sqlite.DamagedException;
+import io.intarsia.sqlite.DamagedDatabaseException;
 import io.intarsia.sqlite.Sql;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ record Schema(Sql sql) {
 
   /** A partial index, because it is scanned constantly and there may be many small files. */
   private static final String INDEX =
-      "CREATE INDEX IF NOT EXISTS node_large ON node (id) WHERE " + Contents.LARGE;
+      "CREATE INDEX IF NOT EXISTS node_large ON node (id) WHERE " + NodeContents.LARGE;
 
   private static final String VERSION_2 =
       """
@@ -75,7 +75,7 @@ record Schema(Sql sql) {
 
   void requireKnown(Path file) throws IOException {
     if (version() < 1 || sql.number("PRAGMA application_id") != APPLICATION) {
-      throw new DamagedException(file, "it is empty, or belongs to another program", null);
+      throw new DamagedDatabaseException(file, "it is empty, or belongs to another program", null);
     }
     if (version() > VERSION) {
       throw new IOException(file + " was written by a newer Intarsia release");

@@ -170,7 +170,9 @@ public final class Tree {
         "UPDATE node SET links = links + ?, changed = ? WHERE id = ?", more, Names.now(), node);
   }
 
-  /** Unlinks a name and returns the node's old state; it remains until {@link Contents#forget}. */
+  /**
+   * Unlinks a name and returns the node's old state; it remains until {@link NodeContents#forget}.
+   */
   public Node remove(long directory, byte[] name) throws IOException {
     Node removed =
         names.change(() -> {

@@ -3,14 +3,14 @@ package io.intarsia.directory.recovery;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.bytes.file.DirectoryOwner;
-import io.intarsia.directory.checkpoint.Checkpoint;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.names.DirectoryRow;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Slots;
 import io.intarsia.directory.storing.StoredVersions;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.directory.ServiceImages;
-import io.intarsia.sqlite.DamagedException;
+import io.intarsia.sqlite.DamagedDatabaseException;
 import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -53,7 +53,7 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
       if (what == null) {
         return names;
       }
-    } catch (DamagedException e) {
+    } catch (DamagedDatabaseException e) {
       DebugLog.failed("opening the live directory", e);
       what = "empty or damaged";
     }
@@ -86,17 +86,18 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
   }
 
   private int newestCheckpoint(String image) throws IOException {
-    return Checkpoint.newestNumber(new StoredVersions(library, Checkpoint.imageFor(image)));
+    return DirectoryCheckpoint.newestNumber(
+        new StoredVersions(library, DirectoryCheckpoint.imageFor(image)));
   }
 
   /** The image for a new database. In a cluster, the others belong to other hosts. */
   public String findImage() throws IOException {
     ServiceImages images = library.serviceImages();
     if (!images.isShared()) {
-      List<String> saved = images.names(Checkpoint.IMAGE_PREFIX);
+      List<String> saved = images.names(DirectoryCheckpoint.IMAGE_PREFIX);
       List<String> stored = images.names(IMAGE_PREFIX);
       if (!saved.isEmpty()) {
-        return IMAGE_PREFIX + saved.getLast().substring(Checkpoint.IMAGE_PREFIX.length());
+        return IMAGE_PREFIX + saved.getLast().substring(DirectoryCheckpoint.IMAGE_PREFIX.length());
       }
       if (!stored.isEmpty()) {
         return stored.getLast();
@@ -133,7 +134,7 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
   /** Installs the checkpoint's database, or an empty one. Keeps the old file beside it. */
   public Names replace(
       StoredVersions checkpoints,
-      @Nullable Checkpoint checkpoint,
+      @Nullable DirectoryCheckpoint checkpoint,
       String image,
       int user,
       int group)
@@ -145,7 +146,7 @@ public record DatabaseFile(DirectoryLayout layout, LocalServices library) {
     try (Names names =
         checkpoint == null ? Names.create(next, image, user, group) : Names.open(next)) {
       new Slots(names).clear();
-      new DirectoryRow(names).setCheckpoint(Checkpoint.newestNumber(checkpoints));
+      new DirectoryRow(names).setCheckpoint(DirectoryCheckpoint.newestNumber(checkpoints));
       names.sync();
     }
     DirectoryOwner.give(next);

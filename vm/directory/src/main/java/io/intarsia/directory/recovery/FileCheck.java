@@ -1,9 +1,9 @@
 package io.intarsia.directory.recovery;
 
 import io.intarsia.directory.files.HostFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.storing.StoredVersions;
@@ -27,7 +27,8 @@ public record FileCheck(Names names, HostFiles host, StoredVersions versions) {
 
   /** Whether a file has a content, and that exists. */
   public boolean hasContent(Node node) throws IOException {
-    return node.bytes().content() != 0 && has(new Contents(names).content(node.bytes().content()));
+    return node.bytes().content() != 0
+        && has(new NodeContents(names).content(node.bytes().content()));
   }
 
   /** Whether the host file or overlay exists, or is not needed. */
@@ -53,7 +54,7 @@ public record FileCheck(Names names, HostFiles host, StoredVersions versions) {
     Set<Long> suspects = new TreeSet<>();
     nodes.written(batch ->
         batch.stream().filter(node -> !hasWritten(node)).forEach(node -> suspects.add(node.id())));
-    for (StoredContent content : new Contents(names).all()) {
+    for (StoredContent content : new NodeContents(names).all()) {
       if (!has(content)) {
         nodes.backedBy(content.id()).forEach(node -> suspects.add(node.id()));
       }

@@ -4,9 +4,9 @@ import io.intarsia.bytes.file.SparseFile;
 import io.intarsia.catalog.Version;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.OverlaySize;
-import io.intarsia.directory.names.Attributes;
 import io.intarsia.directory.names.Names;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeAttributes;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.names.Tree;
 import io.intarsia.directory.names.UnusedData;
@@ -97,7 +97,7 @@ public final class LostAndFound {
       if (tree.find(parent.id(), numbered(name, i)) == null) {
         long node = tree.create(parent.id(), numbered(name, i), template(PRIVATE_FILE)).id();
         long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, modified);
-        new Attributes(files.names()).change(node, null, null, null, nanos, nanos);
+        new NodeAttributes(files.names()).change(node, null, null, null, nanos, nanos);
         added++;
         return node;
       }

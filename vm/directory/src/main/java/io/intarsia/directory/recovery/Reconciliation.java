@@ -1,7 +1,7 @@
 package io.intarsia.directory.recovery;
 
 import io.intarsia.catalog.Version;
-import io.intarsia.directory.checkpoint.Checkpoint;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.files.HostFiles;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.OverlayBase;
@@ -66,7 +66,7 @@ public final class Reconciliation {
    *
    * @param isReplaced whether the database is new, or comes from the checkpoint
    */
-  public Result runWithRollback(@Nullable Checkpoint checkpoint, boolean isReplaced)
+  public Result runWithRollback(@Nullable DirectoryCheckpoint checkpoint, boolean isReplaced)
       throws IOException {
     boolean agrees = begin(isReplaced ? ID_GAP : 0);
     Rollback rollback = new Rollback(files, check, checkpoint);

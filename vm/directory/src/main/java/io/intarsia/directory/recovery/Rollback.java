@@ -2,10 +2,10 @@ package io.intarsia.directory.recovery;
 
 import io.intarsia.bytes.file.DirectoryOwner;
 import io.intarsia.catalog.Version;
-import io.intarsia.directory.checkpoint.Checkpoint;
+import io.intarsia.directory.checkpoint.DirectoryCheckpoint;
 import io.intarsia.directory.files.OpenFiles;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.Slots.Slot;
 import io.intarsia.directory.names.StoredContent;
@@ -24,13 +24,13 @@ final class Rollback {
 
   private final OpenFiles files;
   private final FileCheck check;
-  private final @Nullable Checkpoint checkpoint;
+  private final @Nullable DirectoryCheckpoint checkpoint;
   private final List<Node> older = new ArrayList<>();
 
   /** The host files that have been written but not synced, by node. */
   private final Map<Long, Long> unsynced = new LinkedHashMap<>();
 
-  Rollback(OpenFiles files, FileCheck check, @Nullable Checkpoint checkpoint) {
+  Rollback(OpenFiles files, FileCheck check, @Nullable DirectoryCheckpoint checkpoint) {
     this.files = files;
     this.check = check;
     this.checkpoint = checkpoint;
@@ -55,7 +55,7 @@ final class Rollback {
     boolean isSlotNewest =
         !hasBase
             || (saved != null
-                && saved.size() < Contents.MIN_STORED_BYTES
+                && saved.size() < NodeContents.MIN_STORED_BYTES
                 && saved.bytes().content() == node.bytes().content());
     if (slot != null && slot.version() != 0 && isSlotNewest) {
       restoreVersion(node, slot);
@@ -71,7 +71,7 @@ final class Rollback {
     } else if (hasBase) {
       restore(node, files.contents().content(node.bytes().content()), node);
     } else if (checkpoint != null && saved != null && saved.bytes().content() != 0) {
-      restore(node, new Contents(checkpoint.names()).content(saved.bytes().content()), saved);
+      restore(node, new NodeContents(checkpoint.names()).content(saved.bytes().content()), saved);
     }
   }
 

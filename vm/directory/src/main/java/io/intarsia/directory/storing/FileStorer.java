@@ -6,9 +6,9 @@ import io.intarsia.bytes.file.FileSource;
 import io.intarsia.directory.files.FileBytes;
 import io.intarsia.directory.files.OpenFiles;
 import io.intarsia.directory.files.Sealed;
-import io.intarsia.directory.names.Contents;
 import io.intarsia.directory.names.MissingContentException;
 import io.intarsia.directory.names.Node;
+import io.intarsia.directory.names.NodeContents;
 import io.intarsia.directory.names.NodeQueries;
 import io.intarsia.directory.names.StoredContent;
 import io.intarsia.directory.names.UnusedData;
@@ -170,7 +170,7 @@ public final class FileStorer {
    * data. Does nothing if others have the file open, or if that would mean waiting.
    */
   public void prepareCopy(FileBytes file) throws IOException {
-    if (file.size() < Contents.MIN_STORED_BYTES
+    if (file.size() < NodeContents.MIN_STORED_BYTES
         || !file.snapshots().hasOverlay()
         || files.users(file.node()) > 1) {
       return;

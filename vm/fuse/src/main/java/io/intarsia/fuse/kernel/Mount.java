@@ -4,7 +4,7 @@ import io.intarsia.bytes.file.MountInfo;
 import io.intarsia.bytes.linux.LibC;
 import io.intarsia.bytes.work.RetryPolicy;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ public final class Mount implements AutoCloseable {
   }
 
   /** Mounts at an absolute, link-free path: directly as root, else through {@code fusermount3}. */
-  public static Mount of(Path directory, Node top, Options options, Problems problems)
+  public static Mount of(Path directory, FuseNode top, Options options, Problems problems)
       throws IOException {
     return of(directory, new TreeRequests(top, options.checksModes()), options, problems);
   }

@@ -5,7 +5,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.ErrnoException;
 import io.intarsia.fuse.node.FixedDirectory;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +22,11 @@ final class Nodes {
   private final RecentlyUsed<Integer, Directory> directories =
       new RecentlyUsed<>(MAX_CACHED_DIRECTORIES);
 
-  Nodes(Node top) {
+  Nodes(FuseNode top) {
     this.rootParent = new FixedDirectory(Map.of("", top));
   }
 
-  Node node(long node) throws IOException {
+  FuseNode node(long node) throws IOException {
     return entry(node).node();
   }
 

@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.ErrnoException;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ record Operations(Nodes nodes, OpenFiles files) {
         status(entry.node(), attributes));
   }
 
-  private static Status status(Node node, Attributes attributes) {
+  private static Status status(FuseNode node, Attributes attributes) {
     Status.Time time = new Status.Time(attributes.mtimeSeconds(), attributes.mtimeNanos());
     int minor = attributes.deviceMinor();
     return new Status(
@@ -90,12 +90,12 @@ record Operations(Nodes nodes, OpenFiles files) {
   }
 
   /** Programs should read uncached files in large pieces. */
-  private static int blockBytes(Node node) {
+  private static int blockBytes(FuseNode node) {
     return node.isWritable() ? DIRECT_BLOCK_BYTES : 0;
   }
 
   /** After a truncation, the kernel must learn that a live disk has kept its size. */
-  private static long attributeSeconds(Node node) {
+  private static long attributeSeconds(FuseNode node) {
     if (node.isWritable()) {
       return 0;
     }
@@ -103,13 +103,13 @@ record Operations(Nodes nodes, OpenFiles files) {
   }
 
   void attributes(Message message) throws IOException {
-    Node node = nodes.node(message.node());
+    FuseNode node = nodes.node(message.node());
     Structures.putStatus(message, attributeSeconds(node), status(node, node.attributes()));
   }
 
   /** Like a block device, a live disk keeps its size when it is truncated. */
   void changeAttributes(Message message) throws IOException {
-    Node node = nodes.node(message.node());
+    FuseNode node = nodes.node(message.node());
     int valid = message.getInt(0);
     if (!node.isWritable()) {
       throw new ErrnoException(ErrnoException.EROFS);
@@ -128,7 +128,7 @@ record Operations(Nodes nodes, OpenFiles files) {
   }
 
   void mayAccess(Message message) throws IOException {
-    Node node = nodes.node(message.node());
+    FuseNode node = nodes.node(message.node());
     if ((message.getInt(0) & MAY_WRITE) != 0 && !node.isWritable()) {
       throw new ErrnoException(ErrnoException.EROFS);
     }
@@ -165,7 +165,7 @@ record Operations(Nodes nodes, OpenFiles files) {
   }
 
   void open(Message message) throws IOException {
-    Node node = nodes.node(message.node());
+    FuseNode node = nodes.node(message.node());
     if ((message.getInt(0) & WRITE_ACCESS) != 0 && !node.isWritable()) {
       throw new ErrnoException(ErrnoException.EROFS);
     }
@@ -241,7 +241,7 @@ record Operations(Nodes nodes, OpenFiles files) {
   }
 
   void xattr(Message message) throws IOException {
-    Node node = nodes.node(message.node());
+    FuseNode node = nodes.node(message.node());
     byte[] name = message.getName(8);
     int maxBytes = message.getInt(0) == 0 ? node.maxBytesOf(name) : 0;
     byte @Nullable [] value = maxBytes > 0 ? new byte[maxBytes] : node.xattr(name);

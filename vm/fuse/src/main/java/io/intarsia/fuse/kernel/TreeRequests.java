@@ -1,7 +1,7 @@
 package io.intarsia.fuse.kernel;
 
 import io.intarsia.fuse.node.ErrnoException;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.IOException;
 import java.util.Set;
 
@@ -13,7 +13,7 @@ final class TreeRequests implements Requests {
   private final boolean checksModes;
 
   /** With {@code checksModes}, file modes and ACLs are enforced. */
-  TreeRequests(Node top, boolean checksModes) {
+  TreeRequests(FuseNode top, boolean checksModes) {
     this.checksModes = checksModes;
     this.nodes = new Nodes(top);
     this.operations = new Operations(nodes, files);

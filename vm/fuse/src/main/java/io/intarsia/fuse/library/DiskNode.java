@@ -4,7 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A disk as a file; {@code flush} commits a live image, and is null for stored disks. */
 record DiskNode(
     NodeContext context, long size, @Nullable Flush flush, IoSupplier<ByteSource> opener)
-    implements Node {
+    implements FuseNode {
   private static final byte[] FLUSH = "user.intarsia.flush".getBytes(StandardCharsets.US_ASCII);
   private static final int MAX_VERSION_BYTES = 250;
 

@@ -4,12 +4,12 @@ import io.intarsia.bytes.IoSupplier;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Directory;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A synthetic directory, listed again each time the kernel needs it. */
-record FolderNode(NodeContext context, IoSupplier<Directory> opener) implements Node {
+record FolderNode(NodeContext context, IoSupplier<Directory> opener) implements FuseNode {
   private static final int PERMISSIONS = 5;
 
   @Override

@@ -5,7 +5,7 @@ import io.intarsia.fuse.node.ChangingDirectory.EntryKey;
 import io.intarsia.fuse.node.ChangingDirectory.NodeFactory;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.FixedDirectory;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.ImageSummary;
@@ -68,24 +68,24 @@ public final class LibraryFolder {
   }
 
   /** The whole library. Reading a live image's {@code user.intarsia.flush} runs {@code flush}. */
-  public Node all(LiveImages liveImages, Flush flush) {
+  public FuseNode all(LiveImages liveImages, Flush flush) {
     Directory images = new ChangingDirectory(this::images);
     NodeContext live = top.child("live");
     Directory disks = new ChangingDirectory(() -> live(live, liveImages, flush));
-    Map<String, Node> nodes = new LinkedHashMap<>();
+    Map<String, FuseNode> nodes = new LinkedHashMap<>();
     nodes.put("images", new FolderNode(top.child("images"), () -> images));
     nodes.put("live", new FolderNode(live, () -> disks));
     return folder(top, nodes);
   }
 
   /** One file system; a null partition means the root file system. */
-  public Node files(ImageReference image, @Nullable String partition) throws IOException {
+  public FuseNode files(ImageReference image, @Nullable String partition) throws IOException {
     return root(trees.version(image), partition, top);
   }
 
   /** Attachments hold a VM's keys and passwords, so they need the same permission as its disks. */
-  private static Node root(StoredVersion version, @Nullable String partition, NodeContext context)
-      throws IOException {
+  private static FuseNode root(
+      StoredVersion version, @Nullable String partition, NodeContext context) throws IOException {
     FileTree tree = version.tree(partition);
     StoredNode root = new StoredNode(tree, tree.root(), context.number());
     return StoredFileSystems.ATTACHMENTS.equals(partition)
@@ -93,7 +93,7 @@ public final class LibraryFolder {
         : root;
   }
 
-  private static Node folder(NodeContext context, Map<String, Node> nodes) {
+  private static FuseNode folder(NodeContext context, Map<String, FuseNode> nodes) {
     Directory directory = new FixedDirectory(nodes);
     return new FolderNode(context, () -> directory);
   }
@@ -141,7 +141,7 @@ public final class LibraryFolder {
   private Directory version(NodeContext context, String name, int number) throws IOException {
     ImageReference reference = new ImageReference(name, number);
     StoredVersion version = trees.version(reference);
-    Map<String, Node> nodes = new LinkedHashMap<>();
+    Map<String, FuseNode> nodes = new LinkedHashMap<>();
     List<Long> sizes = version.diskSizes();
     for (int i = 0; i < sizes.size(); i++) {
       int disk = i;
@@ -163,10 +163,10 @@ public final class LibraryFolder {
   }
 
   /** A version's trees, nested by the slashes in their names; {@code prefix} is "" or "dir/". */
-  private static Node trees(
+  private static FuseNode trees(
       NodeContext context, StoredVersion version, List<String> names, String prefix)
       throws IOException {
-    Map<String, Node> nodes = new LinkedHashMap<>();
+    Map<String, FuseNode> nodes = new LinkedHashMap<>();
     for (String name : names) {
       String rest = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
       int slash = rest.indexOf('/');
@@ -188,9 +188,12 @@ public final class LibraryFolder {
 
   /** Adds links such as {@code vdb/p1} for the partitions of a VM backup. */
   private static void addTargetNames(
-      NodeContext context, StoredVersion version, List<String> partitions, Map<String, Node> nodes)
+      NodeContext context,
+      StoredVersion version,
+      List<String> partitions,
+      Map<String, FuseNode> nodes)
       throws IOException {
-    Map<String, Map<String, Node>> disks = new LinkedHashMap<>();
+    Map<String, Map<String, FuseNode>> disks = new LinkedHashMap<>();
     for (String partition : partitions) {
       String alias = version.targetName(partition);
       if (alias != null) {

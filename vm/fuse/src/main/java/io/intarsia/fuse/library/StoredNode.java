@@ -5,7 +5,7 @@ import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.ErrnoException;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.PathNumber;
 import io.intarsia.library.tree.TreeEntry;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry in a version's file tree; {@code inodeSalt} keeps its inodes apart from other trees'.
  */
-record StoredNode(FileTree tree, TreeEntry entry, long inodeSalt) implements Node {
+record StoredNode(FileTree tree, TreeEntry entry, long inodeSalt) implements FuseNode {
   /** Not listed, so that programs that copy all attributes leave it behind. */
   private static final byte[] CONTENT = "user.intarsia.content".getBytes(StandardCharsets.US_ASCII);
 
@@ -68,6 +68,6 @@ record StoredNode(FileTree tree, TreeEntry entry, long inodeSalt) implements Nod
       String sha256 = tree.sha256(entry);
       return sha256 == null ? null : sha256.getBytes(StandardCharsets.US_ASCII);
     }
-    return Node.super.xattr(name);
+    return FuseNode.super.xattr(name);
   }
 }

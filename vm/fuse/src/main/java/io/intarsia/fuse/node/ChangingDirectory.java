@@ -31,7 +31,7 @@ public final class ChangingDirectory implements Directory {
   /** Creates the node of an entry when the entry first appears. */
   @FunctionalInterface
   public interface NodeFactory {
-    Node make();
+    FuseNode make();
   }
 
   public ChangingDirectory(Source source) {

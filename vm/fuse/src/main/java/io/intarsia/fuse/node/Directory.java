@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The entries of a directory, each with a stable position. Thread-safe. */
 public interface Directory {
   /** An entry; its name is not to be changed. */
-  record Entry(int position, byte[] name, Node node) {}
+  record Entry(int position, byte[] name, FuseNode node) {}
 
   @FunctionalInterface
   interface Visitor {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class FixedDirectory implements Directory {
   private final List<Entry> entries = new ArrayList<>();
 
-  public FixedDirectory(Map<String, Node> nodes) {
+  public FixedDirectory(Map<String, FuseNode> nodes) {
     nodes.forEach((name, node) ->
         entries.add(new Entry(entries.size(), name.getBytes(StandardCharsets.UTF_8), node)));
   }

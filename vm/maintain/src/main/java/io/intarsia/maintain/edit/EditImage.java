@@ -4,7 +4,7 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.ConcurrentVersions;
 import io.intarsia.library.defaults.DefaultVersion;
-import io.intarsia.library.defaults.Succession;
+import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.guest.GuestFileSystems;
 import io.intarsia.library.progress.Progress;
@@ -70,7 +70,8 @@ public final class EditImage {
       result.notes().forEach(notes);
       new NewIdentity(library).warnings(result).forEach(notes);
       if (request.target() != null) {
-        Succession.warnings(library, result.image(), result.version(), Succession::ofOtherImage)
+        ReplacementWarnings.warnings(
+                library, result.image(), result.version(), ReplacementWarnings::ofOtherImage)
             .forEach(notes);
       }
       if (gate.admit(result, next.concurrent().conflict(result))) {

@@ -11,7 +11,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
-import io.intarsia.maintain.mount.DiskFiles;
+import io.intarsia.maintain.mount.RawDiskFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class UnmountedEdit {
   }
 
   private List<RangeList> runCommand() throws IOException {
-    try (DiskFiles files = DiskFiles.open("live/" + clones.getFirst().name(), disks)) {
+    try (RawDiskFiles files = RawDiskFiles.open("live/" + clones.getFirst().name(), disks)) {
       int status = DiskCommand.run(request.command(), files.paths(), request.redirectsOutput());
       files.requireNoErrors(); // more telling than the status
       EditRequest.requireSuccess(status);

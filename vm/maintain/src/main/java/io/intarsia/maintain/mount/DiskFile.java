@@ -7,11 +7,11 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.node.Attributes;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import java.io.IOException;
 
 /** A whole disk as a raw file, which records the ranges that are written. Thread-safe. */
-final class DiskFile implements Node {
+final class DiskFile implements FuseNode {
   /** Keeps memory in proportion to the changed ranges, not to the number of writes. */
   private static final int WRITES_PER_MERGE = 1 << 16;
 

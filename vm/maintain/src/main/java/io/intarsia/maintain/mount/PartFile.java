@@ -6,7 +6,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.FixedDirectory;
-import io.intarsia.fuse.node.Node;
+import io.intarsia.fuse.node.FuseNode;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** A part of a live disk as a file owned by {@code uid}, to back a loop device. */
 record PartFile(Part part, long inode, long uid, IoFunction<Part, ByteSource> opener)
-    implements Node {
+    implements FuseNode {
 
   /** Exposes parts of a live image as files in a directory; to all users if {@code isShared}. */
   static Mount mount(
@@ -34,9 +34,9 @@ record PartFile(Part part, long inode, long uid, IoFunction<Part, ByteSource> op
         (_, _) -> {});
   }
 
-  private static Node rootDirectory(
+  private static FuseNode rootDirectory(
       List<Part> parts, long uid, IoFunction<Part, ByteSource> opener) {
-    Map<String, Node> files = new LinkedHashMap<>();
+    Map<String, FuseNode> files = new LinkedHashMap<>();
     for (Part part : parts) {
       files.put(part.fileName(), new PartFile(part, files.size() + 2L, uid, opener));
     }

@@ -5,7 +5,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.guide.FileGuide;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentWriter;
 import io.intarsia.library.manifest.SmallFrames;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ContentAssembler {
   private final Inserter inserter;
   private final ObjectQueue objects;
-  private final Contents contents;
+  private final DiskContents contents;
   private final FileGuide guide;
   private final int chunkSize;
   private final ContentIds ids;
@@ -34,7 +34,7 @@ final class ContentAssembler {
   ContentAssembler(
       Inserter inserter,
       ObjectQueue objects,
-      Contents contents,
+      DiskContents contents,
       FileGuide guide,
       int chunkSize,
       ContentDigest digest) {

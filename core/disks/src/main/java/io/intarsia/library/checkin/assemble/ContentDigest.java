@@ -3,7 +3,7 @@ package io.intarsia.library.checkin.assemble;
 import io.intarsia.bytes.security.MessageDigests;
 import io.intarsia.bytes.work.ThreadBuffer;
 import io.intarsia.library.checkin.chunk.FileHashing;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.view.ContentDigests;
@@ -40,7 +40,7 @@ final class ContentDigest {
   private static final int STEP_BYTES = 1 << 18;
   private static final byte[] ZEROS = new byte[1 << 14];
 
-  private final Contents contents;
+  private final DiskContents contents;
   private final FileHashing hashing;
   private final boolean rereads;
   private final Executor threads;
@@ -63,7 +63,7 @@ final class ContentDigest {
    * @param rereads see {@link io.intarsia.library.checkin.base.BaseDisk#rereads}. Only changed
    *     files are read then, so hashing is not deferred
    */
-  ContentDigest(Contents contents, FileHashing hashing, boolean rereads, Executor threads) {
+  ContentDigest(DiskContents contents, FileHashing hashing, boolean rereads, Executor threads) {
     this.hashing = hashing;
     this.rereads = rereads;
     this.contents = contents;

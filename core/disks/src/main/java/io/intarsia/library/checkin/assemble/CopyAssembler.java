@@ -8,7 +8,7 @@ import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.chunk.Piece;
 import io.intarsia.library.checkin.chunk.Run;
 import io.intarsia.library.checkin.plan.Allowances;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.SharedData;
 import io.intarsia.library.checkin.plan.Sharing;
@@ -29,7 +29,7 @@ final class CopyAssembler {
   private static final byte[] NOT_READ = {};
 
   private final ContentAssembler assembler;
-  private final Contents contents;
+  private final DiskContents contents;
   private final Sharing sharing;
   private final @Nullable BaseDisk base;
   private final Fingerprints fingerprints;

@@ -10,7 +10,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.library.checkin.plan.ChangedDirectory;
 import io.intarsia.library.checkin.plan.ContentOfInode;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.checkin.plan.FileNotes;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.checkin.plan.Problems;
@@ -51,7 +51,7 @@ final class TreeBuilder {
   private final FilePlan plan;
   private final FileSystem fs;
   private final @Nullable UnchangedFiles unchanged;
-  private final Contents contents;
+  private final DiskContents contents;
   private final ContentIds ids;
   private final Problems problems = new Problems();
 
@@ -75,7 +75,7 @@ final class TreeBuilder {
   private boolean linksLeftOut;
   private boolean xattrsLeftOut;
 
-  TreeBuilder(ObjectSink sink, FilePlan plan, Contents contents, ContentIds ids) {
+  TreeBuilder(ObjectSink sink, FilePlan plan, DiskContents contents, ContentIds ids) {
     this.sink = sink;
     this.plan = plan;
     this.fs = plan.fileSystem();

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class TreeReadAhead implements AutoCloseable {
     try {
       List<TreeReader.@Nullable Found> batch = batches.take();
       if (batch.isEmpty()) {
-        Workers.rethrow(failure);
+        Futures.rethrow(failure);
       }
       return batch;
     } catch (InterruptedException e) {
@@ -93,6 +93,6 @@ final class TreeReadAhead implements AutoCloseable {
   @Override
   public void close() {
     cancelled = true;
-    Workers.join(thread);
+    Futures.join(thread);
   }
 }

@@ -4,7 +4,7 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.bytes.work.WorkerPool;
 import io.intarsia.library.checkin.guide.FileGuide;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.StoredHoles;
 import io.intarsia.library.manifest.BlockMap;
@@ -48,7 +48,7 @@ record BaseChunks(
 
   /** The next chunks from a chunk boundary in a content; null for each that must be read. */
   List<@Nullable Fingerprint> find(int content, long from) throws IOException {
-    Contents contents = plan.contents();
+    DiskContents contents = plan.contents();
     long size = contents.size(content);
     long to = Math.min(size, from + (long) CHUNKS_AHEAD * chunkSize);
     Cells cells = new Cells(content, from, to);

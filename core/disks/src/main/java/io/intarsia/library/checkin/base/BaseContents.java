@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.base;
 
 import io.intarsia.library.checkin.guide.FileGuide;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>With keyed fingerprints, {@code files} supplies the SHA-256 of contents.
  */
 record BaseContents(
-    Contents contents,
+    DiskContents contents,
     UnchangedRanges ranges,
     BasePieces pieces,
     ChunkReader reader,

@@ -7,7 +7,7 @@ import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.bytes.sha256.Sha256Batch;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.checkin.plan.DiskContents;
 import io.intarsia.library.checkin.plan.DiskReads;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.frame.Fingerprints;
@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Reads runs and splits them into chunks. Thread-safe. */
 public record Chunker(
-    ByteSource disk, Contents contents, int chunkSize, Fingerprints fingerprints) {
+    ByteSource disk, DiskContents contents, int chunkSize, Fingerprints fingerprints) {
   /**
    * Chunks a batch into a buffer of at least the runs' total {@link Run#bufferBytes}. An unreadable
    * content run yields no pieces.

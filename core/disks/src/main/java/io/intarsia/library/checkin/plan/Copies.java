@@ -4,7 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.VolumeMap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,11 +31,11 @@ public final class Copies {
 
   private Copies() {}
 
-  static Copies of(List<Mirror> mirrors, long imageBytes) throws IOException {
+  static Copies of(List<MirrorPair> mirrors, long imageBytes) throws IOException {
     Copies copies = new Copies();
     long[] room = {imageBytes};
     try {
-      for (Mirror mirror : mirrors) {
+      for (MirrorPair mirror : mirrors) {
         VolumeMap original = mirror.original();
         original.visit(
             0,

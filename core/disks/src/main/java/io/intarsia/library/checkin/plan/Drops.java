@@ -37,7 +37,7 @@ final class Drops {
   private final List<RegionPlan> found;
 
   private final Ownership ownership;
-  private final Contents contents;
+  private final DiskContents contents;
   private final OwnedRanges owned;
   private final HiddenRanges hidden;
   private final Hibernation hibernation = new Hibernation();
@@ -54,7 +54,7 @@ final class Drops {
   Drops(
       ByteSource disk,
       List<RegionPlan> regions,
-      Contents contents,
+      DiskContents contents,
       OwnedRanges owned,
       HiddenRanges hidden) {
     this.disk = disk;

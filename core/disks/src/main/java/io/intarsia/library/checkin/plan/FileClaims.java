@@ -25,7 +25,7 @@ final class FileClaims {
   private final DiskRegion region;
   private final @Nullable VolumeMap map;
   private final PlanState state;
-  private final Contents contents;
+  private final DiskContents contents;
   private final Allowances allowances;
   private final int fsNumber;
   private final ExtentIndex index = new ExtentIndex();

@@ -25,7 +25,7 @@ public record ImagePlan(
     ByteSource bytes,
     List<Disk> disks,
     List<RegionPlan> regions,
-    Contents contents,
+    DiskContents contents,
     OwnedRanges owned,
     Copies copies,
     List<Dropped> dropped,

@@ -7,7 +7,7 @@ package io.intarsia.library.checkin.plan;
  * @param findsSharing whether snapshots and partial copies are compared with their originals
  */
 record PlanState(
-    Contents contents,
+    DiskContents contents,
     ClaimedRanges claims,
     PlanTotals totals,
     PlanMemory memory,

@@ -33,7 +33,7 @@ public final class Planner {
   private final ClaimedRanges claims = new ClaimedRanges();
   private final PlanMemory memory = new PlanMemory(claims);
   private final ByteSource filtered;
-  private final Contents contents;
+  private final DiskContents contents;
   private final List<ByteSource> sources;
   private final List<ImagePlan.Disk> disks = new ArrayList<>();
   private final List<RegionPlan> regions = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class Planner {
     this.space = JoinedDisks.of(sources);
     this.options = options;
     this.filtered = options.drops() ? new HidingSource(space, hidden) : space;
-    this.contents = new Contents(filtered, claims);
+    this.contents = new DiskContents(filtered, claims);
     this.totals = new PlanTotals(space.size());
     boolean isRemote = disks.stream().anyMatch(ByteSource::isRemote);
     this.reader =

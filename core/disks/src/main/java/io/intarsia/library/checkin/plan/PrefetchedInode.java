@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
-import io.intarsia.bytes.work.Workers;
+import io.intarsia.bytes.work.Futures;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
@@ -71,7 +71,7 @@ final class PrefetchedInode {
   Inode inode() throws IOException {
     Inode known = inode;
     if (known == null) {
-      Workers.rethrow(problem);
+      Futures.rethrow(problem);
       throw new IllegalStateException("no inode was read");
     }
     return known;
@@ -86,6 +86,6 @@ final class PrefetchedInode {
     for (Extent extent : extents) {
       visitor.extent(extent);
     }
-    Workers.rethrow(problem);
+    Futures.rethrow(problem);
   }
 }

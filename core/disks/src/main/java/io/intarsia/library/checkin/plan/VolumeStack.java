@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.signature.Containers;
 import io.intarsia.formats.filesystem.squashfs.SquashfsOverlay;
 import io.intarsia.formats.partition.Assembly;
 import io.intarsia.formats.partition.Member;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.PartitionTable;
 import io.intarsia.formats.partition.PartitionTables;
@@ -50,7 +50,7 @@ final class VolumeStack {
   private final List<Node> partitions = new ArrayList<>();
 
   /** The partitions, followed by the volumes in order of depth. */
-  record Result(List<RegionPlan> regions, List<Mirror> mirrors) {}
+  record Result(List<RegionPlan> regions, List<MirrorPair> mirrors) {}
 
   /**
    * A region with {@code depth} others below it; {@code member} is null if nothing can be on it.
@@ -130,7 +130,7 @@ final class VolumeStack {
     private final List<Node> known;
     private final Map<String, Node> byName = new HashMap<>();
     private final List<Node> nodes = new ArrayList<>(partitions);
-    private final List<Mirror> mirrors = new ArrayList<>();
+    private final List<MirrorPair> mirrors = new ArrayList<>();
     private final Map<String, Integer> names = new HashMap<>();
 
     /** The containers that were read. Their problems are only those in {@link #problems}. */

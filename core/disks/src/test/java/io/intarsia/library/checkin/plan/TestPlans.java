@@ -44,7 +44,7 @@ public final class TestPlans {
     HiddenRanges hidden = new HiddenRanges();
     ByteSource shown = drop ? new HidingSource(disk, hidden) : disk;
     ClaimedRanges claims = new ClaimedRanges();
-    Contents contents = new Contents(shown, claims);
+    DiskContents contents = new DiskContents(shown, claims);
     PlanState state =
         new PlanState(
             contents, claims, new PlanTotals(disk.size()), new PlanMemory(claims), false, true);

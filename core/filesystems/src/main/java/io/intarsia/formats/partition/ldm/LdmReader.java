@@ -4,7 +4,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Assembly;
 import io.intarsia.formats.partition.Member;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Volume;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class LdmReader {
       }
     }
     List<Volume> volumes = new ArrayList<>();
-    List<Mirror> mirrors = new ArrayList<>();
+    List<MirrorPair> mirrors = new ArrayList<>();
     for (DiskGroup group : groups.values()) {
       group.problems().forEach((disk, reason) -> refuse.accept(disk.members(), reason));
       new VolumeAssembler(group).addTo(volumes, mirrors);

@@ -2,7 +2,7 @@ package io.intarsia.formats.partition.ldm;
 
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.Volume.Layer;
 import io.intarsia.formats.partition.Volume.Mapping;
@@ -38,7 +38,7 @@ final class VolumeAssembler {
   }
 
   /** Leaves out the volumes that lie entirely on disks that are absent. */
-  void addTo(List<Volume> volumes, List<Mirror> mirrors) {
+  void addTo(List<Volume> volumes, List<MirrorPair> mirrors) {
     Map<Long, List<Extent>> extents = new HashMap<>();
     database.extents().values().stream()
         .sorted(Comparator.comparingLong(Extent::offset))
@@ -60,7 +60,7 @@ final class VolumeAssembler {
         });
   }
 
-  private Volume volume(VolumeRecord record, List<Copy> copies, List<Mirror> mirrors) {
+  private Volume volume(VolumeRecord record, List<Copy> copies, List<MirrorPair> mirrors) {
     VolumeMap chosen = null;
     String problem = null;
     List<VolumeMap> others = new ArrayList<>();
@@ -80,7 +80,7 @@ final class VolumeAssembler {
     }
     if (chosen != null) {
       for (VolumeMap other : others) {
-        mirrors.add(new Mirror(chosen, other));
+        mirrors.add(new MirrorPair(chosen, other));
       }
     }
     return new Volume(

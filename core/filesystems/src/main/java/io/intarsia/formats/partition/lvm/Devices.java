@@ -4,7 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Assembly;
 import io.intarsia.formats.partition.Member;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
@@ -25,7 +25,7 @@ final class Devices {
   private final Map<String, Member> present = new HashMap<>();
   private final Set<String> duplicated = new HashSet<>();
   private final Map<String, String> problems = new HashMap<>();
-  private final List<Mirror> mirrors = new ArrayList<>();
+  private final List<MirrorPair> mirrors = new ArrayList<>();
   private long fragments;
   private int thinBlocks;
 
@@ -65,7 +65,7 @@ final class Devices {
     problems.putIfAbsent(member, problem);
   }
 
-  void mirror(Mirror mirror) {
+  void mirror(MirrorPair mirror) {
     mirrors.add(mirror);
     countFragments(mirror.copy().segments().size());
   }

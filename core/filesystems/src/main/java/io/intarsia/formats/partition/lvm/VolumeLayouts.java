@@ -3,7 +3,7 @@ package io.intarsia.formats.partition.lvm;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Member;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeMapBuilder;
@@ -187,7 +187,7 @@ final class VolumeLayouts {
     for (RaidImage image : images) {
       draft.members.addAll(image.data().members);
       if (image.position() != chosen.position()) {
-        devices.mirror(new Mirror(chosen.data().map, image.data().map));
+        devices.mirror(new MirrorPair(chosen.data().map, image.data().map));
       }
       if (image.isStale(images)) {
         String problem = "an out-of-date image of " + group + "/" + volume + " is stored as blocks";

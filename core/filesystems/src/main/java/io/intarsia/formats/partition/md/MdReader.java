@@ -4,7 +4,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.partition.Assembly;
 import io.intarsia.formats.partition.Member;
-import io.intarsia.formats.partition.Mirror;
+import io.intarsia.formats.partition.MirrorPair;
 import io.intarsia.formats.partition.Volume;
 import io.intarsia.formats.partition.VolumeMap;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
 public final class MdReader {
   private final List<Volume> volumes = new ArrayList<>();
   private final Map<String, String> problems = new HashMap<>();
-  private final List<Mirror> mirrors = new ArrayList<>();
+  private final List<MirrorPair> mirrors = new ArrayList<>();
 
   /** A member, and where its copy of the array lies. */
   private record Copy(String member, MdSuperblock superblock, VolumeMap map) {
@@ -85,7 +85,7 @@ public final class MdReader {
     for (Copy copy : copies) {
       members.add(copy.member);
       if (!copy.member.equals(chosen.member) && copy.map.size() == chosen.map.size()) {
-        mirrors.add(new Mirror(chosen.map, copy.map));
+        mirrors.add(new MirrorPair(chosen.map, copy.map));
       }
     }
     VolumeMap map = chosen.map;

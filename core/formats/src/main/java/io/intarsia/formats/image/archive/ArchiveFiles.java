@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param directory of the image in the archive, with a slash at its end; empty for none
  * @param opened the members that the image has asked for; a tar may have several of one name
  */
-public record ArchiveFiles(String where, List<Member> members, String directory, Set<Member> opened)
+public record ArchiveFiles(
+    String where, List<ArchiveMember> members, String directory, Set<ArchiveMember> opened)
     implements BackingFiles {
 
   /** The opener for the files that one member refers to. */
-  public static ArchiveFiles around(String where, List<Member> members, Member image) {
+  public static ArchiveFiles around(
+      String where, List<ArchiveMember> members, ArchiveMember image) {
     String name = image.name();
     String directory = name.substring(0, name.lastIndexOf('/') + 1);
     return new ArchiveFiles(where, members, directory, new HashSet<>());
@@ -33,7 +35,7 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
 
   @Override
   public Backing open(String name) throws IOException {
-    List<Member> parts = parts(name);
+    List<ArchiveMember> parts = parts(name);
     if (parts.isEmpty()) {
       throw new MalformedException(
           where, "the archive does not contain '" + name + "'; " + Archives.CHECK_IN_EACH);
@@ -43,7 +45,7 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
       return new Backing(parts.getFirst().open(), this);
     }
     List<ByteSource> pieces = new ArrayList<>();
-    for (Member part : parts) {
+    for (ArchiveMember part : parts) {
       if (part.size() > 0) {
         pieces.add(part.open());
       }
@@ -52,14 +54,14 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
   }
 
   /** The members that hold a file: none, one, or OVF chunks such as {@code disk.vmdk.000000000}. */
-  public List<Member> parts(String name) {
-    Member whole = find(name);
+  public List<ArchiveMember> parts(String name) {
+    ArchiveMember whole = find(name);
     if (whole != null) {
       return List.of(whole);
     }
-    List<Member> pieces = new ArrayList<>();
+    List<ArchiveMember> pieces = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
-      Member piece = find(name + String.format(Locale.ROOT, ".%09d", i));
+      ArchiveMember piece = find(name + String.format(Locale.ROOT, ".%09d", i));
       if (piece == null) {
         break;
       }
@@ -68,10 +70,10 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
     return pieces;
   }
 
-  private @Nullable Member find(String name) {
+  private @Nullable ArchiveMember find(String name) {
     for (String spelled : FileReferences.spellings(name)) {
       for (String path : new String[] {directory + spelled, spelled}) {
-        for (Member member : members) {
+        for (ArchiveMember member : members) {
           if (normal(member.name()).equals(normal(path))) {
             return member;
           }

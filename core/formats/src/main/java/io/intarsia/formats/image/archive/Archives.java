@@ -43,16 +43,17 @@ public final class Archives {
    * The only member that can be the archive's disk; otherwise the exception lists the files. Once
    * it is open, {@link ExtraMembers#of} checks that it has used all disk data.
    */
-  public static Member disk(String where, List<Member> members) throws IOException {
-    List<Member> disks = new ArrayList<>();
-    for (Member member : withoutVmdkParts(members)) {
+  public static ArchiveMember disk(String where, List<ArchiveMember> members) throws IOException {
+    List<ArchiveMember> disks = new ArrayList<>();
+    for (ArchiveMember member : withoutVmdkParts(members)) {
       MemberKind kind = MemberKind.of(member);
       if (kind == MemberKind.DISK || kind == MemberKind.LIKELY_DISK) {
         disks.add(member);
       }
     }
-    disks = narrow(narrow(disks, ExtraMembers::canKeep), Member::isBlank);
-    List<Member> certain = without(disks, member -> MemberKind.of(member) != MemberKind.DISK);
+    disks = narrow(narrow(disks, ExtraMembers::canKeep), ArchiveMember::isBlank);
+    List<ArchiveMember> certain =
+        without(disks, member -> MemberKind.of(member) != MemberKind.DISK);
     if (certain.size() == 1) {
       return certain.getFirst();
     }
@@ -67,7 +68,7 @@ public final class Archives {
       throw new UnsupportedException(
           where, "the archive contains no disk image" + others + "; " + NO_ARCHIVE);
     }
-    Member disk = disks.getFirst();
+    ArchiveMember disk = disks.getFirst();
     if (ExtraMembers.canKeep(disk) || DiskEvidence.isCd(disk)) {
       requireNoBlankDisk(where, disk, members);
     }
@@ -75,9 +76,9 @@ public final class Archives {
   }
 
   /** Firmware or a CD must not take the place of a disk that has no data. */
-  private static void requireNoBlankDisk(String where, Member chosen, List<Member> members)
-      throws IOException {
-    for (Member other : without(members, chosen::equals)) {
+  private static void requireNoBlankDisk(
+      String where, ArchiveMember chosen, List<ArchiveMember> members) throws IOException {
+    for (ArchiveMember other : without(members, chosen::equals)) {
       boolean mayBeTheDisk =
           switch (MemberKind.of(other)) {
             case DISK -> true;
@@ -94,8 +95,9 @@ public final class Archives {
   }
 
   /** An archive of a directory tree may happen to contain one name that suits a disk. */
-  private static boolean outweighsTheRest(Member disk, List<Member> members) throws IOException {
-    List<Member> rest = without(members, disk::equals);
+  private static boolean outweighsTheRest(ArchiveMember disk, List<ArchiveMember> members)
+      throws IOException {
+    List<ArchiveMember> rest = without(members, disk::equals);
     return disk.size() >= size(rest)
         || (rest.size() <= ExtraMembers.MAX_EXAMINED
             && disk.size()
@@ -106,24 +108,26 @@ public final class Archives {
                             MemberKind.of(member) == MemberKind.BOOT_FILE || member.isBlank())));
   }
 
-  private static long size(List<Member> members) {
-    return members.stream().mapToLong(Member::size).sum();
+  private static long size(List<ArchiveMember> members) {
+    return members.stream().mapToLong(ArchiveMember::size).sum();
   }
 
   /** Drops the unlikely ones of several candidates, unless none would remain. */
-  private static List<Member> narrow(
-      List<Member> candidates, IoFunction<Member, Boolean> isUnlikely) throws IOException {
+  private static List<ArchiveMember> narrow(
+      List<ArchiveMember> candidates, IoFunction<ArchiveMember, Boolean> isUnlikely)
+      throws IOException {
     if (candidates.size() < 2 || candidates.size() > ExtraMembers.MAX_EXAMINED) {
       return candidates;
     }
-    List<Member> rest = without(candidates, isUnlikely);
+    List<ArchiveMember> rest = without(candidates, isUnlikely);
     return rest.isEmpty() ? candidates : rest;
   }
 
-  private static List<Member> without(List<Member> members, IoFunction<Member, Boolean> isDropped)
+  private static List<ArchiveMember> without(
+      List<ArchiveMember> members, IoFunction<ArchiveMember, Boolean> isDropped)
       throws IOException {
-    List<Member> rest = new ArrayList<>();
-    for (Member member : members) {
+    List<ArchiveMember> rest = new ArrayList<>();
+    for (ArchiveMember member : members) {
       if (!isDropped.apply(member)) {
         rest.add(member);
       }
@@ -132,10 +136,11 @@ public final class Archives {
   }
 
   /** Omits extents and parents, which leaves the newest disk of each snapshot chain. */
-  private static List<Member> withoutVmdkParts(List<Member> members) throws IOException {
+  private static List<ArchiveMember> withoutVmdkParts(List<ArchiveMember> members)
+      throws IOException {
     Set<String> unreferenced = new HashSet<>();
     members.forEach(member -> unreferenced.add(key(member.name())));
-    for (Member member : members) {
+    for (ArchiveMember member : members) {
       if (ContainerSignatures.isContainer(member.head(SIGNATURE_BYTES))) {
         for (String name : VmdkImage.references(member.head(MAX_HEAD_BYTES))) {
           FileReferences.spellings(name).stream()
@@ -152,8 +157,9 @@ public final class Archives {
     return ArchiveFiles.normal(baseName(path));
   }
 
-  static String names(List<Member> members) {
-    String first = String.join(", ", members.stream().limit(MAX_NAMED).map(Member::name).toList());
+  static String names(List<ArchiveMember> members) {
+    String first =
+        String.join(", ", members.stream().limit(MAX_NAMED).map(ArchiveMember::name).toList());
     int more = members.size() - MAX_NAMED;
     return more > 0 ? first + " and " + more + " more" : first;
   }

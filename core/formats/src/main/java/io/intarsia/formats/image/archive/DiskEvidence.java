@@ -37,7 +37,7 @@ final class DiskEvidence {
   private DiskEvidence() {}
 
   /** Whether its name or content is that of a disk other than a floppy. */
-  static boolean isDisk(Member member) throws IOException {
+  static boolean isDisk(ArchiveMember member) throws IOException {
     if (MemberKind.of(member) == MemberKind.DISK) {
       return true;
     } else if (FLOPPY_BYTES.contains(member.size())
@@ -50,11 +50,11 @@ final class DiskEvidence {
         || FORMATTED.matcher(new String(head, StandardCharsets.ISO_8859_1)).lookingAt();
   }
 
-  static boolean isCd(Member member) throws IOException {
+  static boolean isCd(ArchiveMember member) throws IOException {
     return new String(plainHead(member), StandardCharsets.ISO_8859_1).startsWith("CD001", 32769);
   }
 
-  private static byte[] plainHead(Member member) throws IOException {
+  private static byte[] plainHead(ArchiveMember member) throws IOException {
     byte[] head = member.head(HEAD_BYTES);
     Compression compression = Compression.of(new MemorySource(member.name(), head), null);
     if (compression == null) {

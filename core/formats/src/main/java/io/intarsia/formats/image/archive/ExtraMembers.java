@@ -37,15 +37,16 @@ public record ExtraMembers(List<Attachment> kept, List<String> leftOut) {
    * @param dispensable members that the caller knows to be safe to leave out
    * @throws UnsupportedException if another one is a disk, or is unknown and cannot be kept
    */
-  public static ExtraMembers of(ArchiveFiles files, Set<Member> dispensable) throws IOException {
-    List<Member> used = files.members().stream().filter(files.opened()::contains).toList();
-    Set<String> usedNames = Set.copyOf(used.stream().map(Member::name).toList());
+  public static ExtraMembers of(ArchiveFiles files, Set<ArchiveMember> dispensable)
+      throws IOException {
+    List<ArchiveMember> used = files.members().stream().filter(files.opened()::contains).toList();
+    Set<String> usedNames = Set.copyOf(used.stream().map(ArchiveMember::name).toList());
     List<Attachment> kept = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
-    List<Member> lost = new ArrayList<>();
+    List<ArchiveMember> lost = new ArrayList<>();
     long roomBytes = MAX_TOTAL_BYTES;
     int examined = 0;
-    for (Member member : files.members()) {
+    for (ArchiveMember member : files.members()) {
       if (files.opened().contains(member)) {
         continue;
       }
@@ -78,11 +79,11 @@ public record ExtraMembers(List<Attachment> kept, List<String> leftOut) {
     return new ExtraMembers(kept, leftOut.stream().limit(MAX_LEFT_OUT).toList());
   }
 
-  static boolean canKeep(Member member) throws IOException {
+  static boolean canKeep(ArchiveMember member) throws IOException {
     return member.size() <= MAX_BYTES && !DiskEvidence.isDisk(member);
   }
 
-  private static Attachment attachment(Member member) throws IOException {
+  private static Attachment attachment(ArchiveMember member) throws IOException {
     String name = Archives.baseName(member.name()).replace('\0', '_');
     boolean fits = name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES;
     try (ByteSource source = member.open()) {

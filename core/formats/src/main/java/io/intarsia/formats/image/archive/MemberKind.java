@@ -65,7 +65,7 @@ public enum MemberKind {
           "(?i).*\\.(sig|sign|der|p7s|plist|permall|appinfo|appicon|menudata|nib|ico|bmp|tiff?"
               + "|docx|xlsx|pptx|od[tsp]|txt|log|log\\.gz)");
 
-  public static MemberKind of(Member member) throws IOException {
+  public static MemberKind of(ArchiveMember member) throws IOException {
     String name = Archives.baseName(member.name());
     byte[] head = member.head(SECTOR);
     if (member.size() == 0) {
@@ -96,7 +96,7 @@ public enum MemberKind {
     return isDocument ? NOT_A_DISK : UNKNOWN;
   }
 
-  static boolean hasDiskName(Member member) {
+  static boolean hasDiskName(ArchiveMember member) {
     String name = Archives.baseName(member.name());
     return DISK_NAME.matcher(name).matches() || LIKELY_NAME.matcher(name).matches();
   }

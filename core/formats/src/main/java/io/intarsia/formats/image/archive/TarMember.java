@@ -5,7 +5,7 @@ import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 
 /** A file in a tar archive; closing its source does nothing. */
-record TarMember(String name, ByteSource source) implements Member {
+record TarMember(String name, ByteSource source) implements ArchiveMember {
   private static final int BLOCK_BYTES = 1 << 16;
 
   @Override

@@ -55,7 +55,7 @@ public final class TarReader {
   private static final String SPARSE_MAP = SPARSE + "map";
 
   private final ByteSource file;
-  private final List<Member> members = new ArrayList<>();
+  private final List<ArchiveMember> members = new ArrayList<>();
 
   /** The extended header values that apply to the next member. */
   private final Map<String, String> extended = new HashMap<>();
@@ -81,7 +81,7 @@ public final class TarReader {
   }
 
   /** All regular files in order, except macOS metadata. Invalid headers are malformed. */
-  public static List<Member> list(ByteSource file) throws IOException {
+  public static List<ArchiveMember> list(ByteSource file) throws IOException {
     TarReader reader = new TarReader(file);
     reader.read();
     return reader.members;

@@ -28,7 +28,7 @@ record ZipMember(
     long headerOffset,
     long compressedSize,
     Unpacking unpacking)
-    implements Member {
+    implements ArchiveMember {
   /** In place of a method. */
   static final int ENCRYPTED = -1;
 

@@ -62,14 +62,14 @@ public final class ZipReader {
   }
 
   /** All regular files in directory order, except macOS metadata. */
-  public static List<Member> list(ByteSource file, Unpacking unpacking) throws IOException {
+  public static List<ArchiveMember> list(ByteSource file, Unpacking unpacking) throws IOException {
     return new ZipReader(file, unpacking).list();
   }
 
   /** The location of the central directory, and the shift to apply to all recorded offsets. */
   private record Directory(long offset, long size, long shift) {}
 
-  private List<Member> list() throws IOException {
+  private List<ArchiveMember> list() throws IOException {
     Directory directory = directory();
     if (directory.size > MAX_DIRECTORY_BYTES) {
       throw new UnsupportedException(
@@ -80,7 +80,7 @@ public final class ZipReader {
               + Archives.UNPACK_IT);
     }
     byte[] bytes = file.read(directory.offset, (int) directory.size);
-    List<Member> members = new ArrayList<>();
+    List<ArchiveMember> members = new ArrayList<>();
     int count = 0;
     for (int at = 0; at + ENTRY_BYTES <= bytes.length; ) {
       int name = LittleEndian.u16(bytes, at + 28);
@@ -152,7 +152,7 @@ public final class ZipReader {
     return new Directory(end - size, size, end - size - stated);
   }
 
-  private Member member(String name, byte[] bytes, int at, long shift) throws IOException {
+  private ArchiveMember member(String name, byte[] bytes, int at, long shift) throws IOException {
     long compressedSize = LittleEndian.u32(bytes, at + 20);
     long size = LittleEndian.u32(bytes, at + 24);
     long offset = LittleEndian.u32(bytes, at + 42);

@@ -5,8 +5,8 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.archive.ArchiveFiles;
+import io.intarsia.formats.image.archive.ArchiveMember;
 import io.intarsia.formats.image.archive.ExtraMembers;
-import io.intarsia.formats.image.archive.Member;
 import io.intarsia.formats.image.archive.MemberKind;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,11 +22,11 @@ record ApplianceArchive(
   private static final String MANIFEST = ".mf";
   private static final String CERTIFICATE = ".cert";
 
-  static ApplianceArchive read(String where, List<Member> members) throws IOException {
-    Member descriptor = null;
+  static ApplianceArchive read(String where, List<ArchiveMember> members) throws IOException {
+    ArchiveMember descriptor = null;
     OvfDescriptor parsed = null;
     List<Attachment> attachments = new ArrayList<>();
-    for (Member member : members) {
+    for (ArchiveMember member : members) {
       if (isAttachment(member)) {
         attachments.add(attachment(where, member));
         if (descriptor == null && isDescriptor(member)) {
@@ -42,11 +42,11 @@ record ApplianceArchive(
         ArchiveFiles.around(where, members, descriptor), parsed, attachments);
   }
 
-  static boolean isDescriptor(Member member) {
+  static boolean isDescriptor(ArchiveMember member) {
     return hasSuffix(member.name(), DESCRIPTOR);
   }
 
-  private static boolean isAttachment(Member member) {
+  private static boolean isAttachment(ArchiveMember member) {
     return isDescriptor(member)
         || hasSuffix(member.name(), MANIFEST)
         || hasSuffix(member.name(), CERTIFICATE);
@@ -68,7 +68,7 @@ record ApplianceArchive(
             + " MiB. Unpack the archive and check in the disks separately");
   }
 
-  private static Attachment attachment(String where, Member member) throws IOException {
+  private static Attachment attachment(String where, ArchiveMember member) throws IOException {
     if (member.size() > Attachment.MAX_BYTES) {
       throw tooLarge(where, member.name(), member.size());
     }
@@ -90,12 +90,12 @@ record ApplianceArchive(
    * Call it when the disks are open; see {@link ExtraMembers#of}. The descriptor's word is taken
    * for CDs, and for unrecognized files that it lists as something other than a disk.
    */
-  ExtraMembers extras(Set<Member> kept) throws IOException {
+  ExtraMembers extras(Set<ArchiveMember> kept) throws IOException {
     files.members().stream().filter(ApplianceArchive::isAttachment).forEach(files.opened()::add);
     files.opened().addAll(kept);
-    Set<Member> exempt = new HashSet<>();
+    Set<ArchiveMember> exempt = new HashSet<>();
     for (String name : descriptor.otherFiles()) {
-      for (Member part : files.parts(name)) {
+      for (ArchiveMember part : files.parts(name)) {
         if (hasSuffix(name, ".iso") || MemberKind.of(part) == MemberKind.UNKNOWN) {
           exempt.add(part);
         }

@@ -9,9 +9,9 @@ import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileReferences;
 import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.archive.ArchiveFiles;
+import io.intarsia.formats.image.archive.ArchiveMember;
 import io.intarsia.formats.image.archive.Archives;
 import io.intarsia.formats.image.archive.ExtraMembers;
-import io.intarsia.formats.image.archive.Member;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ public record ApplianceImage(
   private static final int MAX_BEFORE_DESCRIPTOR = 64;
 
   /** Whether one of the first files of an archive is an OVF descriptor. */
-  public static boolean isAppliance(List<Member> members) {
+  public static boolean isAppliance(List<ArchiveMember> members) {
     return members.stream().limit(MAX_BEFORE_DESCRIPTOR).anyMatch(ApplianceArchive::isDescriptor);
   }
 
@@ -50,14 +50,14 @@ public record ApplianceImage(
    * @throws MalformedException if a file's digest differs from the manifest's
    */
   public static ApplianceImage openArchive(
-      ByteSource file, List<Member> members, BackingOpener opener, boolean checksFiles)
+      ByteSource file, List<ArchiveMember> members, BackingOpener opener, boolean checksFiles)
       throws IOException {
     return openArchive(file, members, opener, checksFiles, null);
   }
 
   private static ApplianceImage openArchive(
       ByteSource file,
-      List<Member> members,
+      List<ArchiveMember> members,
       BackingOpener opener,
       boolean checksFiles,
       @Nullable VagrantBox box)
@@ -83,13 +83,13 @@ public record ApplianceImage(
     return new ApplianceImage(OVA, file, disks, attachments, leftOut, notes);
   }
 
-  private static Set<Member> boxFiles(List<Member> members) {
+  private static Set<ArchiveMember> boxFiles(List<ArchiveMember> members) {
     return Set.copyOf(members.stream().filter(VagrantBox::isAttachment).toList());
   }
 
   /** Opens an archive like {@link #openArchive} if it is a Vagrant box; else returns null. */
   public static @Nullable ApplianceImage openBox(
-      ByteSource file, List<Member> members, BackingOpener opener, boolean checksFiles)
+      ByteSource file, List<ArchiveMember> members, BackingOpener opener, boolean checksFiles)
       throws IOException {
     VagrantBox box = VagrantBox.read(members);
     if (box == null) {

@@ -2,7 +2,7 @@ package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.Attachment;
-import io.intarsia.formats.image.archive.Member;
+import io.intarsia.formats.image.archive.ArchiveMember;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,13 +25,13 @@ public record VagrantBox(String provider, List<String> disks, List<Attachment> f
   private static final String METADATA = "metadata.json";
 
   /** Null unless the archive is a box. One with qcow2 disks may have no other large members. */
-  static @Nullable VagrantBox read(List<Member> members) throws IOException {
+  static @Nullable VagrantBox read(List<ArchiveMember> members) throws IOException {
     if (members.size() > 64 || members.stream().noneMatch(each -> each.name().endsWith(".json"))) {
       return null;
     }
     List<Attachment> files = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (Member member : members) {
+    for (ArchiveMember member : members) {
       String name = member.name().replaceFirst("^\\./", "");
       others.add(name);
       if (isAttachment(member)) {
@@ -50,7 +50,7 @@ public record VagrantBox(String provider, List<String> disks, List<Attachment> f
     return disks.stream().allMatch(others::remove) && others.isEmpty() ? of(files) : null;
   }
 
-  static boolean isAttachment(Member member) {
+  static boolean isAttachment(ArchiveMember member) {
     return member.size() <= Attachment.MAX_BYTES && !member.name().endsWith(".vmdk");
   }
 

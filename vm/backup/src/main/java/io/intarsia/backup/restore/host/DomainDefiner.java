@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param definition libvirt's XML, with a UUID so that each attempt replaces the previous one
  */
-public record DomainDefiner(Virsh virsh, String definition, Findings findings) {
+public record DomainDefiner(Virsh virsh, String definition, HostFindings findings) {
   /** Devices that a guest boots without. Each comes after those that it may depend on. */
   private static final List<String> OPTIONAL =
       List.of(

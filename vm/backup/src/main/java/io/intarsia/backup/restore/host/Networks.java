@@ -75,7 +75,7 @@ public record Networks(
    * @param mapping new networks, bridges or interfaces by the names of the old ones
    * @throws LibraryException if the VM has no such old one, or this host no such new one
    */
-  public void map(Xml domain, Map<String, String> mapping, Findings findings)
+  public void map(Xml domain, Map<String, String> mapping, HostFindings findings)
       throws LibraryException {
     List<Xml> nics = domain.all("devices/interface");
     List<String> used = nics.stream().map(Networks::source).filter(n -> !n.isEmpty()).toList();
@@ -112,7 +112,7 @@ public record Networks(
   }
 
   /** Reports each network of a definition that is missing or inactive. */
-  public void check(Xml domain, Findings findings) {
+  public void check(Xml domain, HostFindings findings) {
     for (Xml nic : domain.all("devices/interface")) {
       String name = source(nic);
       boolean isNetwork = nic.get("type").equals("network");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param capabilities the output of {@code virsh capabilities}
  */
-public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
+public record Platform(Virsh virsh, Xml capabilities, HostFindings findings) {
   /** Unversioned machine types. Each comes before any that also matches its versioned names. */
   private static final List<String> FAMILIES =
       List.of("q35", "pc", "s390-ccw-virtio", "pseries", "virt");

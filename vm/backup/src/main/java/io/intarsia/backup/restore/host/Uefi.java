@@ -22,7 +22,7 @@ public final class Uefi {
    * @param variablesBytes the size of the stored UEFI variables; 0 if there are none
    * @return whether the firmware can use these variables
    */
-  static boolean adapt(Xml domain, Xml supported, long variablesBytes, Findings findings) {
+  static boolean adapt(Xml domain, Xml supported, long variablesBytes, HostFindings findings) {
     Xml os = domain.first("os");
     if (os == null) {
       return true;

@@ -23,7 +23,7 @@ class NetworksTest {
 
   @Test
   void reportsMissingAndInactiveNetworks() throws IOException {
-    Findings findings = new Findings();
+    HostFindings findings = new HostFindings();
     HOST.check(Xml.parse(DOMAIN), findings);
     assertThat(findings.obstacles()).hasSize(3);
     assertThat(findings.obstacles().toString())
@@ -32,7 +32,7 @@ class NetworksTest {
 
   @Test
   void distinguishesAListingFailureFromAMissingNetwork() throws IOException {
-    Findings findings = new Findings();
+    HostFindings findings = new HostFindings();
     new Networks(Set.of(), Set.of(), Set.of("br0"), Set.of("br0", "eth0"), "the daemon is down")
         .check(Xml.parse(DOMAIN), findings);
     assertThat(findings.obstacles())
@@ -42,7 +42,7 @@ class NetworksTest {
   @Test
   void aMappingChangesTheInterfaceTypeAsNeeded() throws IOException {
     Xml domain = Xml.parse(DOMAIN);
-    Findings findings = new Findings();
+    HostFindings findings = new HostFindings();
     HOST.map(domain, Map.of("br0", "lan", "off", "br1", "eth0", "eth1"), findings);
     HOST.check(domain, findings);
     assertThat(findings.obstacles()).isEmpty();

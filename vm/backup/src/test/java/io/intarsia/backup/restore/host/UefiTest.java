@@ -15,7 +15,7 @@ class UefiTest {
   private static final int VARIABLES_4M = 540_672;
 
   @TempDir Path directory;
-  private final Findings findings = new Findings();
+  private final HostFindings findings = new HostFindings();
 
   @BeforeEach
   void installFirmware() throws IOException {
@@ -40,7 +40,7 @@ class UefiTest {
     Xml domain = domain("code");
     assertThat(adapt(domain, VARIABLES_4M, "efi")).isTrue();
     assertThat(domain).hasToString(domain("code").toString());
-    assertThat(findings).isEqualTo(new Findings());
+    assertThat(findings).isEqualTo(new HostFindings());
   }
 
   @Test

@@ -1,0 +1,183 @@
+package io.intarsia.cli.command.images;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.defaults.ReplacementWarnings;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.remote.download.Source;
+import io.intarsia.remote.protocol.Failure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+public final class RefreshCommand extends LibraryCommand {
+  private static final String FAILED = "failed";
+
+  private final Argument<String> name =
+      optionalParameter(
+          "NAME", Converters::name, "An image that was checked in from a URL or with --upstream.");
+  private final Argument<Boolean> all =
+      flag("--all", "Refresh every image that you checked in from a URL or with --upstream.");
+  private final Argument<Boolean> trust =
+      flag(
+          "--trust",
+          "Trust the download URL of NAME from now on. Required if the URL was recorded by another user or on another host. Review the URL with 'intarsia show' first.");
+  private final Argument<Boolean> force =
+      flag(
+          "--force",
+          "Store the download of NAME even if it looks truncated, or older than the last one.");
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
+
+  private record Outcome(
+      String image, String status, @Nullable Long version, @Nullable String problem) {}
+
+  public RefreshCommand(Intarsia program) {
+    super(
+        program,
+        "Download an image again if its source has changed.",
+        "Downloads the image from the same URL and with the same options as last time. A new version is stored only"
+            + " if the file has changed and is a plausible successor: a complete disk image, and no older release. With --all, a failed download does not stop the other downloads, but the"
+            + " exit status is 1.",
+        "An image that was checked in with --upstream follows its entry in 'intarsia upstreams', even if the"
+            + " entry's URLs have changed.");
+    examples("intarsia refresh debian", "intarsia refresh --all");
+  }
+
+  @Override
+  protected void check() {
+    refuseIf(name.isAbsent() != all.get(), "specify either NAME or --all");
+    refuseIf(trust.get() && all.get(), "--trust requires NAME, not --all");
+    refuseIf(force.get() && all.get(), "--force requires NAME, not --all");
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
+    printIfJson(json -> json.array(outcomes, RefreshCommand::json));
+    if (outcomes.isEmpty() && !program.json()) {
+      program.hint("nothing to refresh: no image was checked in from a URL");
+    }
+    return outcomes.stream().anyMatch(each -> each.status.equals(FAILED))
+        ? ExitStatus.FAILED
+        : ExitStatus.DONE;
+  }
+
+  private Outcome refreshNamed(LibraryServices library) throws IOException {
+    LastDownload last = LastDownload.of(library, name.get());
+    if (last == null) {
+      throw new LibraryException(
+          "no version of '"
+              + name.get()
+              + "' came from a URL; use 'intarsia checkin URL "
+              + name.get()
+              + "' first");
+    }
+    TrustedSources trusted = new TrustedSources(program);
+    Source source = trusted.find(last.version(), last.origin());
+    if (source == null) {
+      if (!trust.get() || needsCompleteUrl(last)) {
+        throw new LibraryException(untrusted(last));
+      }
+      source = last.origin().source();
+      trusted.add(last.version(), last.origin(), source);
+    }
+    return refresh(library, last, source);
+  }
+
+  private List<Outcome> refreshAll(LibraryServices library) throws IOException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (ImageSummary image : library.list()) {
+      try {
+        LastDownload last = LastDownload.of(library, image.name());
+        if (last == null) {
+          continue;
+        }
+        Source source = new TrustedSources(program).find(last.version(), last.origin());
+        if (source == null) {
+          program.note("skipped: " + untrusted(last));
+          outcomes.add(new Outcome(image.name(), "skipped", null, untrusted(last)));
+        } else {
+          outcomes.add(refresh(library, last, source));
+        }
+      } catch (IOException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        String problem = Failure.of(e).message();
+        program.note(image.name() + ": " + problem);
+        outcomes.add(new Outcome(image.name(), FAILED, null, problem));
+      }
+    }
+    return outcomes;
+  }
+
+  private Outcome refresh(LibraryServices library, LastDownload last, Source trusted)
+      throws IOException {
+    String image = last.version().image();
+    CheckInResult result =
+        UrlCheckIn.refresh(program, library, last, trusted, keepDefault.get(), force.get());
+    if (result != null) {
+      result.notes().forEach(program::note);
+      new DefaultVersion(library).after(result).forEach(program::note);
+      if (!last.isNewest()) {
+        String note =
+            "%s@%s is a fresh download and does not include the changes made after %s"
+                .formatted(image, result.version(), last.reference());
+        ReplacementWarnings.warnings(
+                library, image, result.version(), each -> note + each.wayBack())
+            .forEach(program::note);
+      }
+    }
+    if (!program.json()) {
+      try (TextOutput text = report()) {
+        if (result == null) {
+          text.line(last.reference() + " is up to date");
+        } else {
+          CheckInReport.text(text, result);
+        }
+      }
+    }
+    return result == null
+        ? new Outcome(image, "unchanged", (long) last.version().version(), null)
+        : new Outcome(image, "updated", (long) result.version(), null);
+  }
+
+  /** An upstream image takes the secret parts of its URLs from its entry. */
+  private static boolean needsCompleteUrl(LastDownload last) {
+    return last.origin().upstream() == null && last.origin().source().isIncomplete();
+  }
+
+  public static String untrusted(LastDownload last) {
+    String image = last.version().image();
+    return "the download URL of "
+        + last.reference()
+        + " is not trusted, because it was recorded by another user or on another host; "
+        + (needsCompleteUrl(last)
+            ? "run 'intarsia checkin URL " + image + "' with the complete URL"
+            : "review it with 'intarsia show "
+                + last.reference()
+                + "', then run 'intarsia refresh "
+                + image
+                + " --trust'");
+  }
+
+  private static void json(JsonOutput json, Outcome each) {
+    json.object()
+        .put("image", each.image)
+        .put("status", each.status)
+        .putOptional("version", each.version)
+        .put("problem", each.problem)
+        .endObject();
+  }
+}

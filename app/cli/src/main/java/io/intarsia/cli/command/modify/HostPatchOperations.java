@@ -1,0 +1,200 @@
+package io.intarsia.cli.command.modify;
+
+import io.intarsia.boot.probe.BootResult;
+import io.intarsia.boot.probe.BootTest;
+import io.intarsia.boot.qemu.VmOptions;
+import io.intarsia.bytes.IoFunction;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.command.BootArtifacts;
+import io.intarsia.cli.command.images.LastDownload;
+import io.intarsia.cli.command.images.RefreshCommand;
+import io.intarsia.cli.command.images.TrustedSources;
+import io.intarsia.cli.command.images.UrlCheckIn;
+import io.intarsia.cli.patch.PatchOperations;
+import io.intarsia.cli.scan.VersionScanner;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.report.StatusReport;
+import io.intarsia.command.terminal.Counts;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.CommitRequest;
+import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.rebase.Conflict;
+import io.intarsia.maintain.rebase.Rebase;
+import io.intarsia.maintain.rebase.RebaseRequest;
+import io.intarsia.maintain.rebase.RebaseResult;
+import io.intarsia.maintain.update.PackageUpdate;
+import io.intarsia.maintain.update.UpdateRequest;
+import io.intarsia.maintain.update.UpdateResult;
+import io.intarsia.remote.download.Origin;
+import io.intarsia.remote.download.Source;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Does the steps of {@code patch} on this host, as the commands of the same names do. */
+final class HostPatchOperations implements PatchOperations {
+  private final Intarsia program;
+  private final LibraryServices library;
+  private final LiveImages images;
+  private final VersionScanner scanner;
+  private final Duration bootTimeout;
+  private final Set<String> warned = new HashSet<>();
+
+  HostPatchOperations(
+      Intarsia program,
+      LibraryServices library,
+      LiveImages images,
+      VersionScanner scanner,
+      Duration bootTimeout) {
+    this.program = program;
+    this.library = library;
+    this.images = images;
+    this.scanner = scanner;
+    this.bootTimeout = bootTimeout;
+  }
+
+  @Override
+  public @Nullable ImageReference lastDownload(String image) throws IOException {
+    LastDownload last = LastDownload.of(library, image);
+    return last == null || trustedSource(last) == null ? null : last.reference();
+  }
+
+  @Override
+  public void refresh(String image) throws IOException {
+    LastDownload last = LastDownload.of(library, image);
+    Source source = last == null ? null : trustedSource(last);
+    if (last != null && source != null) {
+      program.hint("checking the upstream of " + image);
+      CheckInResult result = UrlCheckIn.refresh(program, library, last, source, true, false);
+      if (result != null) {
+        result.notes().forEach(program::note);
+      }
+    }
+  }
+
+  private @Nullable Source trustedSource(LastDownload last) throws IOException {
+    Source source = new TrustedSources(program).find(last.version(), last.origin());
+    if (source == null) {
+      warnOnce("the upstream was not checked: " + RefreshCommand.untrusted(last));
+    }
+    return source;
+  }
+
+  @Override
+  public boolean isDownload(ImageReference version) throws IOException {
+    return Origin.of(library.show(version).notes()) != null;
+  }
+
+  @Override
+  public Rebased rebase(
+      ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
+      throws IOException {
+    program.hint("rebasing " + version + " onto " + newBase);
+    var request =
+        new RebaseRequest(
+            null,
+            null,
+            null,
+            /* keepDefault= */ true,
+            /* dryRun= */ false,
+            /* online= */ true,
+            /* allowsRemovals= */ false,
+            temporary());
+    RebaseResult result =
+        new Rebase(library, images).run(version, oldBase, newBase, request, program.progress());
+    CheckInResult created = result.version();
+    if (created == null) {
+      throw new LibraryException("the rebase onto " + newBase + " created no version");
+    }
+    created.notes().forEach(program::note);
+    List<String> conflicts = new ArrayList<>(Conflict.openPaths(result.conflicts()));
+    result.packageConflicts().stream()
+        .filter(each -> each.resolution() == null)
+        .forEach(each -> conflicts.add("package " + each.name()));
+    return new Rebased(reference(created), conflicts);
+  }
+
+  @Override
+  public Optional<String> unsupported(ImageReference version) throws IOException {
+    return new PackageUpdate(library, images).unsupported(version);
+  }
+
+  @Override
+  public Upgraded upgrade(ImageReference version, IoFunction<List<String>, Boolean> proceeds)
+      throws IOException {
+    program.hint("checking " + version + " for package updates");
+    var request =
+        new UpdateRequest(
+            proceeds,
+            changes ->
+                new CommitRequest(
+                    null,
+                    Counts.text(changes.size(), "package", "packages") + " updated",
+                    null,
+                    true),
+            temporary());
+    UpdateResult result =
+        new PackageUpdate(library, images).run(version, request, program.progress());
+    List<String> kept = result.keptBack();
+    if (!kept.isEmpty()) {
+      program.note(
+          version
+              + ": a hold or a dependency prevents the update of "
+              + StatusReport.names(kept, kept.size()));
+    }
+    return new Upgraded(
+        result.pending(), result.version() == null ? null : reference(result.version()));
+  }
+
+  @Override
+  public VersionScanner.Result scan(ImageReference version) throws IOException {
+    program.hint("scanning " + version);
+    VersionScanner.Result result = scanner.scan(library, version);
+    result.warnings().forEach(this::warnOnce);
+    return result;
+  }
+
+  @Override
+  public VersionStatus.Boot boot(ImageReference version, @Nullable String test) throws IOException {
+    program.hint("testing whether " + version + " boots");
+    BootResult result =
+        new BootTest(library, VmOptions.DEFAULT, bootTimeout, program::note).run(version, test);
+    if (result.outcome() != BackupCheck.Outcome.PASSED
+        || !result.failedServices().names().isEmpty()) {
+      result.testOutput().lines().forEach(line -> program.note(version + ": " + line));
+      Path log = BootArtifacts.save(program, result, null).consoleLog();
+      if (log != null) {
+        program.note("the console log of " + version + " is in " + log);
+      }
+    }
+    return result.summary();
+  }
+
+  private static ImageReference reference(CheckInResult created) throws LibraryException {
+    ImageReference version = new ImageReference(created.image(), created.version());
+    if (created.lost() > 0) {
+      throw new LibraryException(version + " has inherited damaged data; run 'intarsia repair'");
+    }
+    return version;
+  }
+
+  private Path temporary() {
+    return Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp"));
+  }
+
+  private void warnOnce(String warning) {
+    if (warned.add(warning)) {
+      program.note(warning);
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.intarsia.cli.command.modify;
+
+import io.intarsia.boot.probe.BootTest;
+import io.intarsia.boot.qemu.Emulator;
+import io.intarsia.cli.command.DiskServingCommand;
+import io.intarsia.cli.command.inspect.ScanCommand;
+import io.intarsia.cli.patch.Family;
+import io.intarsia.cli.patch.PatchOperations;
+import io.intarsia.cli.patch.PatchOptions;
+import io.intarsia.cli.patch.PatchOutcome;
+import io.intarsia.cli.patch.PatchReport;
+import io.intarsia.cli.patch.PatchRun;
+import io.intarsia.cli.scan.VersionScanner;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.packages.advisory.Severity;
+import io.intarsia.packages.filter.FindingFilter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+public final class PatchCommand extends DiskServingCommand {
+  private final Argument<List<String>> names = optionalParameters("NAME", "The images to patch.");
+  private final Argument<String> derivedFrom =
+      option(
+          "--derived-from",
+          "BASE",
+          Converters::name,
+          "Patch BASE and all images that are derived from it, as far as you may change them.");
+  private final Argument<Boolean> all =
+      flag("--all", "Patch all images that you may change, except VM backups.");
+  private final Argument<Boolean> dryRun =
+      flag("--dry-run", "Show which images have updates, without changing anything.");
+  private final Argument<Boolean> keepDefault =
+      flag(
+          "--keep-default",
+          "Stop before the release. Release the tested candidates with 'intarsia default'.");
+  private final Argument<Boolean> retry =
+      flag(
+          "--retry",
+          "Repeat updates that were rejected or withdrawn, and do not wait for a base image that failed in another run.");
+  private final Argument<String> test =
+      option(
+          "--test",
+          "COMMAND",
+          "Run the shell command COMMAND as root in each booted version, and reject the version if it fails.");
+  private final Argument<Boolean> noRefresh =
+      flag(
+          "--no-refresh",
+          "Ignore new releases of upstream images, and only install package updates in them.");
+  private final Argument<Boolean> noBoot =
+      flag("--no-boot", "Release versions without a boot test.");
+  private final Argument<Duration> timeout =
+      option(
+          "--timeout",
+          "TIME",
+          Durations::parseOrSeconds,
+          "How long to wait for each boot, and again for COMMAND. Default: 10m.");
+  private final Argument<Severity> rejectFindings =
+      option(
+          "--reject-findings",
+          "SEVERITY",
+          ScanCommand::severity,
+          "Reject a version if its scan is incomplete, or has a fixable finding of at least this severity: UNKNOWN, LOW, MEDIUM, HIGH or CRITICAL.");
+  private final Argument<Path> advisories =
+      directoryOption("--advisories", "Use the advisories in DIR instead of downloading them.");
+
+  public PatchCommand(Intarsia program) {
+    super(
+        program,
+        "Update, test and release images.",
+        "For each image, parents first, downloads a newer upstream or rebases onto the parent's release, and installs the remaining package updates."
+            + " The result is scanned and booted. If it passes, it becomes the default version; otherwise it is kept as rejected, and the image's descendants wait.",
+        "The command can run every night. With nothing new, it creates no version. It requires root, and with a server a --release token.",
+        "The exit status is 0 if all images are current, 4 if only --dry-run or --keep-default prevented that, and otherwise 1.");
+    examples(
+        "sudo intarsia patch --derived-from debian",
+        "sudo intarsia patch --all --dry-run",
+        "sudo intarsia patch web --test \"curl -fsS http://localhost/\"");
+  }
+
+  @Override
+  protected void check() {
+    refuseIf(
+        (names.get().isEmpty() ? 0 : 1) + (derivedFrom.isAbsent() ? 0 : 1) + (all.get() ? 1 : 0)
+            != 1,
+        "specify one of: image names, --derived-from, --all");
+    refuseIf(
+        names.get().stream().anyMatch(name -> name.contains("@")),
+        "specify images without @V; an update starts from the default version");
+    refuseIf(noBoot.get() && !test.isAbsent(), "--test cannot be combined with --no-boot");
+    refuseIf(!test.isAbsent() && test.get().isBlank(), "--test needs a command");
+  }
+
+  @Override
+  protected LibraryServices open() throws IOException {
+    return program.stores().withLocalClones(super.open());
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    Family family = new Family(library);
+    List<String> images = images(library, family);
+    if (!noBoot.get() && !dryRun.get()) {
+      Emulator.ofHost().requireInstalled();
+    }
+    var options =
+        new PatchOptions(
+            dryRun.get(),
+            keepDefault.get(),
+            retry.get(),
+            !noRefresh.get(),
+            !noBoot.get(),
+            test.orNull(),
+            rejectFindings.orNull());
+    List<Path> given = advisories.isAbsent() ? List.of() : List.of(advisories.get());
+    List<PatchOutcome> outcomes;
+    try (LiveImages live = new LiveImages(library);
+        VersionScanner scanner = new VersionScanner(program, given, FindingFilter.none())) {
+      var operations =
+          new HostPatchOperations(
+              program, library, live, scanner, timeout.orElse(BootTest.DEFAULT_TIMEOUT));
+      requireRoot(operations, images);
+      outcomes = new PatchRun(library, family, operations, options, program::note).run(images);
+    }
+    int status = status(outcomes);
+    printReport(
+        status == ExitStatus.DONE,
+        json -> json.array(outcomes, PatchReport::json),
+        text -> PatchReport.text(text, outcomes));
+    return status;
+  }
+
+  /** Fails once, instead of recording a problem for each image. */
+  private static void requireRoot(PatchOperations operations, List<String> images)
+      throws IOException {
+    for (String image : MountedImage.canRunInside() ? List.<String>of() : images) {
+      if (operations.unsupported(new ImageReference(image, null)).isEmpty()) {
+        throw new LibraryException(
+            "patching requires root, because it runs each image's package manager; use sudo");
+      }
+    }
+  }
+
+  private static int status(List<PatchOutcome> outcomes) {
+    var open =
+        outcomes.stream().map(PatchOutcome::result).filter(each -> !each.isCurrent()).toList();
+    if (open.isEmpty()) {
+      return ExitStatus.DONE;
+    }
+    return open.stream().allMatch(PatchOutcome.Result::isDeferred)
+        ? ExitStatus.UPDATES_PENDING
+        : ExitStatus.FAILED;
+  }
+
+  private List<String> images(LibraryServices library, Family family) throws IOException {
+    List<String> changeable = library.releases().changeable();
+    String base = derivedFrom.orNull();
+    for (String name : base == null ? names.get() : List.of(base)) {
+      library.image(name); // a mistyped name must not pass as current
+    }
+    if (!names.get().isEmpty()) {
+      return names.get();
+    }
+    List<String> images = new ArrayList<>();
+    for (String name : changeable) {
+      if (base == null || name.equals(base) || family.ancestors(name).contains(base)) {
+        images.add(name);
+      }
+    }
+    if (images.isEmpty()) {
+      throw new LibraryException(
+          "there are no images to patch; check the store and your permissions with 'intarsia list'");
+    }
+    return images;
+  }
+}

@@ -1,0 +1,220 @@
+package io.intarsia.cli.command.modify;
+
+import io.intarsia.cli.command.DiskServingCommand;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.rebase.Conflict;
+import io.intarsia.maintain.rebase.DerivedImages;
+import io.intarsia.maintain.rebase.Rebase;
+import io.intarsia.maintain.rebase.RebaseRequest;
+import io.intarsia.maintain.rebase.RebaseResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+public final class RebaseCommand extends DiskServingCommand {
+  private final Argument<ImageReference> image = optionalVersion("The derived image to update.");
+  private final Argument<ImageReference> onto =
+      option(
+          "--onto", "BASE[@V]", Converters::image, "The version of the base image to rebase onto.");
+  private final Argument<String> derivedFrom =
+      option(
+          "--derived-from",
+          "BASE",
+          Converters::name,
+          "Rebase every image that is derived from an outdated version of BASE.");
+  private final Argument<Boolean> ours =
+      flag("--ours", "Resolve conflicts by keeping the derived image's copy.");
+  private final Argument<Boolean> theirs =
+      flag("--theirs", "Resolve conflicts by taking the base image's copy.");
+  private final Argument<String> command =
+      option(
+          "--resolve",
+          "COMMAND",
+          "Resolve conflicts by running COMMAND. Like 'git merge-file', COMMAND receives three copies of the file:"
+              + " the derived image's, the old base's and the new base's. COMMAND must write the result to the first"
+              + " copy.");
+  private final Argument<Boolean> dryRun =
+      flag("--dry-run", "Show what would be done without changing anything.");
+  private final Argument<Boolean> online =
+      flag(
+          "--online",
+          "Let the package manager use the network, for example to upgrade packages that the base image does not have.");
+  private final Argument<Boolean> allowRemovals =
+      flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
+  private final Argument<String> message = messageOption();
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
+
+  public RebaseCommand(Intarsia program) {
+    super(
+        program,
+        "Apply a base image's updates to a derived image.",
+        "The result is stored as a new version of the derived image. To upgrade packages, Intarsia runs apt, dnf, yum or zypper inside"
+            + " the image. The updated packages come from the base image, not from the network. The image keeps its"
+            + " host name, keys and logs. The command requires root, except with --dry-run.",
+        "A conflict occurs when a file has changed in both images, except on separate lines of a text file. By default, the derived image's copy is kept, the new version does not become the default, and"
+            + " the exit status is 1. To resolve conflicts, use --ours, --theirs or --resolve.",
+        "If the image gains a version or its default changes meanwhile, the result does not become the default, and the exit status is 1."
+            + " With a server as the store, the rebase runs on this host, and only the changes are sent.");
+    examples(
+        "intarsia rebase web --onto debian --dry-run",
+        "sudo intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
+        "sudo intarsia rebase --derived-from debian --keep-default");
+  }
+
+  private Conflict.@Nullable Resolution resolution() {
+    if (ours.get()) {
+      return Conflict.Resolution.OURS;
+    }
+    if (theirs.get()) {
+      return Conflict.Resolution.THEIRS;
+    }
+    return command.isAbsent() ? null : Conflict.Resolution.COMMAND;
+  }
+
+  @Override
+  protected void check() {
+    refuseIf(
+        (ours.get() ? 1 : 0) + (theirs.get() ? 1 : 0) + (command.isAbsent() ? 0 : 1) > 1,
+        "--ours, --theirs and --resolve are mutually exclusive");
+    boolean isOne = !image.isAbsent() && !onto.isAbsent() && derivedFrom.isAbsent();
+    boolean isMany = image.isAbsent() && onto.isAbsent() && !derivedFrom.isAbsent();
+    refuseIf(
+        !isOne && !isMany,
+        "specify an image and its base, as in 'rebase web --onto debian', or use"
+            + " --derived-from alone");
+  }
+
+  @Override
+  protected LibraryServices open() throws IOException {
+    return program.stores().withLocalClones(super.open());
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
+    RebaseRequest request =
+        new RebaseRequest(
+            resolution(),
+            command.orNull(),
+            message.orNull(),
+            gate.pinsDefault(),
+            dryRun.get(),
+            online.get(),
+            allowRemovals.get(),
+            Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp")));
+    DefaultVersion defaults = new DefaultVersion(library);
+    try (LiveImages images = new LiveImages(library)) {
+      return gate.status(
+          derivedFrom.isAbsent()
+              ? runOne(new Rebase(library, images), request, defaults, gate)
+              : runAll(
+                  library,
+                  new DerivedImages(library, images, keepDefault.get()),
+                  request,
+                  defaults,
+                  gate));
+    }
+  }
+
+  private void settleDefault(DefaultVersion defaults, BootGate gate, @Nullable RebaseResult result)
+      throws IOException {
+    CheckInResult version = result == null ? null : result.version();
+    if (result != null && version != null) {
+      version.notes().forEach(program::note);
+      if (gate.admit(version, obstacle(result, version))) {
+        defaults.after(version).forEach(program::note);
+      }
+    }
+  }
+
+  private static @Nullable String obstacle(RebaseResult result, CheckInResult version) {
+    return Conflict.openPaths(result.conflicts()).isEmpty()
+        ? result.overtaken()
+        : "%s@%d was not made the default, because it has unresolved conflicts; repeat the rebase with --ours, --theirs or --resolve"
+            .formatted(version.image(), version.version());
+  }
+
+  private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion defaults, BootGate gate)
+      throws IOException {
+    defaults.beforeWorkOn(image.get()).forEach(program::note);
+    RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
+    warnOfUnexaminedParts(rebase.library(), result);
+    printReport(
+        isRoutine(result),
+        json -> RebaseReport.json(json, result),
+        text -> RebaseReport.text(text, result));
+    settleDefault(defaults, gate, result);
+    return status(result);
+  }
+
+  /** Damage takes precedence over conflicts. */
+  private static int status(@Nullable RebaseResult result) {
+    return result == null
+        ? ExitStatus.FAILED
+        : Math.max(
+            ExitStatus.of(result.version()),
+            result.hasOpenConflicts() ? ExitStatus.FAILED : ExitStatus.DONE);
+  }
+
+  private boolean isRoutine(RebaseResult result) {
+    return !dryRun.get() && !result.hasOpenConflicts();
+  }
+
+  private void warnOfUnexaminedParts(LibraryServices library, RebaseResult result)
+      throws IOException {
+    unexamined(library)
+        .of(ImageReference.parse(result.image()))
+        .of(ImageReference.parse(result.onto()))
+        .warn();
+  }
+
+  private int runAll(
+      LibraryServices library,
+      DerivedImages derived,
+      RebaseRequest request,
+      DefaultVersion defaults,
+      BootGate gate)
+      throws IOException {
+    int[] worst = {ExitStatus.DONE};
+    try (JsonOutput json = json();
+        TextOutput text = text()) {
+      if (program.json()) {
+        json.array();
+      }
+      derived.run(
+          derivedFrom.get(),
+          request,
+          program.progress(),
+          outcome -> {
+            RebaseResult result = outcome.result();
+            worst[0] = Math.max(worst[0], status(result));
+            if (result != null) {
+              warnOfUnexaminedParts(library, result);
+            }
+            if (program.json()) {
+              RebaseReport.json(json, outcome);
+            } else if (result == null) {
+              program.note(outcome.image() + " was not rebased: " + outcome.problem());
+            } else if (!program.isQuiet() || !isRoutine(result)) {
+              RebaseReport.text(text, result);
+            }
+            settleDefault(defaults, gate, result);
+          });
+      if (program.json()) {
+        json.endArray();
+      }
+    }
+    return worst[0];
+  }
+}

@@ -1,0 +1,252 @@
+package io.intarsia.cli.command.organize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.bytes.WritableDisk;
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.ReleaseState;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionStatus;
+import io.intarsia.cli.Deployment;
+import io.intarsia.cli.Run;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.LocalServices;
+import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImages;
+import io.intarsia.store.Access;
+import io.intarsia.store.Store;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The states of versions, and the default version that follows from them. */
+class ReleaseStateTest {
+  @TempDir Path home;
+
+  @BeforeEach
+  void createStores() throws IOException {
+    Files.write(home.resolve("disk"), new byte[4096]);
+    run("init", "--store ~/copy init");
+  }
+
+  private String[] words(String command) {
+    return command.replace("add ", "checkin ~/disk ").replace("~", home.toString()).split(" ", -1);
+  }
+
+  private void run(String... commands) {
+    Stream.of(commands).forEach(command -> Run.good(home, words(command)));
+  }
+
+  private String states(String options) {
+    return Run.json(home, words(options + "versions web"))
+        .valueStream()
+        .map(each ->
+            each.at("/status/state").asString() + (each.get("default").asBoolean() ? "*" : ""))
+        .collect(Collectors.joining(" "));
+  }
+
+  private LibraryServices open() throws IOException {
+    return LocalServices.of(Libraries.open(home.resolve(".intarsia")));
+  }
+
+  /** Adds a candidate as {@code patch} does. */
+  private void addHeldBack() throws IOException {
+    try (LibraryServices library = open()) {
+      library.releases().holdDefault("web");
+    }
+    run("add web --keep-default");
+  }
+
+  private void reject(int number) throws IOException {
+    try (LibraryServices library = open()) {
+      library
+          .releases()
+          .record(
+              new ImageReference("web", number),
+              VersionStatus.of(ReleaseState.REJECTED, "it is broken"));
+    }
+  }
+
+  @Test
+  void aRemovalFallsBackToThePreviousRelease() {
+    run("add web", "add web --keep-default", "add web", "default web@3", "add web");
+    assertThat(states("")).isEqualTo("released candidate released* candidate");
+    run("remove web@3");
+    assertThat(states("")).isEqualTo("released* candidate candidate");
+    assertThat(Run.at(home, "remove", "web@1").err()).contains("only released version");
+    run("undelete web@3", "rebuild catalog", "verify");
+    assertThat(states("")).isEqualTo("released candidate released* candidate");
+    run("default web@1", "default web@4");
+    assertThat(states("")).isEqualTo("released candidate withdrawn released*");
+    run("remove web --all");
+  }
+
+  @Test
+  void anUndeletedCandidateStaysHeldBackUntilAnOrdinaryVersionFollows() {
+    run(
+        "add web",
+        "add web --keep-default",
+        "remove web@2",
+        "default web newest",
+        "undelete web@2");
+    assertThat(states("")).isEqualTo("released* candidate");
+    run("add web");
+    assertThat(states("")).isEqualTo("released candidate released*");
+  }
+
+  @Test
+  void aFirstVersionCanBeACandidateAndAnExplicitChoiceWarns() throws IOException {
+    run("add web --keep-default", "add web --keep-default");
+    reject(1);
+    assertThat(states("")).isEqualTo("rejected* candidate");
+    assertThat(Run.good(home, "show", "web").text())
+        .contains("rejected: it is broken (", "never scanned");
+    assertThat(Run.at(home, "default", "web@1").err())
+        .contains("although it was rejected: it is broken");
+    reject(1);
+    assertThat(states("")).isEqualTo("released* candidate");
+  }
+
+  @Test
+  void aChangeToAnImageWithoutAReleaseIsHeldBackToo() throws IOException {
+    run("add web --keep-default", "clone web vm");
+    try (LibraryServices library = open();
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      disk.write(0, new byte[] {1}, 0, 1);
+    }
+    run("commit vm web");
+    assertThat(states("")).isEqualTo("candidate* candidate");
+  }
+
+  @Test
+  void onlyACompleteScanLowersTheCounts() throws IOException {
+    run("add web");
+    ImageReference web = new ImageReference("web", 1);
+    var found = new VersionStatus.Fixable(1, 0, 0, 0, 0);
+    var nothing = new VersionStatus.Fixable(0, 0, 0, 0, 0);
+    try (LibraryServices library = open()) {
+      library
+          .releases()
+          .record(web, VersionStatus.of(new VersionStatus.Scan(true, 3, found, null)));
+      for (boolean isComplete : new boolean[] {false, true}) {
+        library
+            .releases()
+            .record(web, VersionStatus.of(new VersionStatus.Scan(isComplete, 0, nothing, null)));
+        assertThat(library.show(web).summary().knownStatus().signed(_ -> null).scan())
+            .isEqualTo(
+                new VersionStatus.Scan(
+                    isComplete, isComplete ? 0 : 3, isComplete ? nothing : found, null));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"push --all ~/copy", "push web@N ~/copy"})
+  void aPushCarriesEachChangeOfState(String push) throws IOException {
+    String copy = "--store ~/copy ";
+    run("add web", push.replace("N", "1"));
+    addHeldBack();
+    run(push.replace("N", "2"));
+    assertThat(states(copy)).isEqualTo("released* candidate");
+    reject(2);
+    addHeldBack();
+    run(push.replace("N", "2"), push.replace("N", "3"));
+    assertThat(states(copy)).isEqualTo("released* rejected candidate");
+    run("default web newest", push.replace("N", "3"));
+    assertThat(states(copy)).isEqualTo("released rejected released*");
+    assertThat(Run.json(home, words(copy + "versions web")).findValues("status"))
+        .isEqualTo(Run.json(home, "versions", "web").findValues("status"));
+  }
+
+  @Test
+  void anOlderReleaseReplacesAWithdrawnVersionThatArrivedFirst() {
+    run("add web", "add web", "default web@1", "push web@2 ~/copy", "push web ~/copy");
+    assertThat(states("--store ~/copy ")).isEqualTo("released* withdrawn");
+    assertThat(Run.good(home, "default", "web", "newest").err()).contains("had been withdrawn");
+  }
+
+  @ParameterizedTest
+  @Tag("daemon")
+  @EnumSource(names = {"CLUSTER", "ENCRYPTED_OWNER"})
+  void otherKindsOfStoreFallBackToo(Deployment.Setting setting) throws Exception {
+    try (Deployment store = new Deployment(home)) {
+      store.start(setting);
+      for (String command :
+          List.of(
+              "checkin ~/disk web",
+              "checkin ~/disk web --keep-default",
+              "default web@2",
+              "checkin ~/disk web",
+              "remove web@2")) {
+        Run run = store.run(command);
+        assertThat(run.status()).as(run.err()).isZero();
+      }
+      assertThat(store.run("versions web").text())
+          .containsPattern("1\\* .*released.*\n +3 .*candidate");
+    }
+  }
+
+  @Test
+  void aPinAtTheDestinationOutranksTheSendersRelease() throws IOException {
+    run("add web", "push web ~/copy", "--store ~/copy default web@1");
+    addHeldBack();
+    run("push web@2 ~/copy", "default web@2", "push web@2 ~/copy");
+    assertThat(states("--store ~/copy ")).isEqualTo("released* candidate");
+  }
+
+  @Test
+  void findsWhatAnOlderReleaseHeldBackInTheLog() throws IOException {
+    run("add web");
+    try (Store store = Store.open(home.resolve(".intarsia"), Access.WRITE)) {
+      store.commit(
+          null,
+          log -> {
+            var first =
+                (CatalogChange.VersionAdded) VersionRecordCodec.decode(log.read(1)).change();
+            for (CatalogChange change :
+                List.of(
+                    new CatalogChange.DefaultSet(1, 1L),
+                    next(first, 2),
+                    next(first, 3),
+                    next(first, 4),
+                    new CatalogChange.DefaultSet(1, 4L),
+                    new CatalogChange.DefaultSet(1, 3L),
+                    next(first, 5))) {
+              log.append(VersionRecordCodec.encode(VersionRecord.of(change)));
+            }
+            return true;
+          });
+    }
+    assertThat(states("")).endsWith("released* withdrawn candidate");
+    run("remove web@3");
+    assertThat(states("")).isEqualTo("released* candidate withdrawn candidate");
+  }
+
+  private static CatalogChange next(CatalogChange.VersionAdded first, int number) {
+    return new CatalogChange.VersionAdded(
+        new VersionId(1, number),
+        "web",
+        first.owner(),
+        first.manifest(),
+        first.created().plusMillis(number),
+        null,
+        null,
+        first.sizes(),
+        "raw",
+        List.of());
+  }
+}

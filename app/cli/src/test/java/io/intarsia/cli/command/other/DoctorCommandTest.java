@@ -1,0 +1,77 @@
+package io.intarsia.cli.command.other;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.cli.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** interop/hosts/doctor.sh covers the faults that need a system of their own. */
+@Tag("daemon")
+class DoctorCommandTest {
+  @TempDir Path home;
+
+  /** No daemon listens on the socket. */
+  private Run doctor(String... words) {
+    String uri = "qemu+unix:///system?socket=" + home + "/none&password=hunter2";
+    List<String> all = new ArrayList<>(List.of("doctor", "--timeout", "600", "--connect", uri));
+    all.addAll(List.of(words));
+    return Run.at(home, all.toArray(String[]::new));
+  }
+
+  @Test
+  void reportsEachCauseAndRedactsSecrets() {
+    Run run = doctor("--test", "--store", home + "/unmounted", "--scratch", home + "/missing");
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(run.text())
+        .containsPattern("failed +store +there is no store in .*unmounted.*\n +-> mount")
+        .containsPattern("failed +scratch .*missing does not exist")
+        .containsPattern("failed +libvirt +the libvirt daemon is not running.*\n +-> start it")
+        .containsPattern("skipped +test")
+        .doesNotContain("hunter2");
+    assertThat(home).isEmptyDirectory();
+  }
+
+  @Test
+  void warnsThatAMissingLibvirtDaemonAffectsBackups() {
+    assertThat(doctor().text())
+        .containsPattern("warning +libvirt .*not running.*affects only backup and restore")
+        .containsPattern("(ok|warning|skipped) +shares .*--mount");
+    assertThat(doctor("--json").text().replaceAll("\\s", ""))
+        .contains("\"name\":\"libvirt\",\"status\":\"warning\",\"affects\":\"backup\"");
+  }
+
+  @Test
+  void needsNoKeyAndDoesNotModifyTheStore() throws IOException {
+    Path key = Files.writeString(home.resolve("key"), "01".repeat(32));
+    Run.good(home, "init", "--encrypt", "--key-file", key.toString());
+    List<String> before = files();
+    assertThat(doctor().text()).containsPattern("(ok|warning) +store .*\\(encrypted");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void reportsAnIncompleteStoreAndAnInvalidUrl() throws IOException {
+    Run.good(home, "init");
+    Files.delete(home.resolve(".intarsia/packs"));
+    Files.createFile(home.resolve(".intarsia/read-cache"));
+    assertThat(doctor().text())
+        .containsPattern("failed +store .*it has no packs/")
+        .containsPattern("warning +cache .*not a directory");
+    assertThat(doctor("--store", "http://127.0.0.1:1/?key=hunter2").text())
+        .contains("'http://127.0.0.1:1/?***'");
+  }
+
+  private List<String> files() throws IOException {
+    try (Stream<Path> files = Files.walk(home)) {
+      return files.map(file -> file + " " + file.toFile().lastModified()).sorted().toList();
+    }
+  }
+}

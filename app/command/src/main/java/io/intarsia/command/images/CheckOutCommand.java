@@ -1,0 +1,278 @@
+package io.intarsia.command.images;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.command.ChosenDisk;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.LayerReport;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.FileArguments;
+import io.intarsia.command.terminal.Formats;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkout.CheckOutRequest;
+import io.intarsia.library.checkout.CheckOutResult;
+import io.intarsia.library.checkout.Qcow2Options;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.file.WriteFile;
+import io.intarsia.library.layers.Layer;
+import io.intarsia.library.layers.WriteLayers;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+public final class CheckOutCommand extends LibraryCommand {
+  private final Argument<ImageReference> image = imageParameter();
+
+  private final Argument<String> file =
+      parameter("FILE", "The file or block device to write, or - for standard output (raw only).");
+
+  private final Argument<String> format =
+      option(
+          described(
+                  "--format",
+                  "FORMAT",
+                  "The output format: raw, qcow2, vmdk, vmdk-stream (streamOptimized), vdi, vhd or"
+                      + " vhdx. Default: raw, regardless of the file extension.")
+              .converters(Formats::toWrite)
+              .completionCandidates(CheckOutRequest.formats()));
+  private final Argument<String> disk =
+      diskOption(
+          "The disk to write: " + ChosenDisk.FORMS + ".",
+          "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
+  private final Argument<CompressOption> compress =
+      option(
+          "--compress",
+          "zlib|zstd",
+          CompressOption.class,
+          "With --format qcow2: compress the data with zlib or zstd.");
+  private final Argument<ImageReference> backing =
+      versionOption(
+          "--backing",
+          "Write a qcow2 overlay that contains only the differences from this base version.");
+  private final Argument<String> backingFile =
+      option(
+          "--backing-file",
+          "PATH",
+          "With --backing: the backing file name to record in the overlay, relative to FILE. Default: the base"
+              + " version's name plus .raw, such as debian@1.raw. If PATH ends in .qcow2, the backing format is"
+              + " qcow2; otherwise it is raw.");
+
+  private final Argument<Boolean> layers =
+      flag(
+          "--layers",
+          "Write a qcow2 backing chain that consists of this version and all versions that it was derived from. FILE"
+              + " is then a directory, with one NAME@V.qcow2 file per version. Layers already in the directory are"
+              + " reused.");
+
+  private final Argument<Boolean> original =
+      flag(
+          "--original",
+          "Reproduce the original qcow2, VMDK or other image file byte for byte, not just the disk"
+              + " inside it. The version must have been stored with 'checkin --keep-file'.");
+
+  private final Argument<Boolean> noSync =
+      flag(
+          "--no-sync",
+          "Do not wait for FILE to be flushed to disk. After a power failure, FILE may be incomplete and must be"
+              + " checked out again.");
+
+  public CheckOutCommand(Intarsia program) {
+    super(
+        program,
+        "Write a version to a disk image or block device.",
+        "The disk is reproduced bit for bit, and all data is verified as it is read. The output file gets its final"
+            + " name only after it has been written completely.");
+    withoutOtherStoreWarning();
+    examples(
+        "intarsia checkout debian debian.raw",
+        "intarsia checkout debian@1 debian.qcow2 --format qcow2",
+        "intarsia checkout debian small.qcow2 --format qcow2 --compress zstd",
+        "intarsia checkout web@3 web.qcow2 --format qcow2 --backing debian@1 --backing-file"
+            + " debian.qcow2",
+        "intarsia checkout web@3 images --layers",
+        "intarsia checkout web@3 web.qcow2 --original",
+        "intarsia checkout debian debian.vmdk --format vmdk-stream",
+        "intarsia checkout debian - | ssh host \"cat > /dev/vg0/debian\"");
+  }
+
+  @Override
+  protected void check() {
+    refuseIf(!backingFile.isAbsent() && backing.isAbsent(), "--backing-file requires --backing");
+    if (original.get()) {
+      checkOriginal();
+      return;
+    }
+    if (layers.get()) {
+      checkLayers();
+      return;
+    }
+    String contradiction =
+        CheckOutRequest.contradiction(format(), toStandardOutput(), isQcow2Only());
+    if (contradiction != null) {
+      throw program.wrongUsage(contradiction);
+    }
+    checkOutput();
+    warnAboutExtension();
+  }
+
+  private void checkOutput() {
+    refuseIf(
+        toStandardOutput() && program.json(),
+        "--json cannot be used when the disk is written to standard output; specify a file");
+  }
+
+  private void checkOriginal() {
+    refuseIf(
+        layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only() || noSync.get(),
+        "--original reproduces the file unchanged and cannot be combined with other checkout"
+            + " options");
+    checkOutput();
+  }
+
+  private void checkLayers() {
+    refuseIf(
+        !backing.isAbsent()
+            || !disk.isAbsent()
+            || noSync.get()
+            || toStandardOutput()
+            || !format.orElse("qcow2").equals("qcow2"),
+        "--layers writes qcow2 images into a directory and can only be combined with --compress");
+  }
+
+  private String format() {
+    return format.orElse("raw");
+  }
+
+  /** Warns about a raw disk with a container's extension, which confuses other programs. */
+  private void warnAboutExtension() {
+    String implied = ImageExtensions.impliedFormat(file.get());
+    if (format.isAbsent() && implied != null) {
+      program.note(
+          "writing '"
+              + file.get()
+              + "' as a raw disk; for a "
+              + implied
+              + " image, add --format "
+              + implied);
+    }
+  }
+
+  private boolean toStandardOutput() {
+    return file.get().equals("-");
+  }
+
+  private boolean isQcow2Only() {
+    return !compress.isAbsent() || !backing.isAbsent();
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    return layers.get() ? writeLayers(library) : write(library);
+  }
+
+  private int writeLayers(LibraryServices library) throws IOException {
+    long start = System.nanoTime();
+    List<Layer> written =
+        new WriteLayers(library, FileArguments.path(file.get()), compression(), program.progress())
+            .write(image.get());
+    printReport(
+        json -> {
+          json.object()
+              .put("virtualBytes", written.getLast().virtualBytes())
+              .put("writtenBytes", written.stream().mapToLong(Layer::bytes).sum())
+              .putSeconds("seconds", (System.nanoTime() - start) / 1e9);
+          LayerReport.json(json, written);
+          json.endObject();
+        },
+        text -> LayerReport.text(text, written, "written"));
+    return ExitStatus.DONE;
+  }
+
+  private int write(LibraryServices library) throws IOException {
+    ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
+    if (!backing.isAbsent()
+        && !Objects.equals(
+            chosen.number(), ChosenDisk.of(library, backing.get(), disk.orNull()).number())) {
+      throw new LibraryException(
+          "cannot use --backing: the disks are in a different order, so %s is not the same disk in %s and %s"
+              .formatted(disk.get(), backing.get(), image.get()));
+    }
+    CheckOutRequest request =
+        new CheckOutRequest(
+            chosen.image(),
+            toStandardOutput() ? null : FileArguments.path(file.get()),
+            format(),
+            chosen.number(),
+            true,
+            qcow2(),
+            noSync.get());
+    CheckOutResult result =
+        original.get()
+            ? writeOriginal(library, request.file())
+            : library.checkOut(request, program.streams().out(), program.progress());
+    result.warnings().forEach(program::note);
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        json.object()
+            .put("virtualBytes", result.virtualBytes())
+            .put("writtenBytes", result.writtenBytes())
+            .putSeconds("seconds", result.seconds())
+            .endObject();
+      }
+    } else if (!toStandardOutput()) {
+      try (TextOutput text = report()) {
+        text.print(image.get() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
+        text.line(
+            ", "
+                + Sizes.text(result.writtenBytes())
+                + " of data, "
+                + Durations.text(result.seconds()));
+      }
+    }
+    return ExitStatus.DONE;
+  }
+
+  private CheckOutResult writeOriginal(LibraryServices library, @Nullable Path target)
+      throws IOException {
+    try (ByteSource original = library.openFile(image.get())) {
+      return new WriteFile(original, program.progress()).run(target, program.streams().out());
+    }
+  }
+
+  private @Nullable Qcow2Options qcow2() {
+    if (!isQcow2Only()) {
+      return null;
+    }
+    return new Qcow2Options(
+        compression(), backing.orNull(), backing.isAbsent() ? null : backingFile(backing.get()));
+  }
+
+  private Qcow2StreamWriter.Compression compression() {
+    return compress.isAbsent() ? Qcow2StreamWriter.Compression.NONE : compress.get().compression;
+  }
+
+  private Qcow2StreamWriter.Backing backingFile(ImageReference reference) {
+    String name = backingFile.orElse(reference + ".raw");
+    return new Qcow2StreamWriter.Backing(name, name.endsWith(".qcow2") ? "qcow2" : "raw");
+  }
+
+  enum CompressOption {
+    zlib(Qcow2StreamWriter.Compression.ZLIB),
+    zstd(Qcow2StreamWriter.Compression.ZSTD);
+
+    private final Qcow2StreamWriter.Compression compression;
+
+    CompressOption(Qcow2StreamWriter.Compression compression) {
+      this.compression = compression;
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.intarsia.command.images;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.JobResult;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.util.Objects;
+
+public final class UndeleteCommand extends LibraryCommand {
+  private final Argument<ImageReference> image =
+      parameter(
+          "NAME[@V]",
+          Converters::image,
+          "The image and version. Without @V, the most recently removed version is recovered.");
+
+  public UndeleteCommand(Intarsia program) {
+    super(
+        program,
+        "Recover a removed version.",
+        "Verifies the data, then restores the version under its old number. This is possible until gc frees the data."
+            + " To guarantee a recovery period, set undelete.days with 'intarsia config'. Run 'intarsia list"
+            + " --removed' to see the removed versions.");
+    examples("intarsia undelete debian@1", "intarsia undelete debian");
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    ImageReference recovered = library.recovery().undelete(image.get(), program.progress());
+    int number = Objects.requireNonNull(recovered.version());
+    program.output().reportToJob(new JobResult("undeleted", recovered.toString()));
+    printReport(
+        json -> json.object().put("image", recovered.name()).put("version", number).endObject(),
+        text -> text.line("undeleted " + recovered));
+    return ExitStatus.DONE;
+  }
+}

@@ -1,0 +1,146 @@
+package io.intarsia.command.servers;
+
+import io.intarsia.bytes.debug.DebugLog;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.vms.LeftBehind;
+import io.intarsia.command.vms.LiveCommand;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImage;
+import io.intarsia.live.LiveService;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+public final class TakeOverCommand extends LibraryCommand {
+  private final Argument<String> live =
+      parameter("LIVE", Converters::name, "The live image to move.");
+  private final Argument<Boolean> force =
+      flag(
+          "--force",
+          "Leave uncommitted changes behind, although the other host could still commit them.");
+
+  public TakeOverCommand(Intarsia program) {
+    super(
+        program,
+        "Move a live image to this host from another host in the cluster.",
+        "All disks of a VM move together, whichever of them you name.",
+        "If the other host's node is running, it first commits the live image, and nothing is lost.",
+        "If that host has failed, the live image resumes from its last commit. The command says how old that is, and"
+            + " names a newer backup of the VM if there is one. Uncommitted changes stay on the other host, in a"
+            + " renamed live image: for example, vm1 on host2 becomes vm1-host2.");
+    examples("intarsia --store cluster.toml takeover vm1");
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    try (LiveService images = LiveService.of(library)) {
+      List<LiveImage> before = images.list();
+      LiveImage old = images.find(live.get());
+      // Otherwise the other host commits its writes, or the takeover is refused.
+      boolean mayLeaveWrites = force.get() || old.gone();
+      try {
+        if (force.get()) {
+          images.forceTakeOver(live.get());
+        } else {
+          images.takeOver(live.get());
+        }
+      } catch (LibraryException e) {
+        if (old.gone() && old.base() == null && old.committedAt() == null) {
+          nameBackup(library, old, null); // nothing else is left of this disk
+        }
+        throw e;
+      }
+      reportMoves(old, mayLeaveWrites, before, images.list());
+      LiveImage taken = images.find(live.get());
+      Instant state = mayLeaveWrites ? stateTime(library, taken) : null;
+      print(
+          taken,
+          Objects.equals(old.host(), taken.host()),
+          state == null ? null : NewerBackup.age(state),
+          mayLeaveWrites && old.mayHaveWrites() ? nameBackup(library, taken, state) : null);
+    }
+    return ExitStatus.DONE;
+  }
+
+  /** Names the disks that have come along, and says what each has left on the other host. */
+  private void reportMoves(
+      LiveImage old, boolean mayLeaveWrites, List<LiveImage> before, List<LiveImage> after) {
+    for (LiveImage disk : before) {
+      boolean isOther = old.otherDisks().contains(disk.name());
+      if (isOther) {
+        program.note("'%s' belongs to the same VM, and is here too".formatted(disk.name()));
+      }
+      if ((isOther || disk.name().equals(old.name()))
+          && (mayLeaveWrites || !disk.mayHaveWrites())) {
+        LeftBehind.report(program, disk.name(), before, after);
+      }
+    }
+  }
+
+  /** When a live image had the contents of its base; null if that version is gone. */
+  private static @Nullable Instant stateTime(LibraryServices library, LiveImage image) {
+    String base = image.base();
+    if (image.committedAt() != null || base == null) {
+      return image.committedAt();
+    }
+    try {
+      return Instant.parse(library.show(ImageReference.parse(base)).summary().created());
+    } catch (IOException e) {
+      DebugLog.ignored("cannot tell the age of a live image's base", e);
+      return null;
+    }
+  }
+
+  private @Nullable NewerBackup nameBackup(
+      LibraryServices library, LiveImage image, @Nullable Instant state) {
+    try {
+      Instant since = Objects.requireNonNullElse(state, Instant.EPOCH);
+      NewerBackup backup = NewerBackup.find(library, image.name(), image.base(), since);
+      if (backup != null) {
+        program.note(backup.advice(image.name()));
+      }
+      return backup;
+    } catch (IOException e) {
+      program.note("cannot look for a newer backup: " + e.getMessage());
+      return null;
+    }
+  }
+
+  private void print(
+      LiveImage taken, boolean wasHere, @Nullable Duration age, @Nullable NewerBackup backup)
+      throws IOException {
+    String state = taken.committedAt() != null ? "its last automatic commit" : taken.base();
+    printReport(
+        json -> json(json, taken, age, backup),
+        text ->
+            text.line(
+                taken.name()
+                    + (wasHere ? ": ready on this host" : ": moved to this host")
+                    + (state == null ? "" : ", resuming from " + state)
+                    + (age == null ? "" : ", which is " + Durations.age(age) + " old")));
+  }
+
+  private static void json(
+      JsonOutput json, LiveImage taken, @Nullable Duration age, @Nullable NewerBackup backup) {
+    LiveCommand.keys(json.object(), taken)
+        .putOptional("stateAgeSeconds", age == null ? null : age.toSeconds());
+    if (backup == null) {
+      json.put("newerBackup", (String) null);
+    } else {
+      backup.json(json.object("newerBackup"));
+      json.endObject();
+    }
+    json.endObject();
+  }
+}

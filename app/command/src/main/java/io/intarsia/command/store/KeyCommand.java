@@ -1,0 +1,153 @@
+package io.intarsia.command.store;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.KeyInput;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.store.crypt.KeyInfo;
+import io.intarsia.store.crypt.ReencryptResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+public final class KeyCommand extends LibraryCommand {
+  private final Argument<Action> action =
+      parameter("list|add|remove|rotate", Action.class, "The action to perform.");
+  private final Argument<Integer> id =
+      optionalParameter(
+          "ID",
+          Converters.number(0, "a key ID, as shown by 'intarsia key list'"),
+          "With 'remove': the key ID, as shown by 'key list'.");
+  private final Argument<Path> newKeyFile =
+      fileOption(
+          "--new-key-file",
+          "With 'add': read the new key from FILE, which contains a passphrase or at least 32"
+              + " random bytes. Default: prompt for a passphrase.");
+  private final Argument<Boolean> reencrypt =
+      flag(
+          "--reencrypt", "With 'rotate': also re-encrypt all existing data with the new data key.");
+  private final Argument<Boolean> resume =
+      flag(
+          "--resume",
+          "With --reencrypt: resume an interrupted re-encryption instead of creating another"
+              + " data key.");
+
+  enum Action {
+    list,
+    add,
+    remove,
+    rotate
+  }
+
+  public KeyCommand(Intarsia program) {
+    super(
+        program,
+        "Manage the keys of an encrypted store.",
+        "A store can have several keys, and any one of them unlocks the store. Each key is a passphrase or a key"
+            + " file. Adding or removing a key does not rewrite any data.",
+        "Your keys unlock an internal data key, which encrypts the data. Removing a key does not change the data key."
+            + " Anyone with the removed key can still extract the data key from an old copy of the store, and use it"
+            + " to decrypt the current store. 'rotate' creates a new data key for future data. Add --reencrypt to"
+            + " also re-encrypt existing data with the new data key. Even then, the removed key still unlocks old"
+            + " copies of the store.");
+    examples(
+        "head -c 32 /dev/urandom >backup.key",
+        "intarsia --key-file my.key key add --new-key-file backup.key",
+        "intarsia --key-file my.key key list",
+        "intarsia --key-file my.key key remove 1",
+        "intarsia --key-file backup.key key rotate --reencrypt");
+  }
+
+  @Override
+  protected void check() {
+    refuseIf(
+        id.isAbsent() == (action.get() == Action.remove),
+        action.get() == Action.remove
+            ? "specify the ID of the key to remove"
+            : "only 'remove' takes an ID");
+    refuseIf(!newKeyFile.isAbsent() && action.get() != Action.add, "--new-key-file requires 'add'");
+    refuseIf(reencrypt.get() && action.get() != Action.rotate, "--reencrypt requires 'rotate'");
+    refuseIf(resume.get() && !reencrypt.get(), "--resume requires 'rotate --reencrypt'");
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    return switch (action.get()) {
+      case list -> list(library.keys());
+      case add ->
+          print(
+              "added key",
+              "id",
+              library.addKey(KeyInput.another(newKeyFile.orNull(), program.streams())));
+      case remove -> {
+        int keyId = id.get();
+        library.removeKey(keyId);
+        yield print("removed key", "removed", keyId);
+      }
+      case rotate -> rotate(library);
+    };
+  }
+
+  private int list(List<KeyInfo> keys) throws IOException {
+    printList(keys, KeyCommand::json, text -> text(text, keys));
+    return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, KeyInfo key) {
+    json.object()
+        .put("id", key.id())
+        .put("kind", key.kind())
+        .put("created", key.created().toString())
+        .put("inUse", key.isOpening())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<KeyInfo> keys) throws IOException {
+    List<String[]> rows = new ArrayList<>();
+    for (KeyInfo key : keys) {
+      String marker = key.isOpening() ? "(current)" : "";
+      rows.add(
+          new String[] {"" + key.id(), "" + key.kind(), Times.withZone(key.created()), marker});
+    }
+    text.table(rows, "llll");
+  }
+
+  private int print(String message, String jsonKey, int number) throws IOException {
+    printReport(
+        json -> json.object().put(jsonKey, number).endObject(),
+        text -> text.line(message + " " + number));
+    return ExitStatus.DONE;
+  }
+
+  private int rotate(LibraryServices library) throws IOException {
+    int rotated = resume.get() ? 0 : library.rotateKey();
+    ReencryptResult result =
+        reencrypt.get()
+            ? library.reencrypt(program.progress())
+            : new ReencryptResult(rotated, 0, List.of());
+    printReport(
+        result.damaged().isEmpty(),
+        json -> {
+          json.object().put("dataKey", result.dataKey()).put("reencryptedBytes", result.bytes());
+          json.put("damaged", result.damaged()).endObject();
+        },
+        text -> {
+          text.line("new data will be encrypted with data key " + result.dataKey());
+          if (reencrypt.get()) {
+            text.line("re-encrypted " + Sizes.text(result.bytes()));
+          }
+          for (String file : result.damaged()) {
+            text.line(file + " is damaged and remains encrypted with its old key");
+          }
+        });
+    return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
+  }
+}

@@ -1,0 +1,5 @@
+/** Declares every command, and creates those that need only a library. */
+@NullMarked
+package io.intarsia.command.table;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.intarsia.command.vms;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.CloudReport;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.ConcurrentVersions;
+import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.CommitRequest;
+import io.intarsia.live.LiveImages;
+import io.intarsia.live.LiveService;
+import io.intarsia.live.UnsentChanges;
+import java.io.IOException;
+
+public class CommitCommand extends LibraryCommand {
+  protected final Argument<String> live =
+      parameter(
+          "LIVE",
+          "The live image to commit. You can also commit a disk file in a directory mounted with 'intarsia"
+              + " mount --live', or that whole directory as a checkpoint.");
+  protected final Argument<String> name =
+      optionalParameter(
+          "NAME",
+          Converters::name,
+          "The image to add the version to. Required if LIVE is a file. Default: the image that LIVE was cloned"
+              + " from or last committed to; the new version then becomes its default version.");
+  protected final Argument<String> message = messageOption();
+  protected final Argument<Boolean> keepDefault = keepDefaultFlag();
+
+  public CommitCommand(Intarsia program) {
+    super(
+        program,
+        "Store the current state of a live image as a new version.",
+        "Afterwards, the live image uses the new version as its backing image. A VM can keep writing during the"
+            + " commit; the version is then a crash-consistent snapshot of the disk.",
+        "Give a new NAME to keep a VM apart from the image that it was cloned from. A warning says if the commit"
+            + " changes what clones of that image get, or replaces the contents of another image.");
+    examples(
+        "intarsia commit vm1 web --message \"with nginx\"  # Save vm1 as the image web",
+        "intarsia commit vm1 web --keep-default  # Add a version, but do not use it yet");
+  }
+
+  @Override
+  protected void check() throws LibraryException {
+    ImageReference.checkName(live.get());
+  }
+
+  @Override
+  protected int run(LibraryServices library) throws IOException {
+    CommitRequest request =
+        new CommitRequest(name.orNull(), message.orNull(), null, keepDefault.get());
+    LibraryServices here = program.stores().withLocalClone(library, live.get());
+    CheckInResult result;
+    if (here == null) {
+      try (LiveService images = LiveService.of(library)) {
+        result = images.commit(live.get(), request, program.progress());
+      }
+    } else {
+      try (LiveImages images = new LiveImages(here)) {
+        UnsentChanges unsent = new UnsentChanges(here, images);
+        request = unsent.request(live.get(), request);
+        result = unsent.resend(live.get(), request, program.progress());
+      }
+    }
+    Integer seen = request.newestSeen();
+    String conflict =
+        result == null || seen == null
+            ? null
+            : new ConcurrentVersions(library, seen, null).conflict(result);
+    if (conflict != null) {
+      program.note(conflict);
+      printVersion(result);
+      return Math.max(ExitStatus.of(result), ExitStatus.FAILED);
+    }
+    if (result == null) {
+      program.note(
+          "'" + live.get() + "' has not changed since its last version; no version was created");
+    } else {
+      result.notes().forEach(program::note);
+      new DefaultVersion(library).afterCommit(result).forEach(program::note);
+      CloudReport.afterChange(library, result.image(), result.version()).ifPresent(program::hint);
+    }
+    printVersion(result);
+    return ExitStatus.of(result);
+  }
+}

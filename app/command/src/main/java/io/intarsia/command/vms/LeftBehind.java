@@ -1,0 +1,61 @@
+package io.intarsia.command.vms;
+
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.live.LiveImage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Describes what a takeover or a discard has left on another host. */
+public final class LeftBehind {
+  private LeftBehind() {}
+
+  /** Compares the lists of live images from before and after the command. */
+  public static void report(
+      Intarsia program, String name, List<LiveImage> before, List<LiveImage> after) {
+    LiveImage old =
+        before.stream().filter(image -> image.name().equals(name)).findAny().orElse(null);
+    if (old == null || old.host() == null) {
+      return;
+    }
+    Set<String> names = before.stream().map(LiveImage::name).collect(Collectors.toSet());
+    String kept =
+        after.stream()
+            .filter(image ->
+                Objects.equals(image.host(), old.host())
+                    && Objects.equals(image.base(), old.base()))
+            .map(LiveImage::name)
+            .filter(each -> !names.contains(each))
+            .min(Comparator.comparing(each -> !each.startsWith(name + "-")))
+            .orElse(null);
+    if (kept != null && old.mayHaveWrites()) {
+      program.note(
+          "%s as the live image '%s'; commit or discard it there".formatted(writes(old), kept));
+    } else if (kept != null) {
+      program.hint(
+          "host %s reported no uncommitted writes; you can discard '%s' there"
+              .formatted(old.host(), kept));
+    } else if (old.gone() && old.mayHaveWrites()) {
+      program.note(
+          writes(old)
+              + ", where 'intarsia live' lists them"
+              + (old.base() == null
+                  ? ""
+                  : "; they can be committed as long as the store has " + old.base()));
+    }
+  }
+
+  private static String writes(LiveImage image) {
+    return (image.knownBytes() == null ? "an unknown amount" : Sizes.text(image.writtenBytes()))
+        + " of uncommitted writes"
+        + (image.writtenAge() != null
+            ? ", up to " + Durations.age(image.writtenAge()) + " old,"
+            : "")
+        + " remains on host "
+        + image.host();
+  }
+}

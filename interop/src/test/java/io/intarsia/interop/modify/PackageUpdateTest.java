@@ -1,0 +1,251 @@
+package io.intarsia.interop.modify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.interop.Cli;
+import io.intarsia.interop.Images;
+import io.intarsia.interop.Kernel;
+import io.intarsia.interop.Tool;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.LibraryServices;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.CommitRequest;
+import io.intarsia.live.LiveImages;
+import io.intarsia.maintain.update.PackageUpdate;
+import io.intarsia.maintain.update.UpdateRequest;
+import io.intarsia.maintain.update.UpdateResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Updates small systems with their real package manager. */
+@Tag("root")
+@Tag("slow")
+class PackageUpdateTest {
+  private final Path directory;
+  private final Cli cli;
+  private final AptMirror mirror;
+  private Duration timeout = Duration.ofMinutes(10);
+
+  PackageUpdateTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    cli = Cli.create(directory.resolve("store"));
+    mirror = new AptMirror(directory);
+  }
+
+  @BeforeEach
+  void requireRoot() {
+    Kernel.required();
+  }
+
+  @AfterEach
+  void stop() {
+    mirror.close();
+  }
+
+  @Test
+  void installsUpdatesAndKeepsTheChoicesOfTheUser() throws IOException {
+    for (String version : new String[] {"1", "2"}) {
+      mirror.publishWith("echo $version >etc/app; echo /etc/app >DEBIAN/conffiles", "app", version);
+      mirror.publish("held", version);
+      mirror.publish("library", version);
+      mirror.publishKernel(8 + Integer.parseInt(version));
+    }
+    mirror.publish("own", "1");
+    mirror.publish("library", "3", "Conflicts: own");
+    checkIn(
+        "echo mine >etc/app; echo held hold | dpkg --root=$PWD --set-selections",
+        "app_1 held_1 library_1 own_1 linux-image-amd64_9 linux-image-6.1.0-9-amd64_9");
+
+    UpdateResult declined = update("base", false);
+    assertThat(declined.version()).isNull();
+    assertThat(declined.pending())
+        .containsExactly(
+            "app 2",
+            "linux-image-6.1.0-10-amd64 10",
+            "linux-image-6.1.0-9-amd64 removed",
+            "linux-image-amd64 10");
+    assertThat(declined.keptBack()).containsExactly("held", "library");
+
+    assertThat(update("base", true).pending()).isEqualTo(declined.pending());
+    assertThat(AptMirror.installed(cli, "base@2"))
+        .containsExactly(
+            "app 2",
+            "held 1",
+            "library 1",
+            "linux-image-6.1.0-10-amd64 10",
+            "linux-image-amd64 10",
+            "own 1");
+    assertThat(text("cat", "base@2:/etc/app")).isEqualTo("mine\n");
+    assertNoLeftovers("base");
+
+    assertThat(update("base", true).pending()).isEmpty();
+    assertThat(cli.json("versions", "base")).hasSize(2);
+  }
+
+  @Test
+  void keepsKernelsThatAreHeldNeededChosenOrOfAnotherFlavor() throws IOException {
+    for (int number = 1; number <= 5; number++) {
+      mirror.publishKernel(number);
+    }
+    mirror.publish("driver", "1", "Depends: linux-image-6.1.0-2-amd64");
+    mirror.publish("linux-image-6.1.0-1-rt-amd64", "1");
+    mirror.publish("linux-headers-6.1.0-4-common", "1");
+    mirror.publish("linux-headers-6.1.0-4-amd64", "1", "Depends: linux-headers-6.1.0-4-common");
+    checkIn(
+        """
+        echo linux-image-6.1.0-1-amd64 hold | dpkg --root=$PWD --set-selections
+        mkdir etc/default; echo 'GRUB_DEFAULT="1>Linux 6.1.0-3-amd64"' >etc/default/grub
+        """,
+        "driver_1 linux-image-amd64_5 $(basename -s .deb mirror/linux-*-6.1.*)");
+
+    assertThat(update("base", true).pending())
+        .containsExactly(
+            "linux-headers-6.1.0-4-amd64 removed",
+            "linux-headers-6.1.0-4-common removed",
+            "linux-image-6.1.0-4-amd64 removed");
+    assertThat(AptMirror.installed(cli, "base@2")).hasSize(7).noneMatch(it -> it.contains("-4-"));
+  }
+
+  @Test
+  void anOnlineRebaseFollowsWithPairedPackagesAndLeavesNothingBehind() throws IOException {
+    for (int number = 1; number <= 2; number++) {
+      mirror.publish("tools", "" + number, "Depends: libdemo (= " + number + ")");
+      mirror.publishKernel(number);
+    }
+    mirror.publishWith("mkdir -p etc/ssh usr/sbin; touch usr/sbin/sshd", "libdemo", "1");
+    mirror.publishWith(
+        "mkdir etc/ssh; " + postinst("echo key >/etc/ssh/ssh_host_rsa_key"),
+        "libdemo",
+        "2",
+        "Recommends: extra");
+    mirror.publish("extra", "1");
+    String common = "libdemo_1 linux-image-amd64_1 linux-image-6.1.0-1-amd64_1";
+    checkIn("", common);
+    cli.good("checkin", mirror.disk("web", "", common, "tools_1"), "web", "--derived-from", "base");
+    update("base", true);
+
+    cli.good("rebase", "web", "--onto", "base", "--online");
+    assertThat(AptMirror.installed(cli, "web"))
+        .containsExactly(
+            "libdemo 2", "linux-image-6.1.0-2-amd64 2", "linux-image-amd64 2", "tools 2");
+    assertNoLeftovers("base");
+    assertNoLeftovers("web");
+    assertThat(update("web", true).pending()).isEmpty();
+  }
+
+  @Test
+  void failsIfASourceIsUnreachableOrThereIsNone() {
+    mirror.publish("app", "1");
+    checkIn(
+        "cp -r ../mirror srv; echo 'deb [trusted=yes] file:/srv ./' >>etc/apt/sources.list",
+        "app_1");
+    mirror.close();
+    assertThatThrownBy(() -> update("base", true))
+        .hasMessageContainingAll("could not check for updates", "Failed to fetch http://127.0.0.1");
+    cli.good("edit", "base", "--", "rm", "etc/apt/sources.list");
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("no package sources");
+  }
+
+  @Test
+  void createsNoVersionIfAScriptFailsOrHangs() {
+    mirror.publish("app", "1");
+    checkIn("mkfifo never", "app_1");
+    mirror.publishWith(postinst("echo no licence; exit 1"), "app", "2");
+    assertThatThrownBy(() -> update("base", true))
+        .hasMessageContainingAll("could not install the updates", "no licence");
+
+    mirror.publishWith(postinst("cat /never"), "app", "3");
+    timeout = Duration.ofSeconds(2);
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("within 2 seconds");
+    assertThat(cli.json("versions", "base")).hasSize(1);
+  }
+
+  @Test
+  void namesTheReasonForAnUnsupportedImage() throws IOException {
+    checkIn("", "");
+    cli.good("checkin", mirror.disk("other", "rm usr/bin/apt-get"), "other");
+    cli.good("checkin", Files.write(directory.resolve("data"), new byte[1 << 20]), "data");
+    try (Library library = Libraries.open(cli.store());
+        LiveImages images = new LiveImages(library)) {
+      PackageUpdate update = new PackageUpdate((LibraryServices) library, images);
+      assertThat(update.unsupported(ImageReference.parse("base"))).isEmpty();
+      assertThat(update.unsupported(ImageReference.parse("other")).orElseThrow()).contains("apt");
+      assertThat(update.unsupported(ImageReference.parse("data")))
+          .contains("no operating system was found");
+    }
+  }
+
+  @Test
+  void updatesWithDnf() throws IOException {
+    Tool.script(directory, PackageTools.RPM.system);
+    Tool.script(
+        directory,
+        PackageTools.RPM.functions
+            + """
+            for each in app held; do define $each OLD 1-1; define $each NEW 2-1; done
+            define kernel1 OLD 1-1; define kernel2 NEW 2-1
+            build
+            setup tree app.OLD held.OLD kernel1.OLD
+            hold tree held
+            mkdir tree/srv tree/etc/yum.repos.d
+            cp packages/*.NEW.rpm tree/srv
+            createrepo_c tree/srv
+            printf '[updates]\\nbaseurl=file:///srv\\nskip_if_unavailable=1\\n' >tree/etc/yum.repos.d/updates.repo
+            """);
+    Path disk = directory.resolve("rpm.raw");
+    cli.good("checkin", Images.ext(disk, "-t ext4", directory.resolve("tree"), "200M"), "base");
+
+    UpdateResult result = update("base", true);
+    assertThat(result.pending()).containsExactly("app 2-1", "kernel 2-1");
+    assertThat(result.keptBack()).containsExactly("held");
+    assertThat(AptMirror.installed(cli, "base@2"))
+        .containsExactly("app 2-1", "held 1-1", "kernel 2-1");
+    assertThat(update("base", true).pending()).isEmpty();
+
+    cli.good("edit", "base", "--", "rm", "-r", "srv");
+    assertThatThrownBy(() -> update("base", true)).hasMessageContaining("repomd.xml");
+  }
+
+  private static String postinst(String command) {
+    return "printf '#!/bin/sh\\n" + command + "\\n' >DEBIAN/postinst; chmod +x DEBIAN/postinst";
+  }
+
+  private void checkIn(String script, String packages) {
+    cli.good("checkin", mirror.disk("base", script, packages), "base");
+  }
+
+  private UpdateResult update(String image, boolean proceeds) throws IOException {
+    Path temporary = Files.createDirectories(directory.resolve("temporary"));
+    UpdateRequest request =
+        new UpdateRequest(
+            _ -> proceeds, _ -> new CommitRequest(null, "update", null, false), temporary, timeout);
+    try (Library library = Libraries.open(cli.store());
+        LiveImages images = new LiveImages(library)) {
+      return new PackageUpdate((LibraryServices) library, images)
+          .run(ImageReference.parse(image), request, Progress.none());
+    } finally {
+      assertThat(temporary).isEmptyDirectory();
+    }
+  }
+
+  private void assertNoLeftovers(String image) {
+    assertThat(text("compare", image + "@1", image + "@2"))
+        .contains("/var/lib/dpkg/status")
+        .doesNotContain("/var/cache", "/var/lib/apt/lists", "ssh_host");
+  }
+
+  private String text(Object... arguments) {
+    return new String(cli.good(arguments), UTF_8);
+  }
+}

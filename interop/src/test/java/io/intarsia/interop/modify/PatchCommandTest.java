@@ -1,0 +1,109 @@
+package io.intarsia.interop.modify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.interop.Cli;
+import io.intarsia.interop.Kernel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code patch} on small systems, with their real package manager. */
+@Tag("root")
+@Tag("slow")
+class PatchCommandTest {
+  private static final String ADVISORY =
+      """
+      {"id": "TEST-%2$s", "affected": [{"package": {"ecosystem": "%1$s", "name": "%2$s"},
+        "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": "%3$s"}]}]}]}
+      """;
+
+  private final Cli cli;
+  private final AptMirror mirror;
+  private final Path advisories;
+
+  PatchCommandTest(@TempDir Path directory) throws IOException {
+    cli = Cli.create(directory.resolve("store"));
+    mirror = new AptMirror(directory);
+    advisories = Files.createDirectory(directory.resolve("osv"));
+    Files.writeString(advisories.resolve("1.json"), ADVISORY.formatted("Debian:12", "linux", "10"));
+    Files.writeString(advisories.resolve("2.json"), ADVISORY.formatted("npm", "demo", "2.0.0"));
+  }
+
+  @BeforeEach
+  void requireRoot() {
+    Kernel.required();
+  }
+
+  @AfterEach
+  void stop() {
+    mirror.close();
+  }
+
+  private JsonNode patch(int status, String options, String... results) {
+    Cli.Outcome outcome =
+        cli.run(
+            (Object[]) ("--json patch --advisories " + advisories + " " + options).split(" ", -1));
+    JsonNode outcomes = JsonMapper.shared().readTree(outcome.out());
+    assertThat(outcomes.valueStream().map(each -> each.get("result").asString()))
+        .as("%s%n%s", outcomes, outcome.err())
+        .containsExactly(results);
+    assertThat(outcome.status()).isEqualTo(status);
+    return outcomes;
+  }
+
+  @Test
+  void takesAFamilyThroughAKernelUpdateAndPairedPackages() {
+    for (int version = 1; version <= 2; version++) {
+      mirror.publishKernel(8 + version);
+      mirror.publish("ssl", "" + version);
+      mirror.publish("ssl-dev", "" + version, "Depends: ssl (= " + version + ")");
+    }
+    String packages = "ssl_1 linux-image-amd64_9 linux-image-6.1.0-9-amd64_9";
+    String application =
+        "mkdir -p srv/node_modules/demo; echo '{\"name\": \"demo\", \"version\": \"1.0.0\"}' >srv/node_modules/demo/package.json";
+    cli.good("checkin", mirror.disk("base", "", packages), "base");
+    cli.good(
+        "checkin",
+        mirror.disk("web", application, packages, "ssl-dev_1"),
+        "web",
+        "--derived-from",
+        "base");
+
+    JsonNode strict =
+        patch(1, "--derived-from base --no-boot --reject-findings unknown", "released", "rejected");
+    assertThat(strict.at("/0/scanBefore/fixable").asInt()).isPositive();
+    assertThat(strict.at("/0/scanAfter/fixable").asInt()).isZero();
+    assertThat(strict.at("/1/reason").asString()).contains("TEST-demo");
+
+    assertThat(patch(0, "web --no-boot --retry", "released").at("/0/scanAfter/fixable").asInt())
+        .isEqualTo(1);
+    assertThat(AptMirror.installed(cli, "web"))
+        .contains("ssl 2", "ssl-dev 2", "linux-image-amd64 10")
+        .noneMatch(each -> each.contains("6.1.0-9"));
+    assertThat(cli.json("versions", "web")).hasSize(2);
+  }
+
+  @Test
+  void releasesNothingThatDoesNotBootOrWasWithdrawn() {
+    mirror.publish("app", "1");
+    mirror.publish("app", "2");
+    cli.good("checkin", mirror.disk("base", "", "app_1"), "base");
+    cli.good("checkin", mirror.disk("by-hand", "", "app_2"), "base");
+    cli.good("default", "base@1");
+    patch(1, "base", "withdrawn");
+
+    mirror.publish("app", "3");
+    assertThat(patch(1, "base", "rejected").at("/0/boot/result").asString()).isEqualTo("failed");
+    mirror.close();
+    patch(1, "base", "failed");
+    assertThat(cli.json("show", "base").get("version").asInt()).isEqualTo(1);
+  }
+}

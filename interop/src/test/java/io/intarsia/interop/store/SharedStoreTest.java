@@ -1,0 +1,43 @@
+package io.intarsia.interop.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.interop.Cli;
+import io.intarsia.interop.Kernel;
+import io.intarsia.interop.Ntfs;
+import io.intarsia.interop.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A store on a shared file system. ntfs-3g simulates one: on an image file, the kernel sees it as
+ * any other FUSE driver. Needs root.
+ */
+@Tag("root")
+class SharedStoreTest {
+  @TempDir Path directory = Path.of("");
+
+  @Test
+  void commandsThatWriteWarnOnce() throws IOException {
+    Kernel.required();
+    Path disk = Ntfs.make(directory.resolve("disk"), "-c 4096", "60M");
+    Path point = Files.createDirectory(directory.resolve("point"));
+    Tool.run("ntfs-3g", disk, point);
+    try {
+      Cli shared = Cli.at(point.resolve("store"));
+      assertThat(shared.run("init").err())
+          .hasLineCount(1)
+          .contains(
+              "the store is on a shared file system (FUSE)", "use it from only one host at a time");
+      assertThat(shared.run("gc").err()).contains("the store is on a shared file system (FUSE)");
+      assertThat(shared.run("list").err()).isEmpty();
+    } finally {
+      Tool.run("umount", point);
+    }
+    assertThat(Cli.at(directory.resolve("store")).run("init").err()).isEmpty();
+  }
+}
