@@ -1,6 +1,8 @@
 package io.intarsia.cli.command.vmbackup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.intarsia.bytes.file.LowSpace;
 import io.intarsia.cli.command.vmbackup.SimulatedHost.Guest;
@@ -52,8 +54,7 @@ class NightsSimulationTest {
   private static final int NIGHTS = Integer.getInteger("intarsia.nights", DEFAULT_NIGHTS);
 
   /** Not every seed has each kind of event within a short run. */
-  private static final long SEED =
-      Long.getLong("intarsia.seed", LONG ? Long.getLong("intarsia.sourceSeed", 1) : 1);
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
 
   /** Raises the fault rate so that a short run also has every kind of fault. */
   private static final int FAULT_RATE_FACTOR = LONG ? 1 : 4;
@@ -124,6 +125,15 @@ class NightsSimulationTest {
     }
     int kept = vms.stream().mapToInt(vm -> vm.present.size()).sum();
     assertThat(kept).as("versions that retention has kept").isLessThan(60 * vms.size());
+    if (NIGHTS >= DEFAULT_NIGHTS && !events.containsKey("undeleted")) {
+      assumeFalse(isDiskLow(), "needs a disk that is not nearly full, to undelete a backup");
+      fail("no backup was undeleted: " + events);
+    }
+  }
+
+  /** If so, gc does not spare removed versions. */
+  private boolean isDiskLow() {
+    return LowSpace.isLow(home.toFile().getUsableSpace(), home.toFile().getTotalSpace());
   }
 
   private boolean happens(String event, double chance) {
@@ -150,7 +160,9 @@ class NightsSimulationTest {
 
   private void runNight() throws IOException {
     vms.forEach(this::simulateDay);
-    boolean isDamaged = night > 0 && happens("damage", night == NIGHTS / 2 ? 1 : 0.04);
+    // Only backups that are newer than all damage are undeleted, so a short run begins without any.
+    boolean mayBeDamaged = night >= (LONG ? 1 : NIGHTS / 2);
+    boolean isDamaged = mayBeDamaged && happens("damage", night == NIGHTS / 2 ? 1 : 0.04);
     if (isDamaged) {
       losePack("store");
       lastDamage = night;
@@ -391,8 +403,7 @@ class NightsSimulationTest {
 
   /** Tonight's gc has spared what last night's jobs removed. */
   private void undeleteOne(LocalServices library, List<Removal> lastNight) throws IOException {
-    if (night % 3 != 2
-        || LowSpace.isLow(home.toFile().getUsableSpace(), home.toFile().getTotalSpace())) {
+    if (night % 3 != 2 || isDiskLow()) {
       return;
     }
     for (Removal removal : lastNight) {
