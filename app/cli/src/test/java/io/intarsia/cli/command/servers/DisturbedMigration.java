@@ -1,25 +1,35 @@
 package io.intarsia.cli.command.servers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.intarsia.cli.Polling;
 import io.intarsia.cluster.TestCluster;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
-/** A migration with a failure at a random step of its hand-over. */
+/** A migration with a fault during one step of its hand-over. Events time it, not the clock. */
 final class DisturbedMigration {
-  /** The events that begin the steps. The last ones, while requests are held, get more turns. */
-  private static final List<String> STEPS =
-      List.of(
-          "reply ACQUIRE",
-          "send COMMIT",
-          "send LAST_COMMIT",
-          "send LAST_COMMIT",
-          "reply LAST_COMMIT",
-          "reply LAST_COMMIT",
-          "reply LAST_COMMIT");
-
   private static final int MAX_EVENTS_PER_STEP = 100;
+  private static final int MAX_REFUSALS = 6;
+
+  /** The steps in their order, with the events that begin them. */
+  enum Step {
+    FORWARDING("reply ACQUIRE"),
+    COMMIT("send COMMIT"),
+    LAST_COMMIT("send LAST_COMMIT"),
+    CHANGE_OF_HOST("reply LAST_COMMIT");
+
+    private final String event;
+
+    Step(String event) {
+      this.event = event;
+    }
+  }
+
+  record Case(Fault fault, Step step) {}
 
   enum Fault {
     KILL_SOURCE,
@@ -40,41 +50,41 @@ final class DisturbedMigration {
   private final SimulatedNode source;
   private final SimulatedNode target;
   private final Fault fault;
-  private final String step;
+  private final Step step;
   private final AtomicInteger eventsLeft;
-  private final int outageMillis;
+  private final AtomicInteger refusalsLeft;
   private volatile boolean hasReachedStep;
   private volatile boolean hasStruck;
   private volatile boolean isHealed;
 
   DisturbedMigration(
-      TestCluster cluster, Incidents history, SimulatedNode target, Fault fault, Random random) {
+      TestCluster cluster, Incidents history, SimulatedNode target, Case chosen, Random random) {
     this.cluster = cluster;
     this.history = history;
     this.guest = history.guest;
     this.source = guest.vm().host;
     this.target = target;
-    this.fault = fault;
-    this.step = STEPS.get(random.nextInt(STEPS.size()));
+    this.fault = chosen.fault();
+    this.step = chosen.step();
     this.eventsLeft = new AtomicInteger(random.nextInt(1 + random.nextInt(MAX_EVENTS_PER_STEP)));
-    this.outageMillis = random.nextInt(600);
+    this.refusalsLeft = new AtomicInteger(1 + random.nextInt(MAX_REFUSALS));
   }
 
   /** Begins and ends with a paused guest, whose disks are on its host. */
   void run() throws Exception {
-    System.out.printf("%s, %s events after %s%n", fault, eventsLeft, step);
+    System.out.printf("%s, up to %s events into %s%n", fault, eventsLeft, step);
     SimulatedVm next = history.start(target);
     guest.work();
     int migrated = guest.completed();
-    source.gate = event -> allows(event, fault == Fault.CUT_SOURCE);
-    target.gate = event -> allows(event, fault == Fault.CUT_TARGET);
+    source.gate = event -> allows(event, fault == Fault.CUT_SOURCE || fault == Fault.KILL_SOURCE);
+    target.gate = event -> allows(event, fault == Fault.CUT_TARGET || fault == Fault.KILL_TARGET);
     cluster.gateBucket(_ -> allows("bucket", fault == Fault.BUCKET));
     history.switchTo(next, true);
     if (fault == Fault.STOP_SOURCE) {
       source.shutDown();
       history.awaitDisks();
     }
-    Polling.eventually(() -> hasStruck || guest.hasFailed() || target.hasDisks());
+    Polling.eventually(() -> hasStruck || guest.hasFailed() || hasMoved());
     strike();
     if (fault == Fault.SOURCE_DIES || fault == Fault.TARGET_DIES) {
       guest.vm().kill();
@@ -89,16 +99,35 @@ final class DisturbedMigration {
       guest.work();
       guest.setCommitted(migrated);
     }
+    assertThat(hasReachedStep || fault == Fault.STOP_SOURCE).as("reached %s", step).isTrue();
+  }
+
+  /** Asks the third host, since a query of the other two may block until the fault is healed. */
+  private boolean hasMoved() throws IOException {
+    return history.third(source, target).running().library.liveRecords().list().stream()
+        .filter(live -> TwoNodes.DISKS.contains(live.name()))
+        .allMatch(live -> live.home() != null && live.home().id().equals(target.id()));
   }
 
   private boolean allows(String event, boolean isAffected) {
-    hasReachedStep |= event.equals(step);
+    if (event.equals(step.event)) {
+      hasReachedStep = true;
+    }
     boolean isGuests = event.matches("receive|.* (READ|WRITE|ZERO)");
-    if (hasReachedStep && !isGuests && eventsLeft.getAndDecrement() == 0) {
+    if (hasReachedStep && !isGuests && (eventsLeft.getAndDecrement() == 0 || endsStep(event))) {
       strike();
     }
     boolean isDown = isAffected || (fault == Fault.DATABASE && event.startsWith("SQL"));
-    return !isDown || !hasStruck || isHealed;
+    if (!isDown || !hasStruck || isHealed) {
+      return true;
+    }
+    refusalsLeft.decrementAndGet();
+    return false;
+  }
+
+  private boolean endsStep(String event) {
+    return Stream.of(Step.values())
+        .anyMatch(later -> later.compareTo(step) > 0 && later.event.equals(event));
   }
 
   private synchronized void strike() {
@@ -113,7 +142,12 @@ final class DisturbedMigration {
   }
 
   private void heal() throws Exception {
-    Thread.sleep(outageMillis);
+    // A node always has heartbeats to send, but may need nothing more from the bucket.
+    Polling.eventually(() ->
+        refusalsLeft.get() <= 0
+            || guest.hasFailed()
+            || fault == Fault.STOP_SOURCE
+            || (fault == Fault.BUCKET && hasMoved()));
     isHealed = true;
     for (SimulatedNode host : List.of(source, target)) {
       if (host.running().isDead) {

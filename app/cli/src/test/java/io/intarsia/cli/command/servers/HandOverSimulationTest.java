@@ -2,7 +2,9 @@ package io.intarsia.cli.command.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.cli.command.servers.DisturbedMigration.Case;
 import io.intarsia.cli.command.servers.DisturbedMigration.Fault;
+import io.intarsia.cli.command.servers.DisturbedMigration.Step;
 import io.intarsia.cli.command.servers.Incidents.Incident;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.live.move.MoveTiming;
@@ -18,20 +20,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A random history of a VM with two disks on three nodes, in which {@link Incidents} alternate with
+ * A random history of a VM with two disks on three nodes, in which {@link Incidents} occur between
  * {@link DisturbedMigration}s. No flushed write may be undone, except by the death of the host that
  * has not committed it. The disks must then be those of one instant. No copy of the VM may write.
  *
- * <p>{@code -Dintarsia.runs} sets the number of migrations, and {@code -Dintarsia.events} selects
- * incidents and faults with a regular expression.
+ * <p>By default, each fault occurs once in each step, and each incident once. {@code
+ * -Dintarsia.runs} sets the number of disturbed migrations instead, each after an incident. {@code
+ * -Dintarsia.events} selects incidents and faults with a regular expression.
  */
 @Tag("daemon")
 @Tag("slow")
 class HandOverSimulationTest {
-  private static final long SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
-  private static final int MIGRATIONS =
-      Integer.getInteger("intarsia.runs", Boolean.getBoolean("intarsia.long") ? 200 : 6);
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
+  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final String EVENTS = System.getProperty("intarsia.events", ".*");
 
   private final Random random = new Random(SEED);
@@ -43,11 +44,16 @@ class HandOverSimulationTest {
         TwoNodes nodes = new TwoNodes(cluster, home, MoveTiming.DEFAULT.inUse());
         SimulatedNode third = nodes.addNode("third")) {
       Incidents history = new Incidents(nodes, List.of(nodes.first, nodes.second, third), random);
-      Iterator<Incident> incidents = shuffled(Incident.values());
-      Iterator<Fault> faults = shuffled(Fault.values());
-      while (history.migrations < MIGRATIONS) {
-        SimulatedNode target = history.run(incidents.next());
-        new DisturbedMigration(cluster, history, target, faults.next(), random).run();
+      List<Incident> incidents = selected(Incident.values());
+      List<Case> cases = cases();
+      Iterator<Incident> nextIncident = shuffled(incidents);
+      Iterator<Case> nextCase = shuffled(cases);
+      int runs = Integer.getInteger("intarsia.runs", LONG ? 200 : cases.size());
+      int period = runs == cases.size() ? Math.max(1, runs / incidents.size()) : 1;
+      for (int run = 1; run <= runs; run++) {
+        SimulatedNode target =
+            run % period == 0 ? history.run(nextIncident.next()) : history.otherHost();
+        new DisturbedMigration(cluster, history, target, nextCase.next(), random).run();
         history.resumeCopies();
         history.guest.vm().assertHas(nodes.copies);
         System.out.printf(
@@ -58,13 +64,25 @@ class HandOverSimulationTest {
     }
   }
 
-  /** Repeats the selected events endlessly, each time in another order. */
-  private <E extends Enum<E>> Iterator<E> shuffled(E[] events) {
+  /** A source is always stopped at the same point, so that fault needs only one case. */
+  private static List<Case> cases() {
+    return selected(Fault.values()).stream()
+        .flatMap(fault -> Stream.of(Step.values()).map(step -> new Case(fault, step)))
+        .filter(each -> each.fault() != Fault.STOP_SOURCE || each.step() == Step.FORWARDING)
+        .toList();
+  }
+
+  private static <E extends Enum<E>> List<E> selected(E[] events) {
     List<E> selected = Stream.of(events).filter(event -> event.name().matches(EVENTS)).toList();
     assertThat(selected).as("the selection among %s", List.of(events)).isNotEmpty();
+    return selected;
+  }
+
+  /** Repeats the events endlessly, each time in another order. */
+  private <E> Iterator<E> shuffled(List<E> events) {
     return Stream.generate(
             () -> {
-              List<E> order = new ArrayList<>(selected);
+              List<E> order = new ArrayList<>(events);
               Collections.shuffle(order, random);
               return order;
             })

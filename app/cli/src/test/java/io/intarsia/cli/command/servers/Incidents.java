@@ -76,7 +76,7 @@ final class Incidents {
     return incident == Incident.KILLED_CLIENT ? other : otherHost();
   }
 
-  private SimulatedNode otherHost() {
+  SimulatedNode otherHost() {
     return hosts.get((hosts.indexOf(guest.vm().host) + 1 + random.nextInt(2)) % hosts.size());
   }
 

@@ -83,15 +83,15 @@ final class TwoNodes implements AutoCloseable {
   void expireLeases(SimulatedNode host) throws SQLException {
     sql(
         """
-        delete from intarsia_lock where to_hex(token) = '%1$s';
+        update intarsia_lock set until = now() - interval '1 hour' where to_hex(token) = '%1$s';
         update intarsia_node set until = now() - interval '1 hour' where to_hex(id) = '%1$s'
         """
             .formatted(host.id()));
   }
 
-  /** Saves waiting for the locks that could not be released. */
+  /** Lets the locks expire that could not be released. The nodes must still take them over. */
   void expireLocks() throws SQLException {
-    sql("delete from intarsia_lock where name not like '%/%'");
+    sql("update intarsia_lock set until = now() - interval '1 hour' where name not like '%/%'");
   }
 
   /** Runs a command on a host. */
