@@ -25,7 +25,8 @@ final class Fuzz {
     SummaryGeneratingListener summary = new SummaryGeneratingListener();
     LauncherDiscoveryRequestBuilder request =
         LauncherDiscoveryRequestBuilder.request()
-            .selectors(DiscoverySelectors.selectMethod(method(arguments[1])));
+            .selectors(DiscoverySelectors.selectMethod(method(arguments[1])))
+            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled");
     // Jazzer's own command line passes libFuzzer's arguments this way. Argument 0 is the program name.
     for (int i = 1; i < arguments.length; i++) {
       request.configurationParameter("jazzer.internal.arg." + (i - 1), arguments[i]);

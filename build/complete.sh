@@ -46,7 +46,7 @@ compile() {
 
 case $only in
 '') echo "check: this takes about 30 minutes on 2 cores; ./check --quick runs the cheap tests in a few minutes" ;;
-lint) all_packages=$quick_packages ;;
+lint) all_packages=maven:mvn ;;
 esac
 disable_clamav_updates
 # shellcheck disable=SC2086
@@ -69,11 +69,10 @@ lint | compile
 
 if [ "$only" != lint ]; then
   isolate_tests
-  seed=$(source_seed)
-  echo "check: testing; the logs are in $work/tests. To repeat a test with the same cases, run ./check NAME -Dintarsia.sourceSeed=$seed"
+  echo "check: testing; the logs are in $work/tests"
   case $only in interop) modules=interop ;; modules) modules=$(echo "$modules" | grep -vx interop) ;; esac
   # Many tests wait for other processes, so there are more JVMs than processors.
-  test_classes | timed tests env TEST_TIMEOUT=2h build/junit.sh target $work/tests "$(jvm_count 2)" "-Dintarsia.sourceSeed=$seed" \
+  test_classes | timed tests env TEST_TIMEOUT=2h build/junit.sh target $work/tests "$(jvm_count 2)" \
     "-Dintarsia.program=$launcher/intarsia" "-Dintarsia.sha256.library=$launcher/native/libintarsia-sha256.so"
 fi
 echo "check: the phases, in CPU and elapsed seconds (the linters run beside the compiler):"

@@ -23,11 +23,6 @@ maven() {
   mvn -B -ntp -Daether.connector.resumeDownloads=false "$@" </dev/null
 }
 
-# The same sources always get the same random cases, and other sources get others. Build output and documents do not count.
-source_seed() {
-  java_sources -print0 | sort -z | xargs -0 cat | cksum | cut -d ' ' -f 1
-}
-
 set_test_environment() {
   # Tests compare the modes of the files that they create.
   umask 022

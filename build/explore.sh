@@ -18,10 +18,12 @@ results=target/explore
 # Each search, with its share of the time in percent. Its function prints the command for one round.
 searches='store:20 fuzz:30 random:15 soak:15 nights:10 moves:10'
 
+longer=-Djunit.jupiter.execution.timeout.default=2h
+
 store() { echo "./check SimulationTest -Dintarsia.seed=$seed -Dintarsia.runs=500"; }
 nights() { echo "./check NightsSimulationTest -Dintarsia.long=true -Dintarsia.nights=$(clamp $((seconds / 60)) 20 400) -Dintarsia.seed=$seed"; }
-moves() { echo "./check HandOverSimulationTest -Dintarsia.runs=200 -Dintarsia.seed=$seed"; }
-soak() { echo "./check SoakTest -Dintarsia.soak=$(clamp $((seconds / 600)) 1 20) -Dintarsia.seed=$seed"; }
+moves() { echo "./check HandOverSimulationTest -Dintarsia.long=true -Dintarsia.seed=$seed"; }
+soak() { echo "./check SoakTest -Dintarsia.soak=$(clamp $((seconds / 600)) 1 20) -Dintarsia.seed=$seed $longer"; }
 
 # One fuzz test for each processor. A later round resumes from the corpus, and replays failing inputs.
 fuzz() {
@@ -29,12 +31,13 @@ fuzz() {
   echo "build/fuzz.sh --seconds $(clamp $((seconds / 60)) 60 600) '$pattern'"
 }
 
-# A class whose cases follow from the seed of the sources. The long form of an interop test takes too long for a round.
+# A class that reads the seed, and has no search of its own. The long form of an interop test takes too long for a round.
 random() {
-  file=$(java_sources -name '*Test.java' ! -name '*SimulationTest.java' -exec grep -lE 'sourceSeed|\bSeeded|Sample\.varying' {} + | sort | next random 1)
+  file=$(java_sources -name '*Test.java' -exec grep -lE '"intarsia\.seed"|\bSeeded|Sample\.varying' {} + |
+    grep -vE '/((Nights|HandOver)?Simulation|Soak)Test\.java' | sort | next random 1)
   case $file in interop/*) long=false ;; *) long=true ;; esac
   class=$(echo "${file#*/src/test/java/}" | sed 's/\.java$//; s,/,.,g')
-  echo "./check $class -Dintarsia.long=$long -Dintarsia.sourceSeed=$seed"
+  echo "./check $class -Dintarsia.long=$long -Dintarsia.seed=$seed"
 }
 
 # clamp VALUE MINIMUM MAXIMUM

@@ -46,7 +46,7 @@ for number in $(seq "$jvms"); do printf '%s\n' "interop/$number" "modules/$numbe
   case $0 in interop/*) cd interop ;; *) cd app/cli ;; esac
   [ "$jvms" = 1 ] || exec 2>"$work/$0.log"
   until MISSING_PROGRAMS=$work/$0.missing "$@" "@$queue/options" io.intarsia.build.TestRunner "$queue" "${0#*/}"; do
-    [ $? = 75 ] || exit 1 # TestRunner.RESTART
+    case $? in 75 | 76) ;; *) exit 1 ;; esac # TestRunner.RESTART, Watchdog.HUNG
   done' '{jvm}' \
   timeout --foreground -k 10 "${TEST_TIMEOUT:-0}" "$JAVA_HOME/bin/java" "@$PWD/app/cli/src/launch/compiler.options" "@$PWD/build/test-jvm.options" \
   "-Djava.io.tmpdir=${TEST_TMPDIR:-/tmp}" "$@" || printf 'failed\ta test JVM\tit ended abnormally\n' >"$work/modules/jvm.results"

@@ -26,5 +26,5 @@ set_test_environment
 isolate_tests
 expire_users_of_changed_types
 mvn_unchecked -pl "$(echo "$tests" | sed 's|/src/test/[^ ]* |,|g')build/runner" -am -Dmaven.compiler.useIncrementalCompilation=false
-printf %s "$tests" | tr ' ' '\n' | build/junit.sh target/quick target/quick/named 1 "-Dintarsia.sourceSeed=$(source_seed)" "$@"
+printf %s "$tests" | tr ' ' '\n' | build/junit.sh target/quick target/quick/named 1 "$@"
 build/test-report.sh target/quick/named

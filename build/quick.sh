@@ -26,15 +26,15 @@ print_left_out() {
   done
 }
 
+disable_clamav_updates
 # shellcheck disable=SC2086
 need_jdk_and_packages $quick_packages
 set_test_environment
 isolate_tests
 echo "check: compiling"
 compile_all_modules
-seed=$(source_seed)
-echo "check: testing with the seed $seed"
-test_classes | TEST_TIMEOUT=1h build/junit.sh target/quick $work "$(jvm_count 0)" -Dintarsia.quick=true "-Dintarsia.sourceSeed=$seed" \
+echo "check: testing"
+test_classes | TEST_TIMEOUT=1h build/junit.sh target/quick $work "$(jvm_count 0)" -Dintarsia.quick=true \
   "-Dintarsia.excludedTags=$(echo "$tags" | tr ' ' '|')"
 
 print_left_out

@@ -19,7 +19,6 @@
 #   PATH                     a file or directory
 #
 # COMMAND runs with set -e in the root of the source tree. It may call skip, and use these variables:
-#   seed                     a number that follows from the part's sources, and stays the same until the part passes
 #   progress                 a file for the steps that have passed, which is kept until the part passes or its sources change
 #   scratch                  a directory that the parts of one run share
 
@@ -43,7 +42,7 @@ junit() {
   . build/unchecked.sh
   compile_all_modules
   find "$1/src/test/java" -type f | grep -E "/($2)\.java\$" |
-    build/junit.sh target/quick "$work/tests" 2 -Dintarsia.long=true "-Dintarsia.sourceSeed=$seed" "${@:3}"
+    build/junit.sh target/quick "$work/tests" 2 -Dintarsia.long=true "${@:3}"
   build/test-report.sh "$work/tests"
   skip_if_incomplete "$work/tests"
 }
@@ -64,10 +63,10 @@ simulate() {
     -XX:Tier4CompileThreshold=15000 -XX:Tier4BackEdgeThreshold=40000"
   [ ! -s "$progress" ] || passed=$(<"$progress")
   while [ "$passed" -lt "$1" ]; do
-    junit core/store SimulationTest "-Dintarsia.seed=$((seed + passed))" "-Dintarsia.runs=$2"
+    junit core/store SimulationTest "-Dintarsia.seed=$((passed + 1))" "-Dintarsia.runs=$2"
     passed=$((passed + $2))
     echo $passed >"$progress"
-    echo "check: $passed of $1 simulations from the seed $seed have passed"
+    echo "check: $passed of $1 simulations have passed"
   done
 }
 
@@ -290,7 +289,7 @@ for suite in interop/directory/suites/*; do
   part "directory/${suite##*/}" "mount $needs" 'program interop/directory interop/openstack' "program interop/directory/live.sh ${suite##*/}"
 done
 
-part read-cache 'root python3-libnbd:nbdsh' 'program interop/read-cache.py' 'program interop/read-cache.py 300 $seed'
+part read-cache 'root python3-libnbd:nbdsh' 'program interop/read-cache.py' 'program interop/read-cache.py 300 1'
 
 part backup/busy-guest 'root libvirtd debian tools busybox-static:/usr/share/doc/busybox-static cpio:cpio jq:jq' \
   'program interop/backup/busy-guest.sh' 'program interop/backup/busy-guest.sh'

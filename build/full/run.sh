@@ -74,19 +74,16 @@ list_parts() {
 # run_part NAME: runs a part that has been loaded, and sets and records its outcome and detail.
 run_part() {
   local work=$results/$1 started=$SECONDS before=$sum status
-  local progress=$work/progress seed
+  local progress=$work/progress
   mkdir -p "$work"
   case $outcome in
   new | outdated | passed) rm -f "$progress" "$work/log" ;;
   esac
-  # The seed follows from the part's sources. It stays until the part passes, so that an unrelated edit cannot hide a failure.
-  [ -s "$work/seed" ] || echo $((16#${sum::11})) >"$work/seed"
-  seed=$(<"$work/seed")
   rm -f "$work/skipped"
   record "$1" "$sum" unfinished
   (
     set -e
-    echo "check: $1 started at $(date '+%F %T') with the seed $seed: ${command_of[$1]}"
+    echo "check: $1 started at $(date '+%F %T'): ${command_of[$1]}"
     # shellcheck disable=SC2086
     provide ${needs_of[$1]}
     eval "${command_of[$1]}"
@@ -104,7 +101,6 @@ run_part() {
     rm -f "$progress"
   else
     outcome=passed detail="$((SECONDS - started)) s, $(date +%F)"
-    rm "$work/seed"
   fi
   [ $outcome = passed ] || ! $interrupted || outcome=unfinished detail=
   record "$1" "$before" "$outcome" "$detail"

@@ -7,18 +7,16 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Chooses among test cases that are too many to run. {@code -Dintarsia.seed=N} repeats a choice,
- * and {@code -Dintarsia.long=true} runs all cases. A list of variants is not sampled: run it in
- * full.
+ * Chooses among test cases that are too many to run. {@code -Dintarsia.long=true} runs all cases. A
+ * list of variants is not sampled: run it in full.
  *
- * <p>The {@code varying} methods use the seed that {@code ./check} derives from the sources. They
- * are only for tests whose assertions hold for every seed. The others use a fixed seed.
+ * <p>The {@code varying} methods follow {@code -Dintarsia.seed=N}, which {@code ./check --explore}
+ * sets. They are only for tests whose assertions hold for every seed.
  */
 public final class Sample {
   private static final boolean ALL = Boolean.getBoolean("intarsia.long");
-  private static final long FIXED_SEED = Long.getLong("intarsia.seed", 1);
-  private static final long VARYING_SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private static final long FIXED_SEED = 1;
+  private static final long VARYING_SEED = Long.getLong("intarsia.seed", 1);
 
   private Sample() {}
 
@@ -30,7 +28,7 @@ public final class Sample {
     return choose(count, cases, random(cases.size()));
   }
 
-  /** Like {@link #of}, but the choice changes with the sources. */
+  /** Like {@link #of}, but the choice changes with the seed. */
   public static <T> List<T> varying(int count, List<T> cases) {
     return choose(count, cases, varyingRandom(cases.size()));
   }
@@ -49,18 +47,18 @@ public final class Sample {
     return ALL ? all : some;
   }
 
-  /** A generator derived from the seed; each {@code purpose} gets its own sequence. */
+  /** A generator with a fixed seed; each {@code purpose} gets its own sequence. */
   public static Random random(long purpose) {
     return generator(FIXED_SEED, purpose);
   }
 
-  /** Like {@link #random}, but the sequence changes with the sources. */
+  /** Like {@link #random}, but the sequence changes with the seed. */
   public static Random varyingRandom(long purpose) {
+    System.out.println("repeat with -Dintarsia.seed=" + VARYING_SEED);
     return generator(VARYING_SEED, purpose);
   }
 
   private static Random generator(long seed, long purpose) {
-    System.out.println("repeat with -Dintarsia.seed=" + seed);
     return new Random(seed * 31 + purpose);
   }
 }

@@ -136,7 +136,7 @@ class NetworkTest {
   /** Both the upload and the download survive dropped connections. */
   @Test
   void reconnectsAfterDroppedConnections() throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     byte[] bytes = new byte[5 * SIZE];
     new Random(seed).nextBytes(bytes);
     Path disk = Files.write(directory.resolve("long"), bytes);

@@ -109,11 +109,11 @@ class FullCheckTest {
   }
 
   @Test
-  void keepsSeedAndProgressAcrossAnInterruption() throws Exception {
+  void keepsProgressAcrossAnInterruption() throws Exception {
     parts(
         """
         step() {
-          echo $seed >>"$progress"
+          echo step >>"$progress"
           cp "$progress" ran
           kill -TERM $$
           false
@@ -126,19 +126,8 @@ class FullCheckTest {
     assertThat(first.ran()).hasSize(1);
     assertThat(check("--list").output()).containsPattern("steps +unfinished");
 
-    write("target/full/steps/seed", "7");
-    assertThat(check().ran()).containsExactly(first.ran().getFirst(), "7");
-    assertThat(ranAfterChanging("source")).containsExactly("7");
-  }
-
-  @Test
-  void derivesTheSeedFromTheSources() throws Exception {
-    parts("part seeded '' source 'echo $seed >>ran'");
-    List<String> first = check().ran();
-    assertThat(first).hasSize(1);
-    assertThat(ranAfterChanging("source")).hasSize(1).isNotEqualTo(first);
-    write("source", "1");
-    assertThat(check().ran()).isEqualTo(first);
+    assertThat(check().ran()).containsExactly("step", "step");
+    assertThat(ranAfterChanging("source")).containsExactly("step");
   }
 
   @Test

@@ -6,53 +6,67 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Writes the results of one class for {@code test-report.sh}: a line for each test, with its
  * outcome, name and reason, separated by tabs.
- *
- * <p>Once the class has called a program that is not installed, a failure counts as a skip. The
- * stand-ins of {@code test-path.sh} record such calls.
  */
-record ResultWriter(
-    String className, Path missingPrograms, PrintStream results, PrintStream console)
-    implements TestExecutionListener {
+final class ResultWriter implements TestExecutionListener {
+  private final String className;
+  private final Path missingPrograms;
+  private final PrintStream results;
+  private final PrintStream console;
+  private @Nullable TestPlan plan;
+
+  /** The stand-ins of {@code test-path.sh} record their calls in {@code missingPrograms}. */
+  ResultWriter(String className, Path missingPrograms, PrintStream results, PrintStream console) {
+    this.className = className;
+    this.missingPrograms = missingPrograms;
+    this.results = results;
+    this.console = console;
+  }
 
   @Override
+  public void testPlanExecutionStarted(TestPlan started) {
+    plan = started;
+  }
+
+  /** Each test of a skipped class counts. A parameterized one has no cases yet, and counts once. */
+  @Override
   public void executionSkipped(TestIdentifier test, String reason) {
-    write("skipped", test, reason);
+    Set<TestIdentifier> children = Objects.requireNonNull(plan).getChildren(test);
+    if (children.isEmpty()) {
+      write("skipped", test, reason);
+    }
+    children.forEach(child -> executionSkipped(child, reason));
   }
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
     String reason = result.getThrowable().map(Throwable::toString).orElse("");
-    if (result.getStatus() == Status.SUCCESSFUL) {
-      if (test.isTest()) {
-        write("passed", test, "");
+    switch (result.getStatus()) {
+      case SUCCESSFUL -> {
+        if (test.isTest()) {
+          write("passed", test, "");
+        }
       }
-    } else if (result.getStatus() == Status.ABORTED) {
-      write("skipped", test, reason.replaceFirst("^\\S*Exception: (Assumption failed: )?", ""));
-    } else {
-      failed(test, result, reason);
+      case ABORTED ->
+          executionSkipped(test, reason.replaceFirst("^\\S*Exception: (Assumption failed: )?", ""));
+      case FAILED -> failed(test, result, reason);
     }
   }
 
   private void failed(TestIdentifier test, TestExecutionResult result, String reason) {
-    List<String> missing = missingProgramsCalled();
-    // A program that packages.txt does not declare is no reason for a skip.
-    for (String program : missing) {
-      if (program.contains("which is not installed")) {
-        write("skipped", test, "needs " + program);
-        return;
-      }
-    }
     write("failed", test, reason);
     console.println("check: " + className + " " + test.getLegacyReportingName() + " FAILED");
-    missing.forEach(program -> console.println("check: the test needed " + program));
+    missingProgramsCalled().forEach(each -> console.println("check: its class called " + each));
     result.getThrowable().ifPresent(failure -> failure.printStackTrace(console));
   }
 

@@ -109,10 +109,7 @@ final class TestRunner {
   private static LauncherDiscoveryRequest request(String entry) {
     String[] parts = entry.split("#", 2);
     LauncherDiscoveryRequestBuilder request =
-        LauncherDiscoveryRequestBuilder.request()
-            .selectors(selectClass(parts[0]))
-            .configurationParameter(
-                "junit.jupiter.tempdir.factory.default", TemporaryDirectories.class.getName());
+        LauncherDiscoveryRequestBuilder.request().selectors(selectClass(parts[0]));
     if (parts.length > 1) {
       String methods = parts[1].replace('+', '|').replace("*", ".*");
       request.filters(MethodFilter.includeMethodNamePatterns(".*#(" + methods + ")"));

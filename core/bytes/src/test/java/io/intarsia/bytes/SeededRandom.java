@@ -11,9 +11,9 @@ public final class SeededRandom {
     return new Random(seed());
   }
 
-  /** The seed that {@code ./check} derives from the sources, for tests that hold for any seed. */
+  /** For tests that hold for any seed, since {@code ./check --explore} varies it. */
   public static long seed() {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     return seed;
   }

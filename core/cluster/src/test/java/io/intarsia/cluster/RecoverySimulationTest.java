@@ -34,8 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("daemon")
 @Tag("slow")
 class RecoverySimulationTest {
-  private static final long SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final int STEPS = Boolean.getBoolean("intarsia.long") ? 300 : 30;
 
   @ParameterizedTest

@@ -49,8 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class TwoWritersTest {
-  private static final long SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
 
   /** Each step restores the whole mirror, so many short histories are cheaper than a long one. */
   private static final int HISTORIES = Boolean.getBoolean("intarsia.long") ? 20 : 1;

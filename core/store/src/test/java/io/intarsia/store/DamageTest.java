@@ -136,7 +136,7 @@ class DamageTest {
   @ValueSource(
       strings = {"store", "store.copy", "settings", "condemned", "records", "index", "packs"})
   void detectsBitFlips(String part) throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     for (Path file : files(part)) {

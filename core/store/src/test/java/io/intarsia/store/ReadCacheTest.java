@@ -61,8 +61,7 @@ class ReadCacheTest {
   private static final StoreOptions OPTIONS = new StoreOptions(4 << 10, 40 << 10, 256 << 10, 3);
 
   @TempDir private Path directory;
-  private final Random random =
-      new Random(Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1)));
+  private final Random random = new Random(Long.getLong("intarsia.seed", 1));
   private final Map<Fingerprint, byte[]> chunks = new LinkedHashMap<>();
 
   private final List<String> warnings = new CopyOnWriteArrayList<>();

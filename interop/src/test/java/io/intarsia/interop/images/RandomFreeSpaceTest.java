@@ -28,8 +28,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("root")
 class RandomFreeSpaceTest {
-  private static final long SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final int ROUNDS =
       Integer.getInteger("intarsia.runs", Boolean.getBoolean("intarsia.long") ? 20 : 1);
   private static final int FILES = 24;

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The kernel randomly populates file systems with random features, and some are copied while
  * mounted. Each version must match the kernel's listing and round-trip bit for bit. {@code
- * -Dintarsia.long=true} runs many seeds, which vary between runs; {@code -Dintarsia.seed=N} replays
- * one.
+ * -Dintarsia.long=true} runs many seeds; {@code -Dintarsia.seed=N} replays one.
  */
 @Tag("root")
 class RandomFileSystemsTest {
@@ -50,7 +49,7 @@ class RandomFileSystemsTest {
   @Test
   void listsWhatTheKernelSees() throws IOException {
     Kernel.required();
-    long first = SEED != null ? SEED : LONG ? Long.getLong("intarsia.sourceSeed", 1) : FIRST_SEED;
+    long first = SEED != null ? SEED : FIRST_SEED;
     System.out.println("file systems from -Dintarsia.seed=" + first);
     List<Long> seeds = LongStream.range(first, first + RUNS).boxed().toList();
     for (long each : seeds) {

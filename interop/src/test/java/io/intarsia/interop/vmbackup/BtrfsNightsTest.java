@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Full and incremental listings of btrfs file systems with snapshots, which the kernel writes. */
 @Tag("root")
 class BtrfsNightsTest {
-  private static final long SEED =
-      Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
 
   /** Every four nights have a rollback, a balance, and a night with only an overwrite in place. */
   private static final int NIGHTS = Boolean.getBoolean("intarsia.long") ? 12 : 4;

@@ -82,7 +82,7 @@ class StoredWhileWrittenTest {
 
   @Test
   void matchesTheModelUnderRandomOperations() throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     List<Model> models = new ArrayList<>();

@@ -53,7 +53,7 @@ class LiveImagesTest {
   /** Clones, writes, commits, removes, collects garbage and discards, in any order. */
   @Test
   void matchesTheModelUnderRandomOperations() throws IOException {
-    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long first = Long.getLong("intarsia.seed", 1);
     for (long seed = first; seed < first + STORES; seed++) {
       System.out.println("intarsia.seed=" + seed);
       Path directory = Files.createDirectory(home.resolve(Long.toString(seed)));

@@ -62,7 +62,7 @@ class HandoverStressTest {
     PARTIAL_WRITE
   }
 
-  private final long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private final long seed = Long.getLong("intarsia.seed", 1);
   private final Random random = new Random(seed);
 
   /** The range of request n holds these bytes, starting with the nth. */

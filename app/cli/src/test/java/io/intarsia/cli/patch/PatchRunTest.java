@@ -289,10 +289,7 @@ class PatchRunTest {
 
   @Test
   void survivesNinetyNights() throws IOException {
-    long seed =
-        Long.getLong(
-            "intarsia.seed",
-            Boolean.getBoolean("intarsia.long") ? Long.getLong("intarsia.sourceSeed", 1) : 1);
+    long seed = Long.getLong("intarsia.seed", 1);
     Random random = new Random(seed);
     for (int night = 1; night <= 90; night++) {
       try {

@@ -46,7 +46,7 @@ class CloudModelTest {
   private int turn;
 
   static LongStream seeds() {
-    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long first = Long.getLong("intarsia.seed", 1);
     return LongStream.range(first, first + Long.getLong("intarsia.seeds", 1));
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 class NativeKernelsTest {
   private static List<Kernel> kernels;
 
-  private final Random random = new Random(Long.getLong("intarsia.sourceSeed", 1));
+  private final Random random = new Random(Long.getLong("intarsia.seed", 1));
 
   /** Also lints the C code, with GCC's warnings and its static analyzer. */
   @BeforeAll

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LongColumnTest {
   @Test
   void behavesLikeAList() {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     LongColumn column = new LongColumn();
     List<Long> expected = new ArrayList<>();

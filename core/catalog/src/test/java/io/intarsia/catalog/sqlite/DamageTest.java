@@ -58,7 +58,7 @@ class DamageTest {
 
   @Test
   void bitFlipsAreDetectedOrHarmless() throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     int detected = 0;

@@ -51,7 +51,7 @@ class CoalescingWriterTest {
 
   @Test
   void concurrentWritesAreAllKept() throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] expected = new byte[BLOCKS * BLOCK];

@@ -44,7 +44,7 @@ class RawFileSinkTest {
   @ParameterizedTest
   @ValueSource(longs = {0, Long.MAX_VALUE - 1})
   void writesUnalignedPiecesInAnyOrder(long expectedBytes) throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] bytes = new byte[SIZE];
@@ -77,7 +77,7 @@ class RawFileSinkTest {
   @ParameterizedTest
   @ValueSource(longs = {0, Long.MAX_VALUE - 1})
   void blocksOfZerosStayHoles(long expectedBytes) throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] disk = new byte[SIZE];

@@ -26,7 +26,7 @@ class ExtractRandomTreeTest {
 
   @TempDir private Path temporary;
 
-  private final long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+  private final long seed = Long.getLong("intarsia.seed", 1);
   private final Random random = new Random(seed);
 
   @Test

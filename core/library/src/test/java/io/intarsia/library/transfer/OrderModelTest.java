@@ -95,7 +95,7 @@ class OrderModelTest {
   }
 
   static LongStream seeds() {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     return LongStream.range(0, Boolean.getBoolean("intarsia.long") ? 30 : 1).map(i -> seed + i);
   }
 

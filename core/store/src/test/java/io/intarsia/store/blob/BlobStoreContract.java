@@ -56,7 +56,7 @@ public abstract class BlobStoreContract {
   @Test
   void roundTripsBlobsWrittenInRandomParts() throws IOException {
     BlobStore blobs = blobs();
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     int[] lengths = {(1 << 20) - 1, 1 << 20, (2 << 20) + 4096, random.nextInt(5 << 20)};

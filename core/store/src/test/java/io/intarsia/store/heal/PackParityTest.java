@@ -80,7 +80,7 @@ class PackParityTest {
 
   @Test
   void healsEightLostBlocksPerStripeButNotNine() throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 0));
+    long seed = Long.getLong("intarsia.seed", 0);
     int runs = Boolean.getBoolean("intarsia.long") ? 10_000 : 150;
     for (long run = seed; run < seed + runs; run++) {
       try {

@@ -64,7 +64,7 @@ class KilledRotationTest {
   }
 
   private void killBeforeEachOperation(Change change, int powerFailures) throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random seeds = new Random(seed);
     boolean completed = false;

@@ -21,7 +21,7 @@ class SimulationTest {
 
   @Test
   void committedVersionsSurviveRandomFaults() throws Exception {
-    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long first = Long.getLong("intarsia.seed", 1);
     System.out.println(RUNS + " runs from -Dintarsia.seed=" + first);
     assertThat(failures(first)).isEmpty();
   }

@@ -16,7 +16,7 @@ class KnownDirectoriesTest {
 
   @Test
   void keepsNumbersStableUntilTheKernelForgetsThem() {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     KnownDirectories known = new KnownDirectories();

@@ -34,7 +34,7 @@ class LayeredDiskTest {
    */
   @Test
   void matchesTheModelUnderRandomRequests() throws IOException {
-    long first = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long first = Long.getLong("intarsia.seed", 1);
     for (long seed = first; seed < first + DISKS; seed++) {
       System.out.println("intarsia.seed=" + seed);
       DiskModel model = new DiskModel(directory.resolve(Long.toString(seed)), new Random(seed));

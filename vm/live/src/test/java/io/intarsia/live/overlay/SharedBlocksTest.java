@@ -31,7 +31,7 @@ class SharedBlocksTest {
 
   @Test
   void keepsConcurrentWritesDuringCommits() throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     byte[] model = new byte[SIZE];
     try (LayeredDisk disk = open(SIZE, new MemorySource("base", new byte[0]));

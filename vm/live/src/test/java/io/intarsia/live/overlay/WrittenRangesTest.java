@@ -16,7 +16,7 @@ class WrittenRangesTest {
 
   @Test
   void coversFlushedAndUnflushedChangesOfAllLayers() throws IOException {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] base = new byte[(8 << 20) + 100];

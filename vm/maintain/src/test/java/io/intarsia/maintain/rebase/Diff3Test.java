@@ -13,7 +13,7 @@ class Diff3Test {
   /** The lines are distinct, so that there is only one shortest difference. */
   @Test
   void agreesWithGnuDiff3(@TempDir Path directory) throws Exception {
-    long seed = Long.getLong("intarsia.seed", Long.getLong("intarsia.sourceSeed", 1));
+    long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     int rounds = Boolean.getBoolean("intarsia.long") ? 5000 : 200;

@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnabledOnOs(architectures = "amd64")
 class GrubChoiceTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
-  private static final long SEED =
-      Long.getLong("intarsia.seed", LONG ? Long.getLong("intarsia.sourceSeed", 1) : 1);
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
   private static final int ROUNDS = LONG ? 16 : 2;
 
   private static final String SYSTEMS =

@@ -33,9 +33,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of images, in the browser session of a server without accounts. */
+@Timeout(300)
 class ImagePagesTest {
   @TempDir Path home;
 

@@ -24,10 +24,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The marks in the image list, on an image's page and in the family tree. */
 @Tag("slow")
+@Timeout(300)
 class MarksPagesTest {
   private static final Principal ADMINISTRATOR = new Principal("boss.test", Set.of(), true);
   private static final Principal ANNA = new Principal("anna.test", Set.of(), false);

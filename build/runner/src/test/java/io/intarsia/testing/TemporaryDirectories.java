@@ -1,4 +1,4 @@
-package io.intarsia.build;
+package io.intarsia.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
