@@ -30,10 +30,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -90,6 +92,10 @@ class NightsSimulationTest {
   private List<Removal> removals = new ArrayList<>();
   private int night;
   private int lastDamage = -1;
+  private boolean collectsTonight;
+
+  /** The versions that were intact after the last damage. */
+  private final Set<ImageReference> survivors = new HashSet<>();
 
   @Test
   void neverLosesANeededBackupUnderRandomFaults() throws IOException {
@@ -160,9 +166,7 @@ class NightsSimulationTest {
 
   private void runNight() throws IOException {
     vms.forEach(this::simulateDay);
-    // Only backups that are newer than all damage are undeleted, so a short run begins without any.
-    boolean mayBeDamaged = night >= (LONG ? 1 : NIGHTS / 2);
-    boolean isDamaged = mayBeDamaged && happens("damage", night == NIGHTS / 2 ? 1 : 0.04);
+    boolean isDamaged = night > 0 && happens("damage", night == NIGHTS / 2 ? 1 : 0.04);
     if (isDamaged) {
       losePack("store");
       lastDamage = night;
@@ -172,6 +176,7 @@ class NightsSimulationTest {
     }
     List<Removal> lastNight = removals;
     removals = new ArrayList<>();
+    collectsTonight = night % 3 == 2 || (!lastNight.isEmpty() && !events.containsKey("undeleted"));
     int first = random.nextInt(2);
     runJob(first, 0, isDamaged);
     runJob(1 - first, 1, false);
@@ -231,7 +236,13 @@ class NightsSimulationTest {
       }
       Files.createSymbolicLink(copy.resolve("records"), home.resolve("store/records"));
       try (LocalServices library = open("copy" + night)) {
-        vms.forEach(vm -> vm.newestIntact = vm.newestRestorable(library));
+        survivors.clear();
+        for (SimulatedVm vm : vms) {
+          vm.newestIntact = vm.newestRestorable(library);
+          vm.present.stream()
+              .filter(number -> vm.restores(library, number))
+              .forEach(number -> survivors.add(new ImageReference(vm.name, number)));
+        }
       }
     }
   }
@@ -269,7 +280,7 @@ class NightsSimulationTest {
         };
     host.stores.start(time(hour).plus(Duration.ofDays(host.clockSkewDays)), accesses);
     NightlyJob.Result result =
-        host.machine.job(settings(verifies, pushes, hour == 1 && night % 3 == 2)).run();
+        host.machine.job(settings(verifies, pushes, hour == 1 && collectsTonight)).run();
     int status = result.status();
     if (pushes && !isCutOff && !host.stores.hasDied()) {
       checkPush(result.run());
@@ -403,14 +414,15 @@ class NightsSimulationTest {
 
   /** Tonight's gc has spared what last night's jobs removed. */
   private void undeleteOne(LocalServices library, List<Removal> lastNight) throws IOException {
-    if (night % 3 != 2 || isDiskLow()) {
+    if (!collectsTonight || isDiskLow()) {
       return;
     }
     for (Removal removal : lastNight) {
       SimulatedVm vm = removal.vm();
-      if (vm.backup(removal.number()).night() > lastDamage
+      ImageReference version = new ImageReference(vm.name, removal.number());
+      if ((vm.backup(removal.number()).night() > lastDamage || survivors.contains(version))
           && vm.present.getLast() <= removal.newest() + 1) {
-        library.recovery().undelete(new ImageReference(vm.name, removal.number()), Progress.none());
+        library.recovery().undelete(version, Progress.none());
         vm.observe(library, vm.host, night);
         assertThat(vm.restores(library, removal.number())).isTrue();
         count("undeleted");
