@@ -27,8 +27,13 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   private final boolean ownsFiles;
   private final ByteSource belowTop;
   private final ByteSource whole;
-  private final ReentrantReadWriteLock closeLock = new ReentrantReadWriteLock();
-  private volatile boolean closed;
+  private final Lifetime lifetime;
+
+  /** Shared by a stack and those that extend it, since requests may still be using the former. */
+  private static final class Lifetime {
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private volatile boolean isOver;
+  }
 
   /**
    * Layers are oldest first, and a short base is padded with zeros.
@@ -37,6 +42,17 @@ public final class LayerStack implements ByteSource, ChangedRanges {
    * @param ownsFiles whether closing also closes the layers and the base
    */
   LayerStack(int nextLayer, long size, List<Layer> layers, ByteSource base, boolean ownsFiles) {
+    this(nextLayer, size, layers, base, ownsFiles, new Lifetime());
+  }
+
+  private LayerStack(
+      int nextLayer,
+      long size,
+      List<Layer> layers,
+      ByteSource base,
+      boolean ownsFiles,
+      Lifetime lifetime) {
+    this.lifetime = lifetime;
     this.nextLayer = nextLayer;
     this.size = size;
     this.layers = List.copyOf(layers);
@@ -52,10 +68,11 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     this.whole = source;
   }
 
+  /** A stack with another layer on top. Closing it also closes this one. */
   LayerStack with(Layer layer) {
     List<Layer> more = new ArrayList<>(layers);
     more.add(layer);
-    return new LayerStack(nextLayer + 1, size, more, base, false);
+    return new LayerStack(nextLayer + 1, size, more, base, false, lifetime);
   }
 
   /** A stack without the {@code dropped} oldest layers, on a new base. */
@@ -211,7 +228,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   }
 
   boolean isClosed() {
-    return closed;
+    return lifetime.isOver;
   }
 
   @FunctionalInterface
@@ -220,28 +237,28 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   }
 
   private long whileOpen(Operation operation) throws IOException {
-    closeLock.readLock().lock();
+    lifetime.lock.readLock().lock();
     try {
-      if (closed) {
+      if (lifetime.isOver) {
         throw new ClosedChannelException();
       }
       return operation.run();
     } finally {
-      closeLock.readLock().unlock();
+      lifetime.lock.readLock().unlock();
     }
   }
 
   @Override
   public void close() throws IOException {
-    closeLock.writeLock().lock();
+    lifetime.lock.writeLock().lock();
     try {
-      if (ownsFiles && !closed) {
+      if (ownsFiles && !lifetime.isOver) {
         layers.forEach(Layer::close);
         base.close();
       }
     } finally {
-      closed = true;
-      closeLock.writeLock().unlock();
+      lifetime.isOver = true;
+      lifetime.lock.writeLock().unlock();
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,33 @@ class SharedBlocksTest {
       Arrays.fill(model, 4096, 4200, (byte) 2);
       Arrays.fill(model, 5000, 5100, (byte) 2);
       assertThat(disk.read(0, 8192)).isEqualTo(model);
+    }
+  }
+
+  /** The read begins before the seal adds a layer, and still uses the old base and layer. */
+  @Test
+  void rebaseWaitsForAReadFromBeforeTheSeal() throws Exception {
+    byte[] model = new byte[8192];
+    BlockingSource base = new BlockingSource(model.clone());
+    try (LayeredDisk disk = open(8192, base);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Arrays.fill(model, 4096, 8192, (byte) 2);
+      disk.write(4096, model, 4096, 4096);
+      Future<byte[]> read = threads.submit(() -> disk.read(0, 8192));
+      base.reached.await();
+      LayerStack sealed = disk.seal();
+      FutureTask<Boolean> rebase =
+          new FutureTask<>(() -> {
+            disk.rebase(new MemorySource("new base", model), sealed);
+            return true;
+          });
+      Thread rebasing = Thread.ofPlatform().start(rebase);
+      while (rebasing.isAlive() && rebasing.getState() != Thread.State.WAITING) {
+        Thread.onSpinWait();
+      }
+      base.released.countDown();
+      assertThat(read.get()).isEqualTo(model);
+      assertThat(rebase.get()).isTrue();
     }
   }
 
