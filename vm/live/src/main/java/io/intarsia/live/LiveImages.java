@@ -227,7 +227,9 @@ public final class LiveImages implements LiveService {
     String unique = name + "-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     create(unique, base, disk, size);
     LiveRecord live = records().find(unique);
-    TemporaryImage image = new TemporaryImage(this, directory, live, (SharedDisk) open(unique));
+    SharedDisk shared = (SharedDisk) open(unique);
+    shared.disk().skipSyncs();
+    TemporaryImage image = new TemporaryImage(this, directory, live, shared);
     directory.markTemporary(live);
     temporary.add(unique);
     return image;

@@ -5,7 +5,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A live image that is discarded on close, along with its uncommitted writes. */
+/**
+ * A live image that is discarded on close or after a crash, along with its uncommitted writes. Its
+ * flushes therefore skip their syncs until it is committed or kept.
+ */
 public final class TemporaryImage implements AutoCloseable {
   private final LiveImages images;
   private final LiveDirectory directory;
@@ -29,14 +32,14 @@ public final class TemporaryImage implements AutoCloseable {
     return directory.of(live).resolve(CommitSocket.NAME);
   }
 
-  /** Lets flushes skip their syncs, until it is committed or kept. */
-  public void skipSyncs() throws IOException {
-    disk.disk().skipSyncs();
+  /** Syncs all writes, which is the only way to learn that the host has failed to store one. */
+  public void sync() throws IOException {
+    disk.disk().makeDurable();
   }
 
   /** Turns it into an ordinary live image, which outlasts this process. */
   public void keep() throws IOException {
-    disk.disk().makeDurable();
+    sync();
     directory.markPermanent(live);
     kept = true;
   }

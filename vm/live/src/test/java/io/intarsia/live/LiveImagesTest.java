@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -85,6 +86,22 @@ class LiveImagesTest {
     byte[] bytes = new byte[5000];
     Arrays.fill(bytes, (byte) value);
     disk.write(offset, bytes, 0, bytes.length);
+  }
+
+  @Test
+  void syncsATemporaryImageOnlyOnceItMatters() throws IOException {
+    try (Library library = store(home.resolve("store"));
+        LiveImages images = new LiveImages(library);
+        TemporaryImage temporary =
+            images.createTemporary("edit", new ImageReference("web", 1), null);
+        WritableDisk disk = images.open(temporary.name())) {
+      long before = WorkCounter.SPARSE_FILE_SYNCS.total();
+      write(disk, 0, 1);
+      disk.flush();
+      assertThat(WorkCounter.SPARSE_FILE_SYNCS.total()).isEqualTo(before);
+      temporary.keep();
+      assertThat(WorkCounter.SPARSE_FILE_SYNCS.total()).isGreaterThan(before);
+    }
   }
 
   @Test

@@ -22,7 +22,9 @@ public enum WorkCounter {
   /** Bytes of original image files that were compressed again for a reader. */
   REBUILT_BYTES,
   /** Entries that were read from stored listings. */
-  STORED_ENTRIES;
+  STORED_ENTRIES,
+  /** Syncs of the files of overlays and of other sparse files. */
+  SPARSE_FILE_SYNCS;
 
   @SuppressWarnings("ImmutableEnumChecker") // the totals belong to the process
   private final LongAdder total = new LongAdder();

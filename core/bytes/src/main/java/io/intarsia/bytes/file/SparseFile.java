@@ -1,6 +1,7 @@
 package io.intarsia.bytes.file;
 
 import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.bytes.debug.WorkCounter;
 import io.intarsia.bytes.linux.Linux;
 import java.io.Closeable;
 import java.io.IOException;
@@ -177,6 +178,7 @@ public final class SparseFile implements Closeable {
 
   /** Syncs all earlier writes. Never retry a failure: the kernel may have dropped the data. */
   public void sync() throws SyncFailedException {
+    WorkCounter.SPARSE_FILE_SYNCS.add(1);
     int result =
         Thread.currentThread().isVirtual()
             ? CompletableFuture.supplyAsync(() -> Linux.fdatasync(descriptor), SYNCS).join()

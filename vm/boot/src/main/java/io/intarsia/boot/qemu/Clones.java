@@ -125,7 +125,6 @@ public final class Clones implements AutoCloseable {
       Long size = disk == machine.bootDisk() ? bootDiskBytes : null;
       TemporaryImage clone =
           cleanup.add(images.createTemporary(prefix + suffix, machine.image(), disk, size));
-      clone.skipSyncs();
       temporary.add(clone);
       names.add(clone.name());
       scratch.deleteIfKilled(clone.socket());

@@ -46,7 +46,6 @@ final class UnmountedEdit {
     try (TemporaryImage clone =
             images.createTemporary("edit-" + version.name(), version, disks.size(), null);
         WritableDisk disk = images.open(clone.name())) {
-      clone.skipSyncs();
       clones.add(clone);
       disks.add(disk);
       return run(progress);
@@ -72,6 +71,7 @@ final class UnmountedEdit {
     }
     List<GivenMachine.Disk> changed = new ArrayList<>();
     for (int i = 0; i < disks.size(); i++) {
+      clones.get(i).sync();
       ChangedRanges ranges = ChangedRanges.of(written.get(i), disks.get(i).size());
       changed.add(
           new GivenMachine.Disk(
