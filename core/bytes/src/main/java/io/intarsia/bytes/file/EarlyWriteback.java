@@ -6,29 +6,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Has the kernel write a file to the disk while the file is being filled, so that the final sync
- * has little left to wait for. The data stays in the page cache. Write errors are left for that
- * sync to report.
+ * Syncs a file repeatedly while it is being filled, so that the final sync has little left to wait
+ * for. Merely starting the writeback would leave the data in the disk's write cache, and a virtual
+ * disk's cache can hold gigabytes. Write errors are left for the final sync: Linux reports them to
+ * every descriptor that was open when they occurred.
  */
 public final class EarlyWriteback implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** As the length for {@code sync_file_range}. */
-  private static final long TO_THE_END = 0;
-
   private final Thread thread;
-
-  private EarlyWriteback(Thread thread) {
-    this.thread = thread;
-  }
+  private volatile boolean keepsCache = true;
 
   /** The file is opened for reading at intervals, so the caller must hold no POSIX lock on it. */
-  public static EarlyWriteback start(Path file) {
-    return new EarlyWriteback(
-        Thread.ofPlatform().daemon().name("writeback").start(() -> repeat(file)));
+  public EarlyWriteback(Path file) {
+    thread = Thread.ofPlatform().daemon().name("writeback").start(() -> repeat(file));
   }
 
-  private static void repeat(Path file) {
+  /** From now on, synced data leaves the page cache. */
+  public void dropFromCache() {
+    keepsCache = false;
+  }
+
+  private void repeat(Path file) {
     try {
       while (true) {
         Thread.sleep(INTERVAL);
@@ -36,7 +35,10 @@ public final class EarlyWriteback implements AutoCloseable {
         if (descriptor < 0) {
           return;
         }
-        Linux.startWriteback(descriptor, 0, TO_THE_END);
+        var _ = Linux.fdatasync(descriptor);
+        if (!keepsCache) {
+          Linux.dropFromCache(descriptor);
+        }
         Linux.close(descriptor);
       }
     } catch (InterruptedException e) {
@@ -44,7 +46,7 @@ public final class EarlyWriteback implements AutoCloseable {
     }
   }
 
-  /** Waits until the file is no longer open, but not until its data is on the disk. */
+  /** Waits until the file is no longer open, but does not sync the latest writes. */
   @Override
   public void close() {
     thread.interrupt();

@@ -53,6 +53,7 @@ public final class Linux {
   private static final int FALLOC_FL_PUNCH_HOLE = 2;
   private static final int SYNC_FILE_RANGE_WRITE = 2;
   private static final int POSIX_FADV_WILLNEED = 3;
+  private static final int POSIX_FADV_DONTNEED = 4;
   private static final int PRIO_PROCESS = 0;
   private static final int LOCK_EX = 2;
   private static final int LOCK_NB = 4;
@@ -146,6 +147,11 @@ public final class Linux {
   /** Starts to read a range into the page cache. */
   public static void willNeed(int descriptor, long offset, long length) {
     call(LibC.POSIX_FADVISE, descriptor, offset, length, POSIX_FADV_WILLNEED, true);
+  }
+
+  /** Drops a file's clean pages from the page cache. */
+  public static void dropFromCache(int descriptor) {
+    call(LibC.POSIX_FADVISE, descriptor, 0, 0, POSIX_FADV_DONTNEED, true);
   }
 
   /** Linux applies the value to the calling thread only. */

@@ -1,70 +1,86 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.file.DirectFile;
-import java.io.Closeable;
+import io.intarsia.bytes.file.FullWrites;
+import io.intarsia.bytes.file.WriteBehind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coalesces blocks into runs for direct I/O. Pieces arrive almost in disk order, and most are too
- * short for an efficient write of their own. Thread-safe.
+ * Coalesces pieces into runs, and writes these in a background thread. Pieces arrive almost in disk
+ * order, and most are too short to justify a system call. The kernel also serializes the writes to
+ * a file, so workers that made them would wait for each other. Thread-safe.
  */
-final class CoalescingWriter implements Closeable {
-  static final int BLOCK = DirectFile.ALIGNMENT;
+final class CoalescingWriter implements AutoCloseable {
+  static final int BLOCK = 4096;
 
-  private static final int REGION_BYTES = 1 << 20;
+  private static final int REGION_BYTES = 256 << 10;
 
   /** The limit for open regions; more would hardly make the runs longer. */
-  private static final int MAX_OPEN = 16;
+  private static final int MAX_OPEN = 6;
 
   private static final byte[] ZEROS = new byte[BLOCK];
 
-  private final DirectFile file;
+  private final FileChannel file;
+  private final WriteBehind behind = new WriteBehind();
   private final ArrayDeque<Region> idle = new ArrayDeque<>();
 
   /** Keyed by number, least recently used first. */
   private final LinkedHashMap<Long, Region> open = new LinkedHashMap<>(2 * MAX_OPEN, 0.75f, true);
 
-  /** A buffer for an aligned region of the disk, and which of its blocks are filled. */
+  /** A buffer for an aligned region of the disk, and the pieces that it holds. */
   private static final class Region {
-    private final ByteBuffer bytes = DirectFile.buffer(REGION_BYTES);
-    private final BitSet blocks = new BitSet(REGION_BYTES / BLOCK);
+    private final ByteBuffer bytes = ByteBuffer.allocateDirect(REGION_BYTES);
+
+    /** Each has its start in the upper half, and its end in the lower half. */
+    private long[] pieces = new long[64];
+
+    private int count;
+    private int filledBytes;
     private long start;
 
-    /** Adds whole blocks: data, padded with zeros to a block boundary. */
     void put(long disk, byte[] from, int offset, int length, int zeros) {
       int at = (int) (disk - start);
       bytes.put(at, from, offset, length);
       bytes.put(at + length, ZEROS, 0, zeros);
-      blocks.set(at / BLOCK, (at + length + zeros) / BLOCK);
+      if (count == pieces.length) {
+        pieces = Arrays.copyOf(pieces, 2 * count);
+      }
+      pieces[count++] = (long) at << Integer.SIZE | (at + length + zeros);
+      filledBytes += length + zeros;
     }
 
     boolean isFull() {
-      return blocks.cardinality() == REGION_BYTES / BLOCK;
+      return filledBytes >= REGION_BYTES;
     }
 
-    void writeTo(DirectFile file) throws IOException {
-      for (int from = blocks.nextSetBit(0); from >= 0; ) {
-        int to = blocks.nextClearBit(from);
-        ByteBuffer run = bytes.limit(to * BLOCK).position(from * BLOCK);
-        file.write(run, start + (long) from * BLOCK);
-        from = blocks.nextSetBit(to);
+    /** Writes each run, and empties the region. */
+    void writeTo(FileChannel file) throws IOException {
+      Arrays.sort(pieces, 0, count);
+      for (int next = 0; next < count; ) {
+        int from = (int) (pieces[next] >> Integer.SIZE);
+        int to = from;
+        while (next < count && pieces[next] >> Integer.SIZE <= to) {
+          to = Math.max(to, (int) pieces[next++]);
+        }
+        FullWrites.write(file, bytes.limit(to).position(from), start + from);
       }
       bytes.clear();
-      blocks.clear();
+      count = 0;
+      filledBytes = 0;
     }
   }
 
-  /** Takes ownership of the file. */
-  CoalescingWriter(DirectFile file) {
+  /** The channel stays open. */
+  CoalescingWriter(FileChannel file) {
     this.file = file;
   }
 
-  /** Writes data and trailing zeros, which must start and end on {@link #BLOCK} boundaries. */
+  /** Writes data and trailing zeros, which must not cross a {@link #BLOCK} boundary. */
   void write(long disk, byte[] bytes, int offset, int length, int zeros) throws IOException {
     long end = disk + length;
     long pos = disk;
@@ -108,23 +124,26 @@ final class CoalescingWriter implements Closeable {
   }
 
   private void writeOut(Region region) throws IOException {
-    region.writeTo(file);
-    synchronized (this) {
-      idle.push(region);
-    }
+    behind.submit(() -> {
+      region.writeTo(file);
+      synchronized (this) {
+        idle.push(region);
+      }
+    });
   }
 
-  /** Writes the remaining blocks. No other thread may be writing. */
+  /** Writes the remaining pieces, and waits for all writes. No other thread may be writing. */
   void finish() throws IOException {
     for (Region region : open.values()) {
-      region.writeTo(file);
+      writeOut(region);
     }
     open.clear();
+    behind.finish();
   }
 
   /** Discards unfinished output. */
   @Override
-  public void close() throws IOException {
-    file.close();
+  public void close() {
+    behind.close();
   }
 }

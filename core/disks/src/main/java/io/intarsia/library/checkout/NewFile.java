@@ -1,7 +1,6 @@
 package io.intarsia.library.checkout;
 
 import io.intarsia.bytes.file.AtomicFile;
-import io.intarsia.bytes.file.DirectFile;
 import io.intarsia.bytes.file.EarlyWriteback;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.store.blob.DirectoryBlobs;
@@ -44,7 +43,7 @@ public final class NewFile implements AutoCloseable {
     this.target = target;
     this.temporary = temporary;
     this.channel = channel;
-    this.writeback = sync == Sync.DATA_AND_NAME ? EarlyWriteback.start(temporary) : null;
+    this.writeback = sync == Sync.DATA_AND_NAME ? new EarlyWriteback(temporary) : null;
   }
 
   /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
@@ -110,9 +109,11 @@ public final class NewFile implements AutoCloseable {
     return channel;
   }
 
-  /** Opens the same file for direct I/O. */
-  DirectFile direct() {
-    return DirectFile.open(temporary, channel);
+  /** Announces the amount of data. A large file must not evict other data from the page cache. */
+  void expect(long bytes) {
+    if (writeback != null && bytes > Writeback.backgroundBytes()) {
+      writeback.dropFromCache();
+    }
   }
 
   /** Renames the file into place, replacing any existing file. What it syncs is then durable. */

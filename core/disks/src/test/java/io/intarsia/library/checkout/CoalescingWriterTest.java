@@ -1,8 +1,8 @@
 package io.intarsia.library.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.intarsia.bytes.file.DirectFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -64,12 +64,21 @@ class CoalescingWriterTest {
     Path file = directory.resolve("disk");
     try (FileChannel plain =
             FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        CoalescingWriter blocks = new CoalescingWriter(DirectFile.open(file, plain))) {
+        CoalescingWriter blocks = new CoalescingWriter(plain)) {
       writeAll(blocks, pieces, source);
       blocks.finish();
     }
     byte[] written = Files.readAllBytes(file);
     assertThat(Arrays.copyOf(written, expected.length)).isEqualTo(expected);
+  }
+
+  @Test
+  void reportsAWriteThatFailsInTheBackground() throws IOException {
+    try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE);
+        CoalescingWriter blocks = new CoalescingWriter(full)) {
+      blocks.write(0, new byte[BLOCK], 0, BLOCK, 0);
+      assertThatThrownBy(blocks::finish).isInstanceOf(IOException.class);
+    }
   }
 
   private static void writeAll(CoalescingWriter blocks, List<Piece> pieces, byte[] source)

@@ -1,4 +1,4 @@
-package io.intarsia.store.blob;
+package io.intarsia.bytes.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
