@@ -9,7 +9,8 @@ PARTS = {
     "space": (space.of_collection, "Space for the collection"),
     "restore": (space.of_restored_images, "Restored images"),
     "copy": (copying.table, "Check-in, check-out and clone against a disk copy"),
-    "patch": (patching.table, "Offline patching"),
+    "patch": (patching.small_changes, "Offline patching"),
+    "updates": (patching.security_updates, "Offline security updates"),
     "migrate": (migration.table, "One change in every image"),
     "layers": (delegated.layers, "Layers"),
     "live": (delegated.live_directory, "The live directory"),
@@ -33,6 +34,8 @@ def arguments():
     parser.add_argument("parts", nargs="*", metavar="PART", help="default: all")
     parser.add_argument("--keep", metavar="DIR", help="build the collection in DIR, or resume with the one there")
     parser.add_argument("--images", type=int, default=100, metavar="N", help="images in a new collection (default 100)")
+    parser.add_argument("--fill", action="append", default=[], type=os.path.abspath, metavar="DIR",
+                        help="fill a new collection's bases to 8.9 GB with files from DIR; may be repeated")
     parser.add_argument("--rounds", type=int, default=3, metavar="N", help="times are their medians (default 3)")
     args = parser.parse_intermixed_args()
     if not set(args.parts) <= set(PARTS):
@@ -55,7 +58,7 @@ def main():
         directory = args.keep or stack.enter_context(tempfile.TemporaryDirectory(prefix="intarsia-papers.", dir="/var/tmp"))
         bench = stack.enter_context(Bench(os.path.abspath(directory), args.rounds))
         try:
-            images = collection.build(bench, args.images)
+            images = collection.build(bench, args.images, args.fill)
             print(f"Program: {bench.run(bench.program, '--version').strip()}. Machine: {report.machine()}.")
             for name, (part, title) in PARTS.items():
                 if part and (name in args.parts or not args.parts):

@@ -52,7 +52,7 @@ class Bench:
         """A copy for a timed command to change, so that no round finds the data of an earlier one."""
         copy = self.scratch("copy")
         shutil.rmtree(copy, ignore_errors=True)
-        self.run("cp", "-a", store, copy)
+        shutil.copytree(store, copy, copy_function=link_or_copy)
         return copy
 
     def time(self, what, command):
@@ -88,6 +88,11 @@ class Bench:
         with open(self._log, "a+", errors="replace") as log:
             log.seek(0)
             return "".join(log.readlines()[-20:])
+
+
+def link_or_copy(source, target):
+    """Packs and their parity never change, so copies of a store can share them."""
+    (os.link if source.endswith((".pack", ".heal")) else shutil.copy2)(source, target)
 
 
 def require(condition, problem):

@@ -7,7 +7,7 @@ import debian, measure
 
 SUITES = {"bookworm": "debian12", "trixie": "debian13"}
 BASES = [(f"{release}-{file_system}", suite, file_system) for suite, release in SUITES.items() for file_system in debian.MKFS]
-MIN_IMAGES = 2 * len(BASES)
+MIN_IMAGES = 2
 SHARE_DERIVED_FROM_A_BASE = 0.6  # as in Mirage's collection
 UPDATE_EVERY = 6
 PATCH_PACKAGE = "jq"  # for patching.py
@@ -36,7 +36,7 @@ def plan(count):
     """The images, parents first. The same count always gives the same plan."""
     chance = random.Random(1)
     software = {suite: chance.sample(SOFTWARE, len(SOFTWARE)) for suite in SUITES}
-    images = [Image(*base) for base in BASES]
+    images = [Image(*base) for base in BASES[:count // 2]]
     bases = list(images)
     while len(images) < count:
         base = bases[len(images) % len(bases)]
@@ -59,7 +59,8 @@ class Collection:
             with open(self._journal) as file:
                 count, self.steps = json.load(file)
         self.images = plan(count)
-        self.bases, self.derived = self.images[:len(BASES)], self.images[len(BASES):]
+        self.bases = [image for image in self.images if not image.parent]
+        self.derived = self.images[len(self.bases):]
 
     def add(self, version, stage, words, **facts):
         if version in self.steps:
@@ -88,7 +89,7 @@ class Collection:
         return sorted(children, key=lambda image: self.steps[image.name + "@1"]["newBytes"])[len(children) // 2]
 
 
-def add_bases(bench, collection, suite):
+def add_bases(bench, collection, suite, sources):
     bases = [base for base in collection.bases if base.suite == suite and base.name + "@1" not in collection.steps]
     if not bases:
         return
@@ -98,17 +99,18 @@ def add_bases(bench, collection, suite):
     packages = {package for image in collection.derived if image.suite == suite for package in image.software.split()}
     debian.download(bench, suite, root, [PATCH_PACKAGE, *sorted(packages)])
     for base in bases:
-        debian.write_disk(bench, root, base.file_system, disk)
+        debian.write_disk(bench, root, base.file_system, disk, sources)
         collection.add(base.name + "@1", "bases", ["checkin", disk, base.name], sha256=measure.sha256(disk))
     shutil.rmtree(root)
+    os.remove(disk)
 
 
-def build(bench, count):
+def build(bench, count, sources):
     collection = Collection(bench, count)
     if not os.path.exists(collection.store):
         bench.run(*bench.intarsia(collection.store, "init"))
     for suite in SUITES:
-        add_bases(bench, collection, suite)
+        add_bases(bench, collection, suite, sources)
     with debian.apt_commands(bench, sync=False) as apt:
         def derive(image):
             options = ["--as", image.name, "--message", "install " + image.software, "--chroot"]

@@ -2,7 +2,7 @@
 import os, shutil
 
 import measure
-from bench import markdown, megabytes
+from bench import link_or_copy, markdown, megabytes
 
 CACHES = {"cold": measure.evict, "warm": measure.warm}
 ROWS = {
@@ -22,7 +22,9 @@ def table(bench, collection):
     for store in (empty, with_base):
         bench.run(*bench.intarsia(store, "init"))
     bench.run(*bench.intarsia(collection.store, "push", image.parent + "@1", with_base))
-    shutil.copytree(collection.store, whole)
+    shutil.copytree(collection.store, whole, copy_function=link_or_copy)
+    fits_in_memory = 3 * measure.data_bytes(disk) < os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+    caches = list(CACHES) if fits_in_memory else ["cold"]
 
     def time(cache, what, command, *inputs):
         for each in inputs:
@@ -30,7 +32,7 @@ def table(bench, collection):
         bench.time((cache, what), command)
 
     for turn in bench.rounds:
-        for cache in CACHES:
+        for cache in caches:
             time(cache, "copy", ["sh", "-c", 'cp --sparse=always "$0" "$1" && sync "$1"', disk, output], disk)
             os.remove(output)
             store = bench.copy_of(empty)
@@ -45,7 +47,7 @@ def table(bench, collection):
     bench.run("qemu-img", "compare", "-f", "raw", "-F", "raw", disk, output)
     new = megabytes(collection.steps[version]["newBytes"])
     summary = f"{version} has {megabytes(measure.data_bytes(disk))} of data, of which {new} were new to the collection."
-    return "\n\n".join([*(times(bench, cache) for cache in CACHES), summary])
+    return "\n\n".join([*(times(bench, cache) for cache in caches), summary])
 
 
 def times(bench, cache):

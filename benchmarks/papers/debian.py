@@ -1,8 +1,12 @@
 """Installs Debian, and serves the packages that images install later. Each package is downloaded once."""
 import contextlib, functools, glob, http.server, os, re, shlex, shutil, threading
 
+from bench import megabytes, require
+
 PARTITION_OFFSET = 1 << 20
 DISK_BYTES = 1536 << 20
+FILLED_DISK_BYTES = 12 << 30
+FILLED_DATA_BYTES = 8_900_000_000  # as in Mirage's measurements
 KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 BASE_PACKAGES = "linux-image-cloud-amd64,initramfs-tools,zstd,systemd-sysv,openssh-server,ca-certificates,iproute2,xfsprogs"
 MKFS = {"ext4": ["mkfs.ext4", "-q", "-E", "lazy_itable_init=0,lazy_journal_init=0"], "xfs": ["mkfs.xfs", "-q"]}
@@ -47,21 +51,35 @@ def install(bench, suite, root):
     bench.run("sed", "-i", "s/^update_initramfs=.*/update_initramfs=no/", root + "/etc/initramfs-tools/update-initramfs.conf")
 
 
-def write_disk(bench, root, file_system, disk):
+def write_disk(bench, root, file_system, disk, sources):
     """Copies an installation to a disk, and configures it as a Xen guest, whose host supplies the boot loader."""
     with open(disk, "wb") as file:
-        file.truncate(DISK_BYTES)
+        file.truncate(FILLED_DISK_BYTES if sources else DISK_BYTES)
     bench.run("sfdisk", "-q", disk, input=f"start={PARTITION_OFFSET // 512}, type=83, bootable\n")
     with bench.loop_device(disk, PARTITION_OFFSET) as device:
         bench.run(*MKFS[file_system], device)
         with bench.mounted(device) as point:
             bench.run("cp", "-a", root + "/.", point)
+            if sources:
+                fill(bench, point, sources)
             with open(point + "/etc/fstab", "w") as file:
                 file.write(f"/dev/xvda1 / {file_system} defaults 0 1\n")
             os.mkdir(point + "/boot/grub")
             with open(point + "/boot/grub/grub.cfg", "w") as file:
                 file.write("menuentry Debian {\n  linux /vmlinuz root=/dev/xvda1 ro console=hvc0\n  initrd /initrd.img\n}\n")
     bench.run("fallocate", "--dig-holes", disk)
+
+
+def fill(bench, point, sources):
+    """Copies regular files from directories of this machine to /srv, until the file system holds as much as Mirage's image."""
+    room, names = FILLED_DATA_BYTES - shutil.disk_usage(point).used, []
+    for entry in bench.run("find", *sources, "-xdev", "-type", "f", "-links", "1", "-printf", "%s %p\\0").split("\0")[:-1]:
+        size, name = entry.split(" ", 1)
+        if int(size) <= room:
+            room -= -(-int(size) // 4096) * 4096
+            names.append(name)
+    require(room < FILLED_DATA_BYTES / 100, f"the directories for --fill need {megabytes(room)} more")
+    bench.run("xargs", "-0", "cp", "--parents", "--target-directory", point + "/srv", input="\0".join(names))
 
 
 def download(bench, suite, root, packages):

@@ -1,5 +1,5 @@
 """Patching with `edit` against the route without a virtual mount: check out, mount, patch and check in."""
-import os
+import functools, os
 
 import debian
 from bench import markdown, megabytes, require
@@ -22,7 +22,20 @@ umount --recursive "$root"
 """
 
 
-def table(bench, collection):
+def small_changes(bench, collection):
+    return table(bench, collection, lambda apt: {
+        "Change a configuration file": ["sed", "-i", "$aPasswordAuthentication no", "/etc/ssh/sshd_config"],
+        f"Install `{PATCH_PACKAGE}`": apt("install", PATCH_PACKAGE),
+    })
+
+
+def security_updates(bench, collection):
+    require(collection.steps[collection.bases[0].name + "@2"], "the first base has no security updates")
+    return table(bench, collection, lambda apt: {"Apply the security updates": apt("upgrade")})
+
+
+def table(bench, collection, patches):
+    """`patches` takes a function that returns a command for apt-get, and returns the commands by their titles."""
     base = collection.bases[0]
     original, disk, root = bench.scratch("original"), bench.scratch("disk.raw"), bench.scratch("root")
     os.mkdir(root)
@@ -35,13 +48,7 @@ def table(bench, collection):
 
     before, rows = state(original), []
     with debian.apt_commands(bench, sync=True) as apt:
-        patches = {
-            "Change a configuration file": ["sed", "-i", "$aPasswordAuthentication no", "/etc/ssh/sshd_config"],
-            f"Install `{PATCH_PACKAGE}`": apt(base.suite, "install", PATCH_PACKAGE),
-        }
-        if collection.steps[base.name + "@2"]:
-            patches["Apply the security updates"] = apt(base.suite, "upgrade")
-        for title, command in patches.items():
+        for title, command in patches(functools.partial(apt, base.suite)).items():
             for turn in bench.rounds:
                 store = bench.copy_of(original)
                 bench.time((title, "edit"), bench.intarsia(store, "edit", "image", "--chroot", "--", *command))
