@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the offsets of a stored disk to the locations of its data. Immutable. */
+/** Maps the offsets of a stored disk to the locations of its data. Thread-safe. */
 public final class BlockMap {
   /** Disk bytes that one segment covers. */
   public static final long SEGMENT_BYTES = 4L << 20;
@@ -32,6 +32,11 @@ public final class BlockMap {
   private final ObjectSource objects;
   private final long diskSize;
   private final List<@Nullable Fingerprint> nodes;
+
+  /** Most callers visit one segment at a time, and each visit needs its node. */
+  private volatile @Nullable DecodedNode latest;
+
+  private record DecodedNode(int number, @Nullable Fingerprint[] segments) {}
 
   public BlockMap(ObjectSource objects, long diskSize, List<@Nullable Fingerprint> nodes) {
     this.objects = objects;
@@ -63,7 +68,7 @@ public final class BlockMap {
   public long nextStoredSegment(long offset) throws IOException {
     long pos = nextStored(offset);
     while (pos < diskSize) {
-      @Nullable Fingerprint[] segments = segments((int) (pos / NODE_BYTES));
+      @Nullable Fingerprint[] segments = sharedSegments((int) (pos / NODE_BYTES));
       for (int i = indexInNode(pos); i < segments.length; i++) {
         if (segments[i] != null) {
           return pos;
@@ -93,6 +98,16 @@ public final class BlockMap {
       }
     }
     return segments;
+  }
+
+  /** Like {@link #segments}, but the caller must not modify the array. */
+  private @Nullable Fingerprint[] sharedSegments(int number) throws IOException {
+    DecodedNode decoded = latest;
+    if (decoded == null || decoded.number() != number) {
+      decoded = new DecodedNode(number, segments(number));
+      latest = decoded;
+    }
+    return decoded.segments();
   }
 
   /** The object of a node; null for one that is all zeros, or past the end of the disk. */
@@ -136,7 +151,7 @@ public final class BlockMap {
       if (nodes.get(node) == null) {
         visitor.zeros(pos, nodeEnd - pos);
       } else {
-        visitNode(segments(node), pos, Math.min(end, nodeEnd), visitor);
+        visitNode(sharedSegments(node), pos, Math.min(end, nodeEnd), visitor);
       }
       pos = nodeEnd;
     }
@@ -206,7 +221,7 @@ public final class BlockMap {
   /** Visits the segments that begin in {@code [from, to)}; both are multiples of their size. */
   public void visitSegments(long from, long to, SegmentVisitor visitor) throws IOException {
     for (long pos = from; pos < Math.min(to, diskSize); ) {
-      @Nullable Fingerprint[] segments = segments((int) (pos / NODE_BYTES));
+      @Nullable Fingerprint[] segments = sharedSegments((int) (pos / NODE_BYTES));
       for (int i = indexInNode(pos); i < segments.length && pos < to; i++, pos += SEGMENT_BYTES) {
         visitor.segment(segments[i]);
       }
