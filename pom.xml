@@ -9,6 +9,7 @@
   <description>A library for virtual-machine images: every piece of every image stored once, every disk given back bit for bit.</description>
 
   <modules>
+    <module>build/testing</module>
     <module>core/bytes</module>
     <module>core/formats</module>
     <module>core/filesystems</module>
@@ -48,64 +49,10 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use, or only style. -->
-    <error-prone.unused>
-      <!-- Android, Robolectric, RxJava and SWIG -->
-      -Xep:OutlineNone:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:BundleDeserializationCast:OFF
-      -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF
-      -Xep:RectIntersectReturnValueIgnored:OFF -Xep:WakelockReleasedDangerously:OFF
-      <!-- dependency injection -->
-      -Xep:GuiceNestedCombine:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryQualifier:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF
-      -Xep:CloseableProvides:OFF -Xep:InjectInvalidTargetingOnScopingAnnotation:OFF -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF
-      -Xep:InjectOnConstructorOfAbstractClass:OFF -Xep:InjectOnMemberAndConstructor:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF
-      -Xep:InjectedConstructorAnnotations:OFF -Xep:JavaxInjectOnAbstractMethod:OFF -Xep:JavaxInjectOnFinalField:OFF -Xep:MisplacedScopeAnnotations:OFF
-      -Xep:MoreThanOneInjectableConstructor:OFF -Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF
-      -Xep:AndroidInjectionBeforeSuper:OFF -Xep:DaggerProvidesNull:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:UseBinds:OFF
-      -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:OverridesGuiceInjectableMethod:OFF
-      -Xep:OverridesJavaxInjectableMethod:OFF -Xep:ProvidesMethodOutsideOfModule:OFF
-      <!-- AutoValue -->
-      -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF
-      -Xep:AutoValueSubclassLeaked:OFF -Xep:DoNotMockAutoValue:OFF -Xep:AutoValueConstructorOrderChecker:OFF
-      <!-- Flogger and Joda-Time -->
-      -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF
-      -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF
-      -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF
-      -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
-      <!-- Protocol Buffers -->
-      -Xep:AvoidValueSetter:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MixedDescriptors:OFF
-      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoStringFieldReferenceEquality:OFF
-      -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:SetUnrecognized:OFF -Xep:WrongOneof:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF
-      -Xep:ProtoTimestampGetSecondsGetNano:OFF
-      <!-- Guava -->
-      -Xep:CheckNotNullMultipleTimes:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF
-      -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:MultimapKeys:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF
-      -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:UnnecessaryCopy:OFF
-      -Xep:LenientFormatStringValidation:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:CacheLoaderNull:OFF
-      <!-- JUnit 3 and 4, Mockito and Truth -->
-      -Xep:ChainedAssertionLosesContext:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:ExtendingJUnitAssert:OFF
-      -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF
-      -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF
-      -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF
-      -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
-      -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
-      -Xep:TruthIncompatibleType:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
-      <!-- Error Prone's own annotations and API -->
-      -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF -Xep:IncompatibleModifiers:OFF
-      -Xep:InjectOnBugCheckers:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
-      -Xep:MissingTestCall:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:RequiredModifiers:OFF -Xep:RestrictedApi:OFF
-      -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:NoCanIgnoreReturnValueOnClasses:OFF
-      -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:IncompatibleArgumentType:OFF -Xep:Immutable:OFF
-      -Xep:AnnotateFormatMethod:OFF -Xep:DoNotCallSuggester:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeSuggester:OFF
-      <!-- style: names, comments, and other ways to write the same code -->
-      -Xep:AlmostJavadoc:OFF -Xep:AmbiguousMethodReference:OFF -Xep:AssertThrowsBlockToExpression:OFF -Xep:AssertThrowsMinimizer:OFF
-      -Xep:AvoidCommonTypeNames:OFF -Xep:BooleanLiteral:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:DeeplyNested:OFF
-      -Xep:EffectivelyPrivate:OFF -Xep:ExposedPrivateType:OFF -Xep:FormatStringShouldUsePlaceholders:OFF -Xep:InconsistentCapitalization:OFF
-      -Xep:InlineFormatString:OFF -Xep:InlineTrivialConstant:OFF -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:JdkObsolete:OFF
-      -Xep:MultipleNullnessAnnotations:OFF -Xep:MultipleParallelOrSequentialCalls:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:NonApiType:OFF
-      -Xep:NonCanonicalType:OFF -Xep:NotJavadoc:OFF -Xep:ObjectEqualsForPrimitives:OFF -Xep:ObjectsHashCodePrimitive:OFF
-      -Xep:SameNameButDifferent:OFF -Xep:StringCharset:OFF -Xep:SuperCallToObjectMethod:OFF -Xep:ThreadJoinLoop:OFF -Xep:UnnecessaryLongToIntConversion:OFF
-      -Xep:UnusedTypeParameter:OFF -Xep:VoidUsed:OFF
-    </error-prone.unused>
+    <!-- With -Dtest=NAME, most modules have no such test. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <!-- As in build/junit.sh, so that paths into the source tree are the same for all modules. -->
+    <intarsia.testDirectory>${maven.multiModuleProjectDirectory}/app/cli</intarsia.testDirectory>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -237,38 +184,24 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin>
-          <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.16.0</version>
-          <configuration>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-path,-serial,-restricted,-this-escape,-try</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDprocloader=SharedPlugins</arg>
-              <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- Maven selects javac's slowest name table unless it finds the second argument, but javac ignores the "false". As the
-                   value of -Xmaxwarns it has no effect, because javac then keeps its default limit. -->
-              <arg>-Xmaxwarns</arg>
-              <arg>-XDuseUnsharedTable=false</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
-          </configuration>
-        </plugin>
+        <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <includes><include>**/*Test.java</include></includes>
+            <workingDirectory>${intarsia.testDirectory}</workingDirectory>
+            <!-- Some classes leave threads or memory behind. ./check notices that and starts a new JVM, which Surefire cannot do. -->
+            <reuseForks>false</reuseForks>
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
             <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" "@${maven.multiModuleProjectDirectory}/build/test-jvm.options"</argLine>
+            <!-- build/junit.sh reads the variables with constant values from here. -->
             <environmentVariables>
+              <JAVA_HOME>${java.home}</JAVA_HOME>
+              <!-- Debian's default PATH has the file system tools only for root. -->
+              <PATH>${java.home}/bin:${env.PATH}:/usr/sbin:/sbin</PATH>
+              <!-- The JVM treats file names as UTF-8 only in a UTF-8 locale. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
               <MALLOC_MMAP_THRESHOLD_>67108864</MALLOC_MMAP_THRESHOLD_>
@@ -316,8 +249,114 @@
 
   <profiles>
     <profile>
-      <!-- Compiles without Error Prone, which takes most of the time, and keeps the result apart from checked classes. Builds the program
-           for its users, and the tests for every tier of ./check but the default one. -->
+      <!-- Active in each module that has tests. -->
+      <id>junit</id>
+      <activation>
+        <file><exists>${basedir}/src/test/java</exists></file>
+        <property><name>!maven.test.skip</name></property>
+      </activation>
+      <dependencies>
+        <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- How ./check compiles: with Error Prone and NullAway, and with warnings as errors. The result has its own directory, because
+           Maven would not compile again what a plain build has compiled. -->
+      <id>checked</id>
+      <properties>
+        <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use, or only style. -->
+        <error-prone.unused>
+          <!-- Android, Robolectric, RxJava and SWIG -->
+          -Xep:OutlineNone:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:BundleDeserializationCast:OFF
+          -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF
+          -Xep:RectIntersectReturnValueIgnored:OFF -Xep:WakelockReleasedDangerously:OFF
+          <!-- dependency injection -->
+          -Xep:GuiceNestedCombine:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryQualifier:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF
+          -Xep:CloseableProvides:OFF -Xep:InjectInvalidTargetingOnScopingAnnotation:OFF -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF
+          -Xep:InjectOnConstructorOfAbstractClass:OFF -Xep:InjectOnMemberAndConstructor:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF
+          -Xep:InjectedConstructorAnnotations:OFF -Xep:JavaxInjectOnAbstractMethod:OFF -Xep:JavaxInjectOnFinalField:OFF -Xep:MisplacedScopeAnnotations:OFF
+          -Xep:MoreThanOneInjectableConstructor:OFF -Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF
+          -Xep:AndroidInjectionBeforeSuper:OFF -Xep:DaggerProvidesNull:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:UseBinds:OFF
+          -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:OverridesGuiceInjectableMethod:OFF
+          -Xep:OverridesJavaxInjectableMethod:OFF -Xep:ProvidesMethodOutsideOfModule:OFF
+          <!-- AutoValue -->
+          -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF
+          -Xep:AutoValueSubclassLeaked:OFF -Xep:DoNotMockAutoValue:OFF -Xep:AutoValueConstructorOrderChecker:OFF
+          <!-- Flogger and Joda-Time -->
+          -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF
+          -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF
+          -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF
+          -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+          <!-- Protocol Buffers -->
+          -Xep:AvoidValueSetter:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MixedDescriptors:OFF
+          -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoStringFieldReferenceEquality:OFF
+          -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:SetUnrecognized:OFF -Xep:WrongOneof:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF
+          -Xep:ProtoTimestampGetSecondsGetNano:OFF
+          <!-- Guava -->
+          -Xep:CheckNotNullMultipleTimes:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF
+          -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:MultimapKeys:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF
+          -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:UnnecessaryCopy:OFF
+          -Xep:LenientFormatStringValidation:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:CacheLoaderNull:OFF
+          <!-- JUnit 3 and 4, Mockito and Truth -->
+          -Xep:ChainedAssertionLosesContext:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:ExtendingJUnitAssert:OFF
+          -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF
+          -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF
+          -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF
+          -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
+          -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
+          -Xep:TruthIncompatibleType:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
+          <!-- Error Prone's own annotations and API -->
+          -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF -Xep:IncompatibleModifiers:OFF
+          -Xep:InjectOnBugCheckers:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
+          -Xep:MissingTestCall:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:RequiredModifiers:OFF -Xep:RestrictedApi:OFF
+          -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:NoCanIgnoreReturnValueOnClasses:OFF
+          -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:IncompatibleArgumentType:OFF -Xep:Immutable:OFF
+          -Xep:AnnotateFormatMethod:OFF -Xep:DoNotCallSuggester:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeSuggester:OFF
+          <!-- style: names, comments, and other ways to write the same code -->
+          -Xep:AlmostJavadoc:OFF -Xep:AmbiguousMethodReference:OFF -Xep:AssertThrowsBlockToExpression:OFF -Xep:AssertThrowsMinimizer:OFF
+          -Xep:AvoidCommonTypeNames:OFF -Xep:BooleanLiteral:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:DeeplyNested:OFF
+          -Xep:EffectivelyPrivate:OFF -Xep:ExposedPrivateType:OFF -Xep:FormatStringShouldUsePlaceholders:OFF -Xep:InconsistentCapitalization:OFF
+          -Xep:InlineFormatString:OFF -Xep:InlineTrivialConstant:OFF -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:JdkObsolete:OFF
+          -Xep:MultipleNullnessAnnotations:OFF -Xep:MultipleParallelOrSequentialCalls:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:NonApiType:OFF
+          -Xep:NonCanonicalType:OFF -Xep:NotJavadoc:OFF -Xep:ObjectEqualsForPrimitives:OFF -Xep:ObjectsHashCodePrimitive:OFF
+          -Xep:SameNameButDifferent:OFF -Xep:StringCharset:OFF -Xep:SuperCallToObjectMethod:OFF -Xep:ThreadJoinLoop:OFF -Xep:UnnecessaryLongToIntConversion:OFF
+          -Xep:UnusedTypeParameter:OFF -Xep:VoidUsed:OFF
+        </error-prone.unused>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/checked</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>true</showWarnings>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-classfile,-path,-serial,-restricted,-this-escape,-try</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDprocloader=SharedPlugins</arg>
+                  <arg>-XDstringConcat=inline</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <!-- Maven selects javac's slowest name table unless it finds the second argument, but javac ignores the "false". As the
+                       value of -Xmaxwarns it has no effect, because javac then keeps its default limit. -->
+                  <arg>-Xmaxwarns</arg>
+                  <arg>-XDuseUnsharedTable=false</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
+                  <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Builds the program for its users, and the tests for every tier of ./check but the default one, each in its own directory. -->
       <id>program</id>
       <properties>
         <intarsia.output>program</intarsia.output>
@@ -331,10 +370,9 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerArgs combine.self="override">
+                <compilerArgs>
                   <arg>-XDstringConcat=inline</arg>
                 </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
                 <proc>none</proc>
                 <showWarnings>false</showWarnings>
               </configuration>

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Lets all compilations of a Maven build share one copy of Error Prone. Otherwise, the JVM loads
  * and compiles its classes again for each of them, which takes several seconds.
  *
- * <p>The POM names this class in javac's option {@code -XDprocloader}. javac ignores that option
+ * <p>The POM's profile {@code checked} names this class in javac's option {@code -XDprocloader}. javac ignores that option
  * unless the class is on its class path, where {@code complete.sh} puts it.
  */
 public final class SharedPlugins extends ClassLoader {

@@ -39,8 +39,8 @@ compile() {
   [ "$only" != lint ] || return 0
   "$JAVA_HOME/bin/javac" -d $work/plugins build/SharedPlugins.java
   MAVEN_OPTS="$MAVEN_OPTS -Xbootclasspath/a:$work/plugins"
-  phase compile maven -T 2 -DskipTests -Dspotless.check.skip -Dmaven.compiler.forceLegacyJavacApi \
-    verify dependency:build-classpath -Dmdep.outputFile=target/class-path
+  phase compile maven -P checked -T 2 -DskipTests -Dspotless.check.skip -Dmaven.compiler.forceLegacyJavacApi \
+    verify dependency:build-classpath -Dmdep.outputFile=target/checked/class-path
   phase launcher interop/launcher.sh "$launcher"
 }
 
@@ -52,16 +52,15 @@ disable_clamav_updates
 # shellcheck disable=SC2086
 need_jdk_and_packages $all_packages nodejs:node npm:npm shellcheck:shellcheck flake8:flake8 mypy:mypy
 set_test_environment
-if [ "$(id -u)" != 0 ]; then
-  echo "check: without root, tests that mount disks are skipped"
-elif [ "$only" != lint ] && ! can_mount; then
-  echo "check: cannot mount disk images; in a container, use --privileged, or run ./check as another user to skip these tests" >&2
-  exit 1
+case ${CI:-false} in false | 0) ;; *) export FORBID_SKIPS=yes ;; esac
+if [ "$only" != lint ] && ! can_mount; then
+  echo "check: the tests that mount disks will be skipped. They need root, loop devices and FUSE; in a container, use --privileged"
+  [ -z "${FORBID_SKIPS-}" ] || { echo "check: FAILED, because CI must run every test" >&2 && exit 1; }
 fi
 "$JAVA_HOME/bin/java" --version
 
 # Remove stale output from earlier runs.
-rm -rf app/cli/target/app app/cli/target/*.jar "$launcher" $work
+rm -rf app/cli/target/checked/app app/cli/target/checked/*.jar "$launcher" $work
 mkdir -p $work
 # The modules form a long chain, which leaves a processor free for the linters. A pipeline runs both in the foreground.
 lint | compile
@@ -69,14 +68,13 @@ lint | compile
 
 if [ "$only" != lint ]; then
   isolate_tests
-  echo "check: testing; the logs are in $work/tests"
+  echo "check: testing; the logs are in $work/tests, and JUnit XML in $work/tests/reports"
   case $only in interop) modules=interop ;; modules) modules=$(echo "$modules" | grep -vx interop) ;; esac
   # Many tests wait for other processes, so there are more JVMs than processors.
-  test_classes | timed tests env TEST_TIMEOUT=2h build/junit.sh target $work/tests "$(jvm_count 2)" \
+  test_classes | timed tests env TEST_TIMEOUT=2h build/junit.sh target/checked $work/tests "$(jvm_count 2)" \
     "-Dintarsia.program=$launcher/intarsia" "-Dintarsia.sha256.library=$launcher/native/libintarsia-sha256.so"
 fi
 echo "check: the phases, in CPU and elapsed seconds (the linters run beside the compiler):"
 cat $work/phases.tsv
-case ${CI:-false} in false | 0) ;; *) export FORBID_SKIPS=yes ;; esac
 [ "$only" = lint ] || build/test-report.sh $work/tests
 ! has_failed

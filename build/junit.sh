@@ -3,6 +3,7 @@
 # on each line, optionally followed by #METHOD. The compiled classes and the file class-path are in MODULE/TARGET.
 #
 # The results, for test-report.sh, go into the directory WORK. So does the tests' own output, unless there is only one process.
+# WORK/reports has the results as JUnit XML.
 set -eu
 # A new mount namespace, such as an edit's, keeps its copies of other tests' mounts, and so their disks busy, unless unmounts
 # propagate to it. systemd arranges that, but containers do not. Intarsia's own directory stays private, because Intarsia must cope.
@@ -36,8 +37,9 @@ prepare() {
 grep '^interop/' "$work/sources" | prepare interop
 grep -v '^interop/' "$work/sources" | prepare modules
 
-# As in the launcher, freed native memory is reused. Tests must never use the store that this host is configured with.
-export MALLOC_TRIM_THRESHOLD_=268435456 MALLOC_MMAP_THRESHOLD_=67108864 INTARSIA_HOST_CONFIG=/dev/null work jvms
+# The tests get the same environment variables as under Surefire.
+# shellcheck disable=SC2046
+export work jvms $(sed -n '/<environmentVariables>/,/<\/environmentVariables>/s|^ *<\([A-Z_]*\)>\([^$<]*\)</.*|\1=\2|p' pom.xml)
 # Both queues start at once. When one is done, further JVMs join the other. With & instead of xargs, the tests would ignore SIGINT.
 # shellcheck disable=SC2016
 for number in $(seq "$jvms"); do printf '%s\n' "interop/$number" "modules/$number"; done | xargs -P "$jvms" -I '{jvm}' sh -c '

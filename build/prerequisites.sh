@@ -10,11 +10,11 @@ grep -qsE 'CODENAME=(bullseye|bookworm|jammy)' /etc/os-release || tiers="$tiers|
 grep -qsE 'CODENAME=(bullseye|bookworm|jammy|noble)' /etc/os-release || tiers="$tiers|split"
 all_packages=$(packages "$tiers")
 
-# Whether loop devices and FUSE are available.
+# Whether this process can use loop devices and FUSE.
 can_mount() {
   probe=$(mktemp -d)
   truncate -s 1M "$probe/image"
-  mke2fs -q -F "$probe/image" && mount -o ro,loop "$probe/image" "$probe" && umount "$probe" && [ -c /dev/fuse ] && mounts=1 || mounts=
+  mke2fs -q -F "$probe/image" && mount -o ro,loop "$probe/image" "$probe" 2>/dev/null && umount "$probe" && [ -c /dev/fuse ] && mounts=1 || mounts=
   rm -r "$probe"
   [ -n "$mounts" ]
 }

@@ -6,6 +6,7 @@
   <name>Intarsia: interop</name>
   <description>Tests against reference tools and the kernel</description>
   <properties>
+    <intarsia.testDirectory>${project.basedir}</intarsia.testDirectory>
     <!-- for this source tree alone -->
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>

@@ -36,6 +36,11 @@ default_check() {
   skip_if_incomplete target/check/tests
 }
 
+# Runs Maven as a newcomer would, without the environment that the scripts prepare.
+plain_maven() {
+  env -u LC_ALL -u MAVEN_OPTS ./mvn -B -ntp --fail-at-end verify
+}
+
 # junit MODULE CLASSES OPTION...: runs the long form of the module's test classes that match an extended regular expression.
 junit() {
   find_jdk
@@ -235,7 +240,9 @@ interop_part() {
 
 # Parts
 
-part default 'mount tools' "$(echo check build intarsia pom.xml .mvn ./*.md docs app/cockpit $modules)" default_check
+everything=$(echo check build intarsia mvn pom.xml .mvn ./*.md docs app/cockpit $modules)
+part default 'mount tools' "$everything" default_check
+part maven 'mount tools' "$everything" plain_maven
 
 for module in $modules; do
   case $module in

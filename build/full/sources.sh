@@ -44,6 +44,7 @@ source_files() {
     ;;
   tests:*)
     main_files "${1#*:}"
+    files_in build/testing
     for module in "${1#*:}" ${test_dependencies[${1#*:}]-}; do files_in "$module/src/test"; done
     ;;
   *) files_in "$1" ;;

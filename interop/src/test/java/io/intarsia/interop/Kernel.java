@@ -1,7 +1,6 @@
 package io.intarsia.interop;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -20,7 +19,6 @@ import java.util.function.Consumer;
 
 /** Mounts images, so that the kernel serves as the reference. Needs root and loop devices. */
 public final class Kernel {
-  private static final boolean MOUNTS = tryMount();
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int UNMOUNT_ATTEMPTS = 200;
 
@@ -34,40 +32,12 @@ public final class Kernel {
    * #required}.
    */
   public static boolean mounts() {
-    return MOUNTS;
+    return Privilege.MOUNT.isAvailable();
   }
 
-  /**
-   * Skips the rest of a test if this process cannot mount images; {@code ./check} refuses such a
-   * root.
-   */
+  /** Skips the rest of a test if this process cannot mount images. */
   public static void required() {
-    assumeTrue(MOUNTS, "needs root and loop devices");
-  }
-
-  private static boolean tryMount() {
-    try {
-      Path image = Files.createTempFile("probe", ".img");
-      Path point = Files.createTempDirectory("probe");
-      Tool.run("mke2fs", "-q", "-F", "-t", "ext4", image, "1M");
-      boolean works = mount(image, point, "ro,loop,noload");
-      if (works) {
-        Tool.run("umount", point);
-      }
-      Files.delete(point);
-      Files.delete(image);
-      return works;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static boolean mount(Path image, Path point, String options) {
-    return attemptMount(image, point, options).status() == 0;
-  }
-
-  private static Tool attemptMount(Path image, Path point, String options) {
-    return attemptMount(image, point, "auto", options);
+    Privilege.MOUNT.assume();
   }
 
   /** Retries, because concurrent mounts may race for the same free loop device. */

@@ -58,6 +58,7 @@ record CompiledClass(
         }
       }
     }
+    all.removeIf(each -> each.name().startsWith("io.intarsia.testing."));
     return all;
   }
 

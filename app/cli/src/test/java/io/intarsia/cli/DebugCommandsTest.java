@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.HostProgram;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -76,6 +78,7 @@ class DebugCommandsTest {
   @Test
   @Tag("root")
   @Tag("daemon")
+  @Needs(Privilege.MOUNT)
   void logsWhatHappenedButNoSecret() throws IOException {
     HttpServer web =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -1,12 +1,12 @@
 package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
+import io.intarsia.testing.Privilege;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -213,7 +213,7 @@ class FailuresTest {
     Path store = home.resolve(".intarsia");
     Path lock = store.resolve("locks/commit");
     assertThat(StoreOwner.remedy(lock)).isEmpty();
-    assumeTrue("root".equals(System.getProperty("user.name")), "chown needs root");
+    Privilege.OTHER_USERS.assume();
     Files.setAttribute(lock, "unix:uid", 12_345);
     assertThat(StoreOwner.remedy(lock))
         .isEqualTo(

@@ -86,6 +86,7 @@ class FullCheckTest {
   void repeatsOnlyThePartsWhoseCodeHasChanged() throws Exception {
     write(".mvn/jvm.config", "");
     write(BUILD + "test-jvm.options", "");
+    write(BUILD + "testing/pom.xml", "");
     write("app/cli/src/launch/compiler.options", "");
     write("core/low/pom.xml", "<artifactId>intarsia-low</artifactId>");
     write("core/high/pom.xml", "<dependency><artifactId>intarsia-low</artifactId></dependency>");

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.platform.launcher.MethodFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
 
 /**
  * One of the JVMs among which {@code ./check} divides the test classes of all modules. Surefire
@@ -26,9 +28,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
  *
  * <p>The arguments are a directory and this JVM's number. The directory's file {@code queue} has a
  * line {@code CLASS} or {@code CLASS#METHODS} for each entry; a JVM claims one by creating a file
- * for it. Results go to {@code NUMBER.results}, progress and failures to standard output, and the
- * tests' own output to standard error. The property {@code intarsia.excludedTags} may hold a tag
- * expression.
+ * for it. Results go to {@code NUMBER.results} and, as JUnit XML, to {@code ../reports/CLASS},
+ * progress and failures to standard output, and the tests' own output to standard error. The
+ * property {@code intarsia.excludedTags} may hold a tag expression.
  */
 final class TestRunner {
   private static final double TICKS_PER_SECOND = 100;
@@ -71,7 +73,12 @@ final class TestRunner {
       Files.writeString(missingPrograms, "");
       double cpuBefore = cpuSeconds();
       long startNanos = System.nanoTime();
-      launcher.execute(request(name), new ResultWriter(name, missingPrograms, results, console));
+      launcher.execute(
+          request(name),
+          new ResultWriter(name, missingPrograms, results, console),
+          new LegacyXmlReportGeneratingListener(
+              directory.resolveSibling("reports").resolve(name),
+              new PrintWriter(console, true, UTF_8)));
       double wallSeconds = (System.nanoTime() - startNanos) / 1e9;
       results.println("time\t" + name + "\t" + (cpuSeconds() - cpuBefore) + "\t" + wallSeconds);
       if (hasLeftovers()) {

@@ -78,6 +78,9 @@ class TestRunnerTest {
         .content()
         .contains("its class called xz", "0 passed, 1 failed, 2 skipped")
         .contains("needs a tape drive (2)", "LacksAPrerequisite (2)");
+    assertThat(work.resolve("reports/" + LacksAProgram.class.getName() + "/TEST-junit-jupiter.xml"))
+        .content()
+        .contains("failures=\"1\"", "wrong result");
   }
 
   @Test

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.interop.Cli;
-import io.intarsia.interop.Kernel;
 import io.intarsia.interop.Tool;
 import io.intarsia.interop.images.MultiDiskTest;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** {@code edit --no-mount}. The same commands, run on plain files, give the expected disks. */
 @Tag("root")
+@Needs(Privilege.MOUNT)
 class EditWithoutMountTest {
   private static final String WRITE = "qemu-io -f raw -c 'write -q -P 1 0 4k' \"$1\"";
 
@@ -28,7 +30,6 @@ class EditWithoutMountTest {
 
   @BeforeEach
   void createStore() {
-    Kernel.required();
     Tool.script(
         directory,
         "mkdir tree; seq 300000 >tree/numbers; echo new >new; mke2fs -q -t ext4 -d tree d0.raw 8M");

@@ -8,6 +8,8 @@ import io.intarsia.interop.Tool;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveImages;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Backups of VMs whose disks are live images, compared with a model of each disk. */
 @Tag("daemon")
+@Needs(Privilege.HIDE_ROOT)
 class BackupOfLiveImageTest {
   private static final int MIB = 1 << 20;
   private static final int PAGE = 4 << 10;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Tool;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Backups of libvirt VMs. {@code qemu-img} compares each version with the disk. */
 @Tag("daemon")
+@Needs(Privilege.HIDE_ROOT)
 class BackupTest {
   private static final int MIB = 1 << 20;
   private static final int PAGE = 4 << 10;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Tool;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor.Version;
@@ -33,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Backs up, boot-tests and restores VMs with the settings in {@code device-settings.xml}. */
 @Tag("daemon")
 @Tag("disk")
+@Needs(Privilege.HIDE_ROOT)
 class DeviceSettingsTest {
   /** Where a disk's data is, and its format, which every restore changes. */
   private static final String LOCATION = "(@type|/driver@type|/source|/backingStore).*";

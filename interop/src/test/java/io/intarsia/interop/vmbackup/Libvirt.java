@@ -1,6 +1,7 @@
 package io.intarsia.interop.vmbackup;
 
 import io.intarsia.interop.Tool;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ final class Libvirt implements AutoCloseable {
 
   /** Starts a daemon in a directory whose path is short enough for Unix sockets. */
   static Libvirt start() throws IOException {
+    Privilege.HIDE_ROOT.assume();
     return new Libvirt(Files.createTempDirectory(Path.of("/tmp"), "lv"));
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.interop.Cli;
 import io.intarsia.interop.Tool;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Restored VMs in libvirt. {@code qemu-img} checks their disks. */
 @Tag("daemon")
+@Needs(Privilege.HIDE_ROOT)
 class RestoreTest {
   private static final int MIB = 1 << 20;
 

@@ -1,10 +1,11 @@
 package io.intarsia.boot.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.host.HostProgram.Outcome;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +58,8 @@ class GuestCommandTest {
 
   @Test
   @Tag("root")
+  @Needs(Privilege.OTHER_USERS)
   void letsAnotherUserOpenItsPipesByName() throws IOException {
-    assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");
     List<String> words = List.of("cat /dev/stdin >/dev/stdout; echo error >/dev/stderr");
     String script = new GuestCommand(words, null, "nobody", List.of(), null).script();
     String pipes = "{ echo input | sh -c \"$0\" | cat; } 2>&1 | sort";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.boot.qemu.Shares.Share;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -113,10 +115,10 @@ class SharesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("root")
+  @Needs(Privilege.MOUNT)
   void virtiofsdIsConfinedToTheDirectory(boolean writable) throws Exception {
     String program = Shares.findVirtiofsd();
     assumeTrue(program != null, "virtiofsd is not installed");
-    assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");
     Path host = Files.createDirectory(directory.resolve("a $b' "));
     List<Share> list = List.of(new Share(relative(host), "/src", writable));
     try (ScratchDirectory scratch = ScratchDirectory.create();

@@ -1,11 +1,12 @@
 package io.intarsia.cli.command.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.Transcript;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -120,8 +121,8 @@ class ImageGuidesTest {
 
   @Test
   @Tag("root")
+  @Needs(Privilege.MOUNT)
   void mounting() throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
     checkInAll();
     Path point = home.resolve("point");
     try {

@@ -8,6 +8,8 @@ import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.SimulatedMount;
 import io.intarsia.fuse.node.ErrnoException;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * long variant lasts a month.
  */
 @Tag("root")
+@Needs(Privilege.MOUNT)
 class DirectoryMonthTest {
   private static final boolean IS_LONG = Boolean.getBoolean("intarsia.long");
   private static final long SEED = Long.getLong("intarsia.seed", 1);

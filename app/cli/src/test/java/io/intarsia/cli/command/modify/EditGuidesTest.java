@@ -1,11 +1,12 @@
 package io.intarsia.cli.command.modify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.cli.Transcript;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the transcripts of the guides on editing and rebasing, with the guest's apt. */
 @Tag("root")
 @Tag("slow")
+@Needs(Privilege.MOUNT)
 class EditGuidesTest {
   /** The guest installs from a repository in its own /srv. */
   private static final String DISK =
@@ -42,7 +44,6 @@ class EditGuidesTest {
 
   @BeforeAll
   static void createDisk() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
     Path system = Path.of("../../interop/src/test/resources/dpkg-system.sh").toAbsolutePath();
     DiskScript.run(files, ". '" + system + "'\n" + DISK);
   }

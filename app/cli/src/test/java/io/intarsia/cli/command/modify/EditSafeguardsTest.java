@@ -9,6 +9,8 @@ import io.intarsia.cli.Deployment.Setting;
 import io.intarsia.cli.DiskScript;
 import io.intarsia.cli.Run;
 import io.intarsia.command.terminal.Streams;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cases in which the result of an edit must not become the default version. */
 @Tag("root")
+@Needs(Privilege.MOUNT)
 class EditSafeguardsTest {
   /** A boot sector that writes the string after it to the first serial port, then halts. */
   private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";

@@ -13,6 +13,8 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -36,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Edits, rebases and boots through a server, and changes to the store while an edit runs. */
 @Tag("root")
+@Needs(Privilege.MOUNT)
 class RemoteEditTest {
   /** A boot sector that writes the string after it to the first serial port, then halts. */
   private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";

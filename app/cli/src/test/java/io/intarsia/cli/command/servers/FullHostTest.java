@@ -2,7 +2,6 @@ package io.intarsia.cli.command.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.bytes.linux.Errno;
@@ -11,6 +10,8 @@ import io.intarsia.cli.Run;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.live.AutoCommits;
 import io.intarsia.live.LiveImages;
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 @Tag("daemon")
 @Tag("slow")
+@Needs(Privilege.MOUNT)
 class FullHostTest {
   private static final int MIB = 1 << 20;
   private static final int DISK_MIB = 64;
@@ -40,7 +42,6 @@ class FullHostTest {
   @BeforeEach
   void mount() throws Exception {
     small = Files.createDirectory(home.resolve("small"));
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
     assertThat(run("mount", "-t", "tmpfs", "-o", "size=32M", "small", small.toString())).isTrue();
   }
 

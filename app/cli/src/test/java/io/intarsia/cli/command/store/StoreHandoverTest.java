@@ -1,8 +1,9 @@
 package io.intarsia.cli.command.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.intarsia.testing.Needs;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** adopt.sh must leave systemd nothing to rename or chown, which SELinux may deny it. */
 @Tag("root")
+@Needs(Privilege.OTHER_USERS)
 class StoreHandoverTest {
   @TempDir Path state;
 
   @BeforeEach
   void createStoreAsTheNightlyJobDoes() throws IOException {
-    assumeTrue(owner(".") == 0, "needs root");
     Files.createDirectories(state.resolve("intarsia/packs"));
     Files.writeString(state.resolve("intarsia/packs/1"), "data");
   }
