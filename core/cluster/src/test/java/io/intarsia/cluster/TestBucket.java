@@ -72,6 +72,7 @@ public final class TestBucket implements AutoCloseable {
   final Map<String, byte[]> refusedUploads = new ConcurrentHashMap<>();
 
   private final AtomicLong sentBytes = new AtomicLong();
+  private final AtomicInteger downloads = new AtomicInteger();
 
   public TestBucket() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -93,9 +94,19 @@ public final class TestBucket implements AutoCloseable {
         new Outages.Policy(Duration.ofSeconds(20), false, _ -> {}));
   }
 
+  /** Fails all further requests with an error that is not retried. */
+  public void refuseAll() {
+    gate = _ -> false;
+  }
+
   /** The number of object bytes downloaded. */
   public long sentBytes() {
     return sentBytes.get();
+  }
+
+  /** The number of requests that have downloaded them. */
+  public int downloads() {
+    return downloads.get();
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -268,6 +279,7 @@ public final class TestBucket implements AutoCloseable {
       exchange.getResponseHeaders().set("Content-Range", sent);
     }
     sentBytes.addAndGet(part.length);
+    downloads.incrementAndGet();
     exchange.sendResponseHeaders(range.matches() ? 206 : 200, part.length);
     exchange
         .getResponseBody()

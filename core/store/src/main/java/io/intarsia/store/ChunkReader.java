@@ -81,11 +81,11 @@ public interface ChunkReader {
    * Brings the stored bytes of frames and their delta bases into the page cache, or into the
    * download cache if the store is remote.
    *
-   * @param withNeighbors whether to download whole slices, which takes fewer requests
+   * @param isTrace whether the frames are a boot's, which does not need their neighbors
    * @param proceed asked before each request; it may wait, and cancels the rest by returning false
    */
   @Internal
-  default void fetch(Set<FrameId> frames, boolean withNeighbors, BooleanSupplier proceed)
+  default void fetch(Set<FrameId> frames, boolean isTrace, BooleanSupplier proceed)
       throws IOException {}
 
   /** Decodes the frame of a chunk that will be read soon, unless it is cached or being decoded. */

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The Bloom filter of the slices in this host's cache. Thread-safe. */
+/** The Bloom filter of the slices of which this host's cache has any part. Thread-safe. */
 final class LocalFilter {
   private final RangeCache cache;
 
@@ -46,7 +46,7 @@ final class LocalFilter {
   }
 
   Filter toSend() {
-    long now = generation.get() | 1L << 63; // never 0
+    long now = (generation.get() & Long.MAX_VALUE) | 1L << 62; // always positive
     return new Filter(now, filter.toBytes());
   }
 }

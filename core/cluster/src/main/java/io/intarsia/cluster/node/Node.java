@@ -102,11 +102,15 @@ public final class Node implements AutoCloseable {
     this.fetch = new PeerFetch(peers, parts.bucket(), () -> tasks.soon("filters"));
     this.filters = new FilterExchange(peers, fetch, localFilter, sizing);
     this.forPeers =
-        parts.downloads().from(new NodeSource(parts.cache(), localFilter, fetch, true, _ -> {}));
+        parts
+            .downloads()
+            .from(new NodeSource(parts.cache(), localFilter, filters, fetch, true, _ -> {}));
     Downloads downloads =
         parts
             .downloads()
-            .from(new NodeSource(parts.cache(), localFilter, fetch, false, cacheBytes::addAndGet));
+            .from(
+                new NodeSource(
+                    parts.cache(), localFilter, filters, fetch, false, cacheBytes::addAndGet));
     NodeCoordination coordination = new NodeCoordination(cluster.coordination(), reachability);
     PeerCalls calls =
         new PeerCalls(() -> reachability.read(rows::list, mirror::nodes), this::secret);

@@ -6,10 +6,16 @@ import io.intarsia.store.range.RangeCache;
 import io.intarsia.store.range.RequestSizes;
 import java.io.IOException;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Where a node gets what its cache lacks, for its own disks or for a peer. Thread-safe. */
 record NodeSource(
-    RangeCache cache, LocalFilter localFilter, PeerFetch fetch, boolean forPeer, LongConsumer hits)
+    RangeCache cache,
+    LocalFilter localFilter,
+    FilterExchange filters,
+    PeerFetch fetch,
+    boolean forPeer,
+    LongConsumer hits)
     implements DownloadSource {
   @Override
   public byte[] read(String object, long position, int length) throws IOException {
@@ -19,13 +25,25 @@ record NodeSource(
     return bytes;
   }
 
-  /** A peer asks for a slice or, if it runs 0.6.0, for any range. */
+  @Override
+  public byte @Nullable [] readIfStalled(ObjectRange range) throws IOException {
+    byte[] bytes = fetch.isStalled() && !cache.isDistrusted(range) ? fetch.askHolders(range) : null;
+    if (bytes != null) {
+      localFilter.add(range);
+    }
+    return bytes;
+  }
+
+  /** A peer has already widened its request as it sees fit. */
   @Override
   public RequestSizes sizes() {
     if (forPeer) {
       return RequestSizes.EXACT;
     }
-    return fetch.hasPeers() ? RequestSizes.PEERS : RequestSizes.SINGLE_NODE;
+    if (!fetch.hasPeers()) {
+      return RequestSizes.SINGLE_NODE;
+    }
+    return filters.hasOldNeighbour() ? RequestSizes.OLD_PEERS : RequestSizes.PEERS;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ final class PeerFetch {
   private static final long STORE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long STORE_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long OTHERS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final int MAX_CONCURRENT_REQUESTS = 16;
 
   /** Limits concurrent requests to what one peer accepts; more would not be faster. */
@@ -29,6 +31,7 @@ final class PeerFetch {
   private final Peers peers;
   private final Bucket bucket;
   private final Runnable onNewNeighbour;
+  private final Map<HedgedFetch, Long> startNanos = new ConcurrentHashMap<>();
   private final AtomicLong peerBytes = new AtomicLong();
   private final AtomicLong storeBytes = new AtomicLong();
   private volatile long storeBackoffUntil = System.nanoTime();
@@ -84,8 +87,28 @@ final class PeerFetch {
   /** Fetches from a peer or the bucket; {@code forPeer} means on behalf of another node. */
   byte[] fetch(ObjectRange range, boolean forPeer) throws IOException {
     HedgedFetch search = new HedgedFetch();
-    byte[] asked = forPeer ? askPeers(search, range, true) : askWithPermit(search, range);
-    return asked == null ? fetchElsewhere(search, range) : asked;
+    startNanos.put(search, System.nanoTime());
+    try {
+      byte[] asked = forPeer ? askPeers(search, range, true) : askWithPermit(search, range);
+      return asked == null ? fetchElsewhere(search, range) : asked;
+    } finally {
+      startNanos.remove(search);
+    }
+  }
+
+  /** Whether the bucket has just failed, or a fetch is taking far longer than usual. */
+  boolean isStalled() {
+    long now = System.nanoTime();
+    return storeBackoffUntil - now > 0
+        || startNanos.values().stream().anyMatch(start -> now - start > STALL_NANOS);
+  }
+
+  /** Asks each peer that has a part of the range's slice; returns null if none has the range. */
+  byte @Nullable [] askHolders(ObjectRange range) throws IOException {
+    return askInOrder(
+        new HedgedFetch(),
+        range,
+        peers.holders(range.slice(), System.nanoTime(), ThreadLocalRandom.current()));
   }
 
   /** Waits only briefly for a permit, since its holders may be stuck on an unavailable bucket. */
@@ -107,11 +130,18 @@ final class PeerFetch {
     }
   }
 
+  /** All parts of a slice have the same owner, which downloads each byte once. */
   private byte @Nullable [] askPeers(HedgedFetch search, ObjectRange range, boolean forPeer)
       throws IOException {
-    List<FetchStep> order =
-        new ArrayList<>(
-            peers.order(range, forPeer, System.nanoTime(), ThreadLocalRandom.current()));
+    return askInOrder(
+        search,
+        range,
+        peers.order(range.slice(), forPeer, System.nanoTime(), ThreadLocalRandom.current()));
+  }
+
+  private byte @Nullable [] askInOrder(HedgedFetch search, ObjectRange range, List<FetchStep> steps)
+      throws IOException {
+    List<FetchStep> order = new ArrayList<>(steps);
     for (int step = 0; step < order.size(); step++) {
       FetchStep ask = order.get(step);
       int next = step + 1;

@@ -148,6 +148,21 @@ public final class Peers {
   }
 
   /**
+   * All healthy peers whose filters contain a range, in random order. Those with failed requests
+   * come last, since they may only have been waiting for the store.
+   */
+  public List<FetchStep> holders(ObjectRange range, long now, RandomGenerator random) {
+    List<String> holders = new ArrayList<>(filters.holders(range));
+    holders.removeAll(unhealthy);
+    Collections.shuffle(holders, random);
+    long timeout = combinedHistory.timeoutNanos(range.length());
+    return holders.stream()
+        .sorted(Comparator.comparing(peer -> history(peer).isFailing(now)))
+        .map(peer -> new FetchStep(peer, false, timeout))
+        .toList();
+  }
+
+  /**
    * The {@link #receivers} named by a busy peer, to be tried next. They have the range or are
    * receiving it. Only they and owners may wait for a range in flight, which prevents deadlock.
    */

@@ -30,6 +30,12 @@ public interface Blob extends Closeable {
   @Internal
   default void willNeed(RangeList ranges) {}
 
+  /** Like {@link #willNeed}, if the bytes around the ranges will probably not be read. */
+  @Internal
+  default void willNeedOnly(RangeList ranges) {
+    willNeed(ranges);
+  }
+
   /** Waits for the downloads announced so far. Unlike a read, this does not give them priority. */
   @Internal
   default void awaitDownloads() throws IOException {}

@@ -62,12 +62,21 @@ final class SealedBlob implements Blob {
 
   @Override
   public void willNeed(RangeList ranges) {
+    raw.willNeed(sealedRanges(ranges));
+  }
+
+  @Override
+  public void willNeedOnly(RangeList ranges) {
+    raw.willNeedOnly(sealedRanges(ranges));
+  }
+
+  private static RangeList sealedRanges(RangeList ranges) {
     RangeList whole = ranges.widened(SealedLayout.UNIT);
     RangeList sealed = new RangeList();
     for (int i = 0; i < whole.count(); i++) {
       sealed.add(sealedOffset(whole.from(i)), sealedOffset(whole.to(i)));
     }
-    raw.willNeed(sealed);
+    return sealed;
   }
 
   private static long sealedOffset(long unitStart) {

@@ -66,7 +66,7 @@ record Layout(
     return new Layout(wanted, wasted, needed, first, oversized);
   }
 
-  /** A booting node downloads whole slices, and so also the frames between those that it needs. */
+  /** A booting node either downloads the gap between two frames, or sends another request. */
   private static void addGaps(Marks chunks, Map<PackId, Long> wasted) throws DamagedException {
     SortedSet<FrameId> needed = new TreeSet<>();
     for (int number = 0; number < chunks.view().segments().size(); number++) {

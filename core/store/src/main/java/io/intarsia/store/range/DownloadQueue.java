@@ -1,5 +1,6 @@
 package io.intarsia.store.range;
 
+import io.intarsia.bytes.IoSupplier;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.store.index.IndexLayout;
@@ -22,6 +23,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process's downloads into one cache. No byte is requested twice at the same time, and a download
@@ -35,6 +37,8 @@ final class DownloadQueue {
 
   /** Bounds the heap of queued downloads that are running, and that of uncached ones. */
   private static final int HEAP_BYTES = 24 << 20;
+
+  private static final long BYPASS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RangeCache cache;
   private final LongSupplier timeoutNanos;
@@ -97,13 +101,27 @@ final class DownloadQueue {
       }
     }
 
-    /** Starts the download unless it has started, and waits for it. */
-    byte[] await() throws InterruptedException, ExecutionException, TimeoutException {
+    /**
+     * Starts the download unless it has started, and waits for it. While it is slow, {@code bypass}
+     * is tried at intervals. Returns null once that has succeeded.
+     */
+    byte @Nullable [] await(IoSupplier<Boolean> bypass)
+        throws IOException, InterruptedException, ExecutionException, TimeoutException {
       if (!task.isDone()) {
         background.remove(this);
         urgent.execute(task);
       }
-      return task.get(timeoutNanos.getAsLong(), TimeUnit.NANOSECONDS);
+      long end = System.nanoTime() + timeoutNanos.getAsLong();
+      while (end - System.nanoTime() > BYPASS_INTERVAL_NANOS) {
+        try {
+          return task.get(BYPASS_INTERVAL_NANOS, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+          if (bypass.get()) {
+            return null;
+          }
+        }
+      }
+      return task.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -115,24 +133,30 @@ final class DownloadQueue {
   }
 
   /**
-   * Queues the runs of {@code wanted} that are missing and overlap {@code [from, to)}. Returns all
-   * downloads that overlap that range, in order.
+   * Widens what is missing of {@code wanted} to the source's unit, and queues the missing runs that
+   * overlap {@code [from, to)}. Returns all downloads that overlap that range, in order.
+   *
+   * @param isTrace whether a booting VM is about to read the runs, which then get short requests
    */
-  synchronized List<Download> request(RemoteBlob blob, RangeList wanted, long from, long to) {
+  synchronized List<Download> request(
+      RemoteBlob blob, RangeList wanted, boolean isTrace, long from, long to) {
     RequestSizes sizes = blob.source().sizes();
+    int unitBytes = isTrace ? sizes.traceUnitBytes() : sizes.unitBytes();
+    int maxBytes = isTrace ? RangeCache.SLICE_BYTES : sizes.maxBytes();
     RangeList listed = new RangeList();
     for (Download download : overlapping(blob.name(), 0, Long.MAX_VALUE)) {
       listed.add(download.range.position(), download.range.end());
     }
     RangeList missing = cache.missing(blob.name(), wanted.without(listed));
-    RangeList runs = missing.widened(sizes.unitBytes()).slice(0, blob.size()).without(listed);
+    RangeList widened = missing.widened(unitBytes).slice(0, blob.size()).without(listed);
+    RangeList runs = unitBytes == 1 ? widened : cache.missing(blob.name(), widened);
     for (int i = 0; i < runs.count() && !background.isShutdown(); i++) {
       long end = runs.to(i) > from && runs.from(i) < to ? runs.to(i) : 0;
       for (long at = runs.from(i); at < end; ) {
         long length =
-            end - at <= sizes.maxBytes()
+            end - at <= maxBytes - at % sizes.unitBytes()
                 ? end - at
-                : sizes.maxBytes() - at % RangeCache.SLICE_BYTES;
+                : maxBytes - at % RangeCache.SLICE_BYTES;
         Download download = new Download(blob, new ObjectRange(blob.name(), at, (int) length));
         downloads.put(download.range, download);
         background.execute(download);

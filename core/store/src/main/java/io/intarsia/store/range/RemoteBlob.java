@@ -9,6 +9,7 @@ import io.intarsia.store.index.IndexLayout;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -33,6 +34,9 @@ record RemoteBlob(
   /** A file's header, including a whole unit of encryption. */
   private static final int HEAD_BYTES = 17 << 10;
 
+  /** Frames of a boot trace share a request across a gap of this size. */
+  private static final int TRACE_GAP_BYTES = 128 << 10;
+
   @Override
   public boolean isRemote() {
     return true;
@@ -44,18 +48,29 @@ record RemoteBlob(
 
   @Override
   public void willNeed(RangeList ranges) {
+    announce(ranges, false);
+  }
+
+  @Override
+  public void willNeedOnly(RangeList ranges) {
+    announce(ranges, true);
+  }
+
+  private void announce(RangeList ranges, boolean isTrace) {
     RequestSizes sizes = source.sizes();
+    int gapBytes = isTrace ? TRACE_GAP_BYTES : sizes.gapBytes();
     RangeList wanted = new RangeList();
     long budget = queue.aheadBytes();
     long end = 0;
     for (int i = 0; i < ranges.count() && budget > 0; i++) {
-      long from = i > 0 && ranges.from(i) - end <= sizes.gapBytes() ? end : ranges.from(i);
+      long from = i > 0 && ranges.from(i) - end <= gapBytes ? end : ranges.from(i);
       end = Math.min(ranges.to(i), from + budget);
       wanted.add(from, Math.min(end, size));
       budget -= end - from;
     }
     if (cache.missing(name, wanted).count() > 0) {
-      queue.request(this, size <= sizes.wholeFileBytes() ? RangeList.of(0, size) : wanted, 0, size);
+      boolean isWhole = size <= sizes.wholeFileBytes();
+      queue.request(this, isWhole ? RangeList.of(0, size) : wanted, isTrace, 0, size);
     }
   }
 
@@ -74,8 +89,8 @@ record RemoteBlob(
     boolean isCached = cache.read(range, into, offset);
     if (!isCached) {
       long at = position;
-      for (var download : queue.request(this, surroundings(range), position, range.end())) {
-        byte[] bytes = await(download);
+      for (var download : request(range)) {
+        byte[] bytes = await(download, range);
         if (bytes != null) {
           long from = Math.max(position, download.range.position());
           readRest(at, from, into, offset + (int) (at - position));
@@ -87,6 +102,21 @@ record RemoteBlob(
       readRest(at, range.end(), into, offset + (int) (at - position));
     }
     source.served(range, isCached);
+  }
+
+  private List<DownloadQueue.Download> request(ObjectRange range) throws IOException {
+    return bypass(range)
+        ? List.of()
+        : queue.request(this, surroundings(range), false, range.position(), range.end());
+  }
+
+  /** Returns whether a range was fetched without waiting for stalled downloads. */
+  private boolean bypass(ObjectRange range) throws IOException {
+    byte[] bytes = isTemporary() ? null : source.readIfStalled(range);
+    if (bytes != null) {
+      cache.add(name, range.position(), bytes);
+    }
+    return bytes != null;
   }
 
   /** What a miss downloads. Neighbors in a pack are related; those in the index are not. */
@@ -106,17 +136,18 @@ record RemoteBlob(
     return isExact ? exact : exact.widened(RangeCache.SLICE_BYTES);
   }
 
-  /** Returns null if the download failed, but a part of it may be readable. */
-  private static byte @Nullable [] await(DownloadQueue.Download download) throws IOException {
+  /** Returns null if the download failed or is stalled, but the range may be readable. */
+  private byte @Nullable [] await(DownloadQueue.Download download, ObjectRange range)
+      throws IOException {
     try {
-      return download.await();
+      return download.await(() -> bypass(range));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClosedByInterruptException();
     } catch (TimeoutException e) {
       throw new ClusterException("a download from the bucket timed out; try again later", e);
     } catch (ExecutionException | RejectedExecutionException e) {
-      if (e.getCause() instanceof ClusterException outage) { // it has been retried
+      if (e.getCause() instanceof ClusterException outage && !bypass(range)) { // it was retried
         throw new ClusterException(String.valueOf(outage.getMessage()), outage);
       }
       return null;

@@ -69,9 +69,9 @@ public abstract class ForwardingReader implements ChunkReader {
   }
 
   @Override
-  public void fetch(Set<FrameId> wanted, boolean withNeighbors, BooleanSupplier proceed)
+  public void fetch(Set<FrameId> wanted, boolean isTrace, BooleanSupplier proceed)
       throws IOException {
-    run(reader -> reader.fetch(wanted, withNeighbors, proceed));
+    run(reader -> reader.fetch(wanted, isTrace, proceed));
   }
 
   @Override

@@ -7,19 +7,15 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.pack.PackLayout;
-import io.intarsia.store.range.RangeCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +42,6 @@ final class ReadPlanner {
   private final PackReader packs;
   private final BaseReader bases;
   private final Semaphore baseReaders = new Semaphore(16);
-  private final Semaphore sliceReaders = new Semaphore(6);
 
   ReadPlanner(PackReader packs, BaseReader bases) {
     this.packs = packs;
@@ -60,49 +55,32 @@ final class ReadPlanner {
   /**
    * Waits for the data, except a local disk's last requests. Stops once {@code proceed} is false.
    */
-  void fetch(Set<FrameId> frames, boolean withNeighbors, BooleanSupplier proceed)
-      throws IOException {
+  void fetch(Set<FrameId> frames, boolean isTrace, BooleanSupplier proceed) throws IOException {
     if (frames.isEmpty()) {
       return;
     }
     if (packs.isRemote() || packs.blob(Collections.min(frames).pack()).isRemote()) {
       // opening a pack takes requests too
-      Futures.forEach(
-          byPack(frames), MAX_PACKS, ofPack -> download(ofPack, withNeighbors, proceed));
+      Futures.forEach(byPack(frames), MAX_PACKS, ofPack -> download(ofPack, isTrace, proceed));
     } else if (frames.size() >= MIN_LOCAL_FRAMES) {
       new Sweep(proceed).run(frames);
     }
   }
 
-  private void download(List<FrameId> sorted, boolean withNeighbors, BooleanSupplier proceed)
+  private void download(List<FrameId> sorted, boolean isTrace, BooleanSupplier proceed)
       throws IOException {
     if (!proceed.getAsBoolean()) {
       return;
     }
     Blob pack = packs.blob(sorted.getFirst().pack());
-    if (withNeighbors) {
-      Map<Long, Long> bySlice = new TreeMap<>();
-      for (FrameId frame : sorted) {
-        long last = frame.offset() + frame.storedLength() - 1;
-        LongStream.of(frame.offset(), last)
-            .forEach(at -> bySlice.putIfAbsent(at / RangeCache.SLICE_BYTES, at));
-      }
-      Futures.forEach(bySlice.values(), bySlice.size(), at -> readSlice(pack, at));
+    if (isTrace) {
+      pack.willNeedOnly(ranges(sorted));
+    } else {
+      pack.willNeed(ranges(sorted));
     }
-    pack.willNeed(ranges(sorted));
     pack.awaitDownloads();
     if (proceed.getAsBoolean()) {
-      fetch(basesOf(sorted), withNeighbors, proceed);
-    }
-  }
-
-  /** An unannounced read fetches its slice, whose bounds are not known above the encryption. */
-  private void readSlice(Blob pack, long position) throws IOException {
-    sliceReaders.acquireUninterruptibly();
-    try {
-      pack.read(position, new byte[1], 0, 1);
-    } finally {
-      sliceReaders.release();
+      fetch(basesOf(sorted), isTrace, proceed);
     }
   }
 

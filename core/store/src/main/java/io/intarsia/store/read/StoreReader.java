@@ -85,7 +85,7 @@ public final class StoreReader implements ChunkReader {
   }
 
   @Override
-  public void fetch(Set<FrameId> frames, boolean withNeighbors, BooleanSupplier proceed)
+  public void fetch(Set<FrameId> frames, boolean isTrace, BooleanSupplier proceed)
       throws IOException {
     DiskCopy copy = DiskCopy.current();
     Set<FrameId> uncached = new HashSet<>(frames);
@@ -95,7 +95,7 @@ public final class StoreReader implements ChunkReader {
           cache.giveWay(copy);
           return proceed.getAsBoolean();
         };
-    packs.planner().fetch(uncached, withNeighbors, afterOthers);
+    packs.planner().fetch(uncached, isTrace, afterOthers);
   }
 
   @Override

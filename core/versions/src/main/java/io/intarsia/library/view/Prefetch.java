@@ -39,9 +39,7 @@ public final class Prefetch {
   private final Map<FrameId, Fingerprint> batch = new LinkedHashMap<>();
 
   private long batchBytes;
-
-  /** A boot needs scattered frames, which would take a request each. */
-  private boolean withNeighbors;
+  private boolean isTrace;
 
   /** The VM for which the disk is prefetched. */
   public interface Vm {
@@ -74,7 +72,7 @@ public final class Prefetch {
           }
         };
     Prefetch prefetch = new Prefetch(reader, () -> true, decoding);
-    prefetch.withNeighbors = true;
+    prefetch.isTrace = true;
     trace.accept((_, chunk, _, _) -> prefetch.add(chunk));
     prefetch.flush();
   }
@@ -164,7 +162,7 @@ public final class Prefetch {
   }
 
   private void flush() throws IOException {
-    reader.fetch(batch.keySet(), withNeighbors, proceed);
+    reader.fetch(batch.keySet(), isTrace, proceed);
     for (Fingerprint chunk : batch.values()) {
       if (proceed.getAsBoolean()) {
         afterFetch.accept(chunk);

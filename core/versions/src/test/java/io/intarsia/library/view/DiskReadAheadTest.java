@@ -53,7 +53,7 @@ class DiskReadAheadTest {
     ChunkReader reader =
         new MemoryChunks(new MemoryObjects()) {
           @Override
-          public void fetch(Set<FrameId> frames, boolean withNeighbors, BooleanSupplier proceed) {
+          public void fetch(Set<FrameId> frames, boolean isTrace, BooleanSupplier proceed) {
             if (proceed.getAsBoolean()) {
               batches.add(frames);
             }
