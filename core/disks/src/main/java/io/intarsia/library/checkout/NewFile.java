@@ -43,7 +43,10 @@ public final class NewFile implements AutoCloseable {
     this.target = target;
     this.temporary = temporary;
     this.channel = channel;
-    this.writeback = sync == Sync.DATA_AND_NAME ? new EarlyWriteback(temporary) : null;
+    this.writeback =
+        sync == Sync.DATA_AND_NAME
+            ? new EarlyWriteback(temporary, () -> channel.force(false))
+            : null;
   }
 
   /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
@@ -118,7 +121,9 @@ public final class NewFile implements AutoCloseable {
 
   /** Renames the file into place, replacing any existing file. What it syncs is then durable. */
   public void keep() throws IOException {
-    stopWriteback();
+    if (writeback != null) {
+      writeback.finish();
+    }
     if (sync != Sync.NONE) {
       channel.force(sync == Sync.DATA_AND_NAME);
     }
@@ -135,15 +140,11 @@ public final class NewFile implements AutoCloseable {
     }
   }
 
-  private void stopWriteback() {
+  @Override
+  public void close() throws IOException {
     if (writeback != null) {
       writeback.close();
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    stopWriteback();
     try {
       channel.close();
     } finally {
