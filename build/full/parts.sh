@@ -366,6 +366,8 @@ needs="installed:minio $bootstrap systemd-container:systemd-nspawn iproute2:ip p
 cluster='program package app/cli/src/package interop/cluster/libvirt docs/guides/cluster.md docs/guides/nodes.md'
 part cluster/guide "$needs" "$cluster" 'on_cluster guide.sh'
 part cluster/migration "qemu-utils:qemu-img $needs" "$cluster" 'on_cluster migration.sh'
+part cluster/peers "mtools:mcopy syslinux:syslinux $needs" "$cluster" 'on_cluster peers.sh'
+part cluster/failover "$needs" "$cluster" 'on_cluster failover.sh'
 part cluster/upgrade "commit:5b29ab69 $needs" "$cluster" 'cluster_upgrade 5b29ab69'
 part cluster/upgrade-0.7.0 "commit:c3eb972b $needs" "$cluster" 'cluster_upgrade c3eb972b'
 

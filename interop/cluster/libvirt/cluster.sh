@@ -56,8 +56,10 @@ example() { sed -n "/^ *\`\`\`$2\$/,\${/^ *\`\`\`\$/q; /\`\`\`/d; s/^ *//p}" "$g
 # The database and the bucket
 
 postgres() { (cd / && PGHOST=$work/database PGPORT=5432 setpriv --reuid postgres --regid postgres --clear-groups "$@"); }
-start_database() { postgres pg_ctl -s -D "$work/database" -l "$work/database/log" -o "-h 127.0.0.1 -k $work/database -F" start; }
-stop_database() { postgres pg_ctl -s -D "$work/database" stop; }
+# start_postgres DIRECTORY ADDRESS: the socket and the log are outside the data directory, so that a base backup omits them.
+start_postgres() { postgres pg_ctl -s -D "$1/data" -l "$1/log" -o "-h $2 -k $1 -F" start; }
+start_database() { start_postgres "$work/database" 127.0.0.1; }
+stop_database() { postgres pg_ctl -s -D "$work/database/data" stop; }
 
 secret_key='first-secret'
 start_bucket() {
@@ -74,7 +76,7 @@ stop_bucket() {
 
 create_services() {
   install -d -o postgres "$work/database"
-  postgres initdb --no-sync --auth-local trust --auth-host scram-sha-256 "$work/database" >/dev/null
+  postgres initdb --no-sync --auth-local trust --auth-host scram-sha-256 "$work/database/data" >/dev/null
   start_database
   postgres psql -qc "create user intarsia password 'example'"
   postgres createdb --owner intarsia intarsia
@@ -128,12 +130,13 @@ install_package() {
   on "$1" apt-get install -qq --reinstall --no-install-recommends -o Dpkg::Use-Pty=0 /shared/intarsia.deb </dev/null >/dev/null
 }
 
-# The cache is much smaller than a guest's disk, so that the guest keeps needing the bucket.
+# The cache is much smaller than a guest's disk, so that the guest keeps needing the bucket. An empty size selects the default.
 cache_size=32MiB
+database_hosts=127.0.0.1
 write_cluster_file() {
-  example cluster.md toml | sed -E "s|^(endpoint =).*|\1 'http://127.0.0.1:9000'|; s|^(url =).*|\1 'postgresql://127.0.0.1/intarsia'|
+  example cluster.md toml | sed -E "s|^(endpoint =).*|\1 'http://127.0.0.1:9000'|; s|^(url =).*|\1 'postgresql://$database_hosts/intarsia'|
     s|^(access-key =).*|\1 'intarsia'|; s|^(secret-key =).*|\1 '$secret_key'|; s|^(password =).*|\1 'example'|
-    s|^(cache-size =).*|\1 '$cache_size'|" | put "$1" /etc/intarsia/cluster.toml 600
+    s|^(cache-size =).*|\1 '$cache_size'|; /^cache-size = ''/d" | put "$1" /etc/intarsia/cluster.toml 600
 }
 
 # create_host HOST PACKAGE
@@ -151,6 +154,12 @@ create_host() {
   install_package "$1" "$2"
   write_cluster_file "$1"
   echo 'store = "/etc/intarsia/cluster.toml"' | put "$1" /etc/intarsia/config.toml
+}
+
+# start_node HOST: starts the service with no option but its address.
+start_node() {
+  echo "INTARSIA_OPTIONS=\"--listen $(address_of "$1"):8471\"" | put "$1" /etc/default/intarsia-node
+  on "$1" systemctl -q enable --now intarsia-node
 }
 
 # node_process HOST

@@ -1,6 +1,8 @@
 # shellcheck shell=bash disable=SC2154
 # Sourced after cluster.sh: VMs that run guest-init.sh.
 
+kernel_arguments='console=ttyS0 quiet cryptomgr.notests no_timer_check'
+
 # Creates /shared/disk.raw, and the initramfs with the checksums of that disk.
 create_guest() {
   local root=$work/guest
@@ -23,7 +25,7 @@ domain() {
   cat <<END
 <domain type='qemu'><name>$1</name><uuid>$(md5sum <<<"$1" | cut -c 1-32)</uuid><memory unit='MiB'>192</memory>
 <os><type arch='x86_64'>hvm</type><kernel>/shared/kernel</kernel><initrd>/shared/initrd</initrd>
-<cmdline>console=ttyS0 quiet cryptomgr.notests no_timer_check $3</cmdline></os>
+<cmdline>$kernel_arguments $3</cmdline></os>
 <devices>$disks
 <serial type='file'><source path='/shared/$2.console' append='on'/></serial></devices></domain>
 END
@@ -56,8 +58,8 @@ keeps_working() {
   done
 }
 
-# check_disk FILE WRITES: compares a disk in /shared with what the guest has written, and deletes it.
+# check_disk FILE WRITES [OFFSET]: compares a disk in /shared with what the guest has written, and deletes it.
 check_disk() {
-  python3 "$here/disk.py" check "$work/shared/$1" "$2"
+  python3 "$here/disk.py" check "$work/shared/$1" "${@:2}"
   rm "$work/shared/$1"
 }
