@@ -113,9 +113,11 @@ class MigrationTest {
       disk.write(0, nodes.copy("vm"), 0, 1);
       nodes.first.stop();
       nodes.first.loseCache();
+      // Once the disk is open, the node may fetch it in the background.
+      String data = nodes.dataPack();
+      cluster.gateBucket(request -> !request.contains(data) || reads.get() >= 3);
       nodes.first.restart();
       disk.write(0, nodes.copy("vm"), 0, 1); // opens the disk
-      cluster.gateBucket(request -> !request.contains("packs/") || reads.get() >= 3);
 
       assertThat(disk.read(0, nodes.copy("vm").length)).isEqualTo(nodes.copy("vm"));
 

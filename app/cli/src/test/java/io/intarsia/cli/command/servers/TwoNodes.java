@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,16 @@ final class TwoNodes implements AutoCloseable {
 
   byte[] copy(String disk) {
     return Objects.requireNonNull(copies.get(disk));
+  }
+
+  /** The bucket's object that holds the blocks of the clone's base. */
+  String dataPack() {
+    String packs = "/" + store.substring(store.lastIndexOf('/') + 1) + "/packs/";
+    return cluster.objects().entrySet().stream()
+        .filter(object -> object.getKey().contains(packs))
+        .max(Comparator.comparingInt(object -> object.getValue().length))
+        .orElseThrow()
+        .getKey();
   }
 
   /** Writes one block of each disk. */
