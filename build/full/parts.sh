@@ -266,7 +266,7 @@ interop_part edits EditTest RebaseTest PatchTest GrowTest BootMenuTest
 interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessTest LayersTest VagrantBoxTest
 interop_part other '*'
 
-for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69; do
+for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b; do
   part earlier/$commit "commit:$commit tools" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
 done
 

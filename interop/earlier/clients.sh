@@ -88,6 +88,9 @@ must qemu-img create -q -f qcow2 -F raw -b "$work/first.raw" "$work/overlay.qcow
 must qemu-io -c 'write -P 7 1M 64k' "$work/overlay.qcow2"
 must qemu-img convert -O raw "$work/overlay.qcow2" "$work/written.raw"
 printf 'a long secret' >"$work/key"
+# Sizes are comparable only with the frames that the earlier release uses by default.
+must "$old" --store "$work/defaults" init
+frame_bytes=$("$old" --store "$work/defaults" config --json | python3 -c 'import json, sys; print(json.load(sys.stdin).get("frame.size", 2 << 20))')
 
 # day CLIENT SERVER: what users do with a server; $work/CLIENT-SERVER/answers gets what they see
 day() (
@@ -97,9 +100,8 @@ day() (
   trap end_servers EXIT
   must "$program" --store "$place/store" init
   must "$client" --store "$place/local" init
-  # Sizes are comparable only with the frames that earlier releases used by default.
-  [ "$2" = old ] || must "$program" --store "$place/store" config frame.size 2MiB
-  [ "$1" = old ] || must "$client" --store "$place/local" config frame.size 2MiB
+  [ "$2" = old ] || must "$program" --store "$place/store" config frame.size "$frame_bytes"
+  [ "$1" = old ] || must "$client" --store "$place/local" config frame.size "$frame_bytes"
   must "$client" --store "$place/local" checkin "$work/first.raw" sent --message local
   must "$program" --store "$place/store" user add anna --administrator --password-file "$work/key"
   token=$("$program" --store "$place/store" token create day --user anna 2>/dev/null)
