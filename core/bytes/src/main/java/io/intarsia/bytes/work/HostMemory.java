@@ -25,7 +25,7 @@ public final class HostMemory {
   }
 
   /** The bytes that the host can provide without swapping; huge if that is unknown. */
-  public long availableOnHost() {
+  private long availableOnHost() {
     return bytes(root.resolve("proc/meminfo"), "MemAvailable:", UNLIMITED);
   }
 

@@ -60,8 +60,7 @@ public final class BlockDeviceSink implements DiskSink {
   }
 
   @Override
-  public void write(long diskOffset, byte[] bytes, int offset, int length, int zeros)
-      throws IOException {
+  public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
     try {
       FullWrites.write(channel, ByteBuffer.wrap(bytes, offset, length), diskOffset);
     } catch (ClosedChannelException e) {

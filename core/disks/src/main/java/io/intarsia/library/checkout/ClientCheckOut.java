@@ -43,8 +43,7 @@ public record ClientCheckOut(CheckOutRequest request, Progress progress) {
     }
   }
 
-  /** A piece of data, and how many zeros are known to follow up to the end of a block. */
-  private record Piece(long offset, byte[] bytes, int zeros) {}
+  private record Piece(long offset, byte[] bytes) {}
 
   private final class Outgoing implements OutgoingDisk {
     private final int number;
@@ -97,7 +96,6 @@ public record ClientCheckOut(CheckOutRequest request, Progress progress) {
     public long copy(DiskSink sink, LongConsumer begin) throws IOException {
       long[] dataBytes = {0};
       visitData(0, size(), (from, to) -> dataBytes[0] += to - from);
-      sink.expect(dataBytes[0]);
       begin.accept(sink.wantsZeros() ? size() : dataBytes[0]);
       new DiskSteps<List<Piece>>(
               sink.wantsZeros() ? this::wholeStep : this::pieces, pieces -> write(pieces, sink))
@@ -106,7 +104,7 @@ public record ClientCheckOut(CheckOutRequest request, Progress progress) {
     }
 
     private List<Piece> wholeStep(long start, int length) throws IOException {
-      return List.of(new Piece(start, source.read(start, length), 0));
+      return List.of(new Piece(start, source.read(start, length)));
     }
 
     /** Reads across small holes. Most files end in one, and each read takes a round trip. */
@@ -125,21 +123,15 @@ public record ClientCheckOut(CheckOutRequest request, Progress progress) {
           long to = data.to(first);
           byte[] part =
               Arrays.copyOfRange(bytes, (int) (data.from(first) - from), (int) (to - from));
-          pieces.add(new Piece(data.from(first), part, zerosAfter(to)));
+          pieces.add(new Piece(data.from(first), part));
         }
       }
       return pieces;
     }
 
-    private int zerosAfter(long end) throws IOException {
-      int toBoundary = (int) (-end & (CoalescingWriter.BLOCK - 1));
-      boolean isHole = toBoundary > 0 && end < size() && source.nextData(end) - end >= toBoundary;
-      return isHole ? toBoundary : 0;
-    }
-
     private void write(List<Piece> pieces, DiskSink sink) throws IOException {
       for (Piece piece : pieces) {
-        sink.write(piece.offset, piece.bytes, 0, piece.bytes.length, piece.zeros);
+        sink.write(piece.offset, piece.bytes, 0, piece.bytes.length);
         progress.advance(piece.bytes.length);
       }
     }

@@ -33,8 +33,7 @@ record ContainerSink(NewFile file, BlockWriter writer) implements DiskSink {
   }
 
   @Override
-  public void write(long diskOffset, byte[] bytes, int offset, int length, int zeros)
-      throws IOException {
+  public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
     writer.write(diskOffset, bytes, offset, length);
   }
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /** The parts of a disk range that remain after skipping all-zero 4 KiB blocks. */
 public final class DataRuns {
-  private static final int BLOCK = CoalescingWriter.BLOCK;
+  private static final int BLOCK = 4096;
 
   private DataRuns() {}
 

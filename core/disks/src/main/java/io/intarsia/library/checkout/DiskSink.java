@@ -9,9 +9,6 @@ import java.io.IOException;
  */
 public interface DiskSink extends FrameWindow.Output, AutoCloseable {
 
-  /** Called once before any write, with a lower bound for the amount of data. */
-  default void expect(long bytes) {}
-
   /** Whether zeros must be written too, because the target holds other bytes. */
   default boolean wantsZeros() {
     return false;

@@ -4,7 +4,6 @@ import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
@@ -13,7 +12,6 @@ import io.intarsia.store.read.FrameWork;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a stored disk to a sink. The block map is processed in windows, and each frame is read and
@@ -28,8 +26,6 @@ final class DiskWriter {
   private final DiskSink sink;
   private final FrameWindow window;
   private final Progress progress;
-  private FrameWork.@Nullable Piece last;
-  private @Nullable FrameId lastFrame;
   private long position;
   private long writtenBytes;
   private boolean begun;
@@ -57,6 +53,7 @@ final class DiskWriter {
   /** Writes the disk and returns the data bytes written; {@code begin} first receives the total. */
   long write(LongConsumer begin) throws IOException {
     if (sink.wantsZeros()) {
+      begun = true;
       begin.accept(map.diskSize());
     }
     ExecutorService threads = Threads.start("check-out");
@@ -67,8 +64,7 @@ final class DiskWriter {
         window.awaitRoom(piecesPerWindow);
         map.visitChunks(pos, pos + 1, this::add);
         if (window.pieces() >= piecesPerWindow) {
-          addLast(position);
-          expect(begin, pos - pos % step + step);
+          reportTotal(begin, pos - pos % step + step);
           window.start(session.reader(), threads);
           if (session.isDue()) {
             window.await();
@@ -77,8 +73,7 @@ final class DiskWriter {
         }
         pos = map.nextStored(pos - pos % step + step);
       }
-      addLast(map.diskSize());
-      expect(begin, map.diskSize());
+      reportTotal(begin, map.diskSize());
       window.write(session.reader(), threads);
       zeros(map.diskSize());
     } finally {
@@ -100,23 +95,12 @@ final class DiskWriter {
 
   private void add(long disk, Fingerprint chunk, int from, int length) throws IOException {
     Place place = locate(session.reader(), chunk, (long) from + length);
-    addLast(disk);
-    last = new FrameWork.Piece(disk, chunk, place.offset(), place.length(), from, length, 0);
-    lastFrame = place.frame();
+    window.add(
+        place.frame(),
+        new FrameWork.Piece(disk, chunk, place.offset(), place.length(), from, length));
     writtenBytes += length;
     zeros(disk);
     position = disk + length;
-  }
-
-  /** Adds the last piece to the window, once it is known where the next one begins. */
-  private void addLast(long next) {
-    if (last == null || lastFrame == null) {
-      return;
-    }
-    long end = last.disk() + last.length();
-    int toBoundary = (int) (-end & (CoalescingWriter.BLOCK - 1));
-    window.add(lastFrame, next - end >= toBoundary ? last.before(toBoundary) : last);
-    last = null;
   }
 
   /** Writes zeros from where the last piece ended, for sinks that need them. */
@@ -125,23 +109,18 @@ final class DiskWriter {
       byte[] zeros = new byte[(int) Math.min(ZEROS_BYTES, to - position)];
       for (long pos = position; pos < to; pos += zeros.length) {
         int length = (int) Math.min(zeros.length, to - pos);
-        sink.write(pos, zeros, 0, length, 0);
+        sink.write(pos, zeros, 0, length);
         progress.advance(length);
       }
     }
   }
 
   /** Reports the total once. Most disks fit into one window, so their map is read only once. */
-  private void expect(LongConsumer begin, long unread) throws IOException {
-    if (begun) {
-      return;
-    }
-    begun = true;
-    boolean countsRest = !sink.wantsZeros() && unread < map.diskSize();
-    long total = writtenBytes + (countsRest ? map.mappedBytes(unread, map.diskSize()) : 0);
-    sink.expect(total);
-    if (!sink.wantsZeros()) {
-      begin.accept(total);
+  private void reportTotal(LongConsumer begin, long unread) throws IOException {
+    if (!begun) {
+      begun = true;
+      long rest = unread < map.diskSize() ? map.mappedBytes(unread, map.diskSize()) : 0;
+      begin.accept(writtenBytes + rest);
     }
   }
 }

@@ -112,9 +112,12 @@ public final class NewFile implements AutoCloseable {
     return channel;
   }
 
-  /** Announces the amount of data. A large file must not evict other data from the page cache. */
-  void expect(long bytes) {
-    if (writeback != null && bytes > Writeback.backgroundBytes()) {
+  /**
+   * Lets data leave the page cache once it is synced. The kernel then reuses those pages, which is
+   * faster than taking new ones, and evicts no other data.
+   */
+  void dropFromCache() {
+    if (writeback != null) {
       writeback.dropFromCache();
     }
   }

@@ -66,7 +66,7 @@ final class Qcow2Overlay {
     ImageFileWriter out = new ImageFileWriter(file.channel(), 0);
     this.window =
         new FrameWindow(
-            (place, bytes, offset, length, _) -> out.put(bytes, offset, length, place),
+            (place, bytes, offset, length) -> out.put(bytes, offset, length, place),
             request.verify(),
             progress::advance);
     this.writer =
@@ -139,7 +139,7 @@ final class Qcow2Overlay {
       int part = (int) Math.min(count, length - done);
       window.add(
           place.frame(),
-          new FrameWork.Piece(inFile, chunk, place.offset(), place.length(), from + done, part, 0));
+          new FrameWork.Piece(inFile, chunk, place.offset(), place.length(), from + done, part));
       done += part;
     }
     zeroBytes -= length;

@@ -1,60 +1,42 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.bytes.file.FullWrites;
+import io.intarsia.formats.image.mapped.ImageFileWriter;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /** A sparse raw image file. */
 final class RawFileSink implements DiskSink {
   private final NewFile file;
-  private final CoalescingWriter writer;
+  private final ImageFileWriter writer;
 
   RawFileSink(NewFile.Target target, long size) throws IOException {
     this.file = NewFile.create(target);
     try {
-      if (size > 0) {
-        FullWrites.write(file.channel(), ByteBuffer.allocate(1), size - 1);
-      }
-      this.writer = new CoalescingWriter(file.channel());
+      this.writer = new ImageFileWriter(file.channel(), size);
     } catch (IOException | RuntimeException e) {
       try (file) {
         throw e;
       }
     }
+    file.dropFromCache();
   }
 
   @Override
-  public void expect(long bytes) {
-    file.expect(bytes);
-  }
-
-  @Override
-  public void write(long diskOffset, byte[] bytes, int offset, int length, int zeros)
-      throws IOException {
+  public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
     DataRuns.visit(
         diskOffset,
         bytes,
         offset,
         length,
-        (from, count) ->
-            writer.write(
-                diskOffset + from,
-                bytes,
-                offset + from,
-                count,
-                from + count == length ? zeros : 0));
+        (from, count) -> writer.put(bytes, offset + from, count, diskOffset + from));
   }
 
   @Override
   public void finish() throws IOException {
-    writer.finish();
     file.keep();
   }
 
   @Override
   public void close() throws IOException {
-    try (file) {
-      writer.close();
-    }
+    file.close();
   }
 }

@@ -14,8 +14,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("disk")
 class RawFileSinkTest {
@@ -23,46 +21,40 @@ class RawFileSinkTest {
 
   @TempDir Path directory;
 
-  private record Piece(int disk, int length, int zeros) {}
+  private record Piece(int disk, int length) {}
 
-  /** Returns unaligned pieces. Some are padded with zeros to the end of their last block. */
+  /** Returns unaligned pieces, in random order. */
   private static List<Piece> pieces(Random random) {
     List<Piece> pieces = new ArrayList<>();
     for (int at = random.nextInt(2) * 100; at < SIZE; ) {
       int maxLength = random.nextInt(4) == 0 ? 3 << 20 : random.nextInt(2) == 0 ? 30_000 : 100;
       int length = Math.min(SIZE - at, 1 + random.nextInt(maxLength));
-      int toBlockEnd = -(at + length) & 4095;
-      int zeros = at + length + toBlockEnd <= SIZE && random.nextBoolean() ? toBlockEnd : 0;
-      pieces.add(new Piece(at, length, zeros));
-      at += length + zeros + (random.nextBoolean() ? 0 : random.nextInt(20_000));
+      pieces.add(new Piece(at, length));
+      at += length + (random.nextBoolean() ? 0 : random.nextInt(20_000));
     }
     Collections.shuffle(pieces, random);
     return pieces;
   }
 
-  /** Runs with a small image and with one that is too large for the page cache. */
-  @ParameterizedTest
-  @ValueSource(longs = {0, Long.MAX_VALUE - 1})
-  void writesUnalignedPiecesInAnyOrder(long expectedBytes) throws IOException {
+  @Test
+  void writesUnalignedPiecesInAnyOrder() throws IOException {
     long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] bytes = new byte[SIZE];
     random.nextBytes(bytes);
     Path file = directory.resolve("disk");
-    byte[] disk = writePieces(file, bytes, random, expectedBytes);
+    byte[] disk = writePieces(file, bytes, random);
     assertThat(Files.readAllBytes(file)).isEqualTo(disk);
   }
 
   /** Returns the disk that was written. */
-  private static byte[] writePieces(Path file, byte[] bytes, Random random, long expectedBytes)
-      throws IOException {
+  private static byte[] writePieces(Path file, byte[] bytes, Random random) throws IOException {
     byte[] disk = new byte[SIZE];
     try (RawFileSink sink = new RawFileSink(new NewFile.Target(file, true), SIZE)) {
-      sink.expect(expectedBytes);
       for (Piece piece : pieces(random)) {
         System.arraycopy(bytes, piece.disk, disk, piece.disk, piece.length);
-        sink.write(piece.disk, bytes, piece.disk, piece.length, piece.zeros);
+        sink.write(piece.disk, bytes, piece.disk, piece.length);
       }
       assertThat(file).doesNotExist();
       sink.finish();
@@ -74,9 +66,8 @@ class RawFileSinkTest {
    * Writes scattered data in unaligned pieces, and compares the allocated size with that of a
    * sparse copy by cp.
    */
-  @ParameterizedTest
-  @ValueSource(longs = {0, Long.MAX_VALUE - 1})
-  void blocksOfZerosStayHoles(long expectedBytes) throws Exception {
+  @Test
+  void blocksOfZerosStayHoles() throws Exception {
     long seed = Long.getLong("intarsia.seed", 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
@@ -88,7 +79,7 @@ class RawFileSinkTest {
       }
     }
     Path file = directory.resolve("disk");
-    byte[] expected = writePieces(file, disk, random, expectedBytes);
+    byte[] expected = writePieces(file, disk, random);
     assertThat(Files.readAllBytes(file)).isEqualTo(expected);
     Path copy = directory.resolve("copy");
     Process cp =
@@ -98,13 +89,12 @@ class RawFileSinkTest {
   }
 
   @Test
-  void unfinishedLargeImageLeavesNoFiles() throws IOException {
+  void unfinishedImageLeavesNoFiles() throws IOException {
     byte[] bytes = new byte[3 << 20];
     Arrays.fill(bytes, (byte) 1);
     try (RawFileSink sink =
         new RawFileSink(new NewFile.Target(directory.resolve("disk"), true), SIZE)) {
-      sink.expect(Long.MAX_VALUE - 1);
-      sink.write(0, bytes, 0, bytes.length, 0);
+      sink.write(0, bytes, 0, bytes.length);
     }
     assertThat(directory).isEmptyDirectory();
   }
@@ -115,10 +105,5 @@ class RawFileSinkTest {
         new ProcessBuilder("sh", "-c", "sync \"$0\"; stat -c %b \"$0\"", file.toString()).start();
     String blocks = new String(stat.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     return Long.parseLong(blocks.strip()) * 512;
-  }
-
-  @Test
-  void readsAPositiveWritebackThreshold() {
-    assertThat(Writeback.backgroundBytes()).isPositive();
   }
 }

@@ -37,10 +37,10 @@ class WrongChunkTest {
     try (Store store = Store.create(directory.resolve("store"), StoreOptions.ofChunkSize(CHUNK));
         ExecutorService threads = Executors.newFixedThreadPool(2)) {
       Fingerprint root = insert(store, threads, inSmallFrames, wrong);
-      FrameWindow window = new FrameWindow((_, _, _, _, _) -> {}, true, _ -> {});
+      FrameWindow window = new FrameWindow((_, _, _, _) -> {}, true, _ -> {});
       for (Fingerprint chunk : store.reader().readObject(root).chunkRefs()) {
         Place at = store.reader().require(chunk);
-        window.add(at.frame(), new FrameWork.Piece(0, chunk, at.offset(), CHUNK, 0, CHUNK, 0));
+        window.add(at.frame(), new FrameWork.Piece(0, chunk, at.offset(), CHUNK, 0, CHUNK));
       }
 
       assertThatThrownBy(() -> window.write(store.reader(), threads))

@@ -148,7 +148,7 @@ class LongCheckOutTest {
     }
 
     @Override
-    public void write(long at, byte[] from, int offset, int length, int zeros) throws IOException {
+    public void write(long at, byte[] from, int offset, int length) throws IOException {
       System.arraycopy(from, offset, bytes, (int) at, length);
       onWrite();
     }

@@ -31,8 +31,7 @@ final class PatchedFile implements DiskSink {
   }
 
   @Override
-  public void write(long diskOffset, byte[] bytes, int offset, int length, int zeros)
-      throws IOException {
+  public void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException {
     byte[] existing = new byte[Math.min(length, STEP)];
     int done = 0;
     while (done < length) {
@@ -86,11 +85,11 @@ final class PatchedFile implements DiskSink {
       long end = Math.min(to, file.nextHole(pos));
       long first = Math.min(end, Math.ceilDiv(pos, BLOCK) * BLOCK);
       long last = Math.max(first, end - end % BLOCK);
-      write(pos, ZEROS, 0, (int) (first - pos), 0);
+      write(pos, ZEROS, 0, (int) (first - pos));
       if (first < last) {
         file.punch(first, last - first);
       }
-      write(last, ZEROS, 0, (int) (end - last), 0);
+      write(last, ZEROS, 0, (int) (end - last));
       pos = file.nextData(end);
     }
   }

@@ -64,7 +64,7 @@ final class WantedChunks {
   long write(Fingerprint chunk, byte[] bytes, int offset, int length) throws IOException {
     long written = 0;
     for (Piece piece : take(chunk, length)) {
-      file.write(piece.disk, bytes, offset + piece.from, piece.length, 0);
+      file.write(piece.disk, bytes, offset + piece.from, piece.length);
       written += piece.length;
     }
     progress.advance(written);
@@ -80,7 +80,7 @@ final class WantedChunks {
         window.add(
             place.frame(),
             new FrameWork.Piece(
-                piece.disk, chunk, place.offset(), place.length(), piece.from, piece.length, 0));
+                piece.disk, chunk, place.offset(), place.length(), piece.from, piece.length));
       }
     }
     window.write(reader, threads);

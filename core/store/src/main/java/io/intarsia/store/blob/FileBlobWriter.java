@@ -2,7 +2,6 @@ package io.intarsia.store.blob;
 
 import io.intarsia.bytes.file.DirectFile;
 import io.intarsia.bytes.file.DirectoryOwner;
-import io.intarsia.bytes.file.WriteBehind;
 import io.intarsia.bytes.work.Activity;
 import java.io.IOException;
 import java.nio.ByteBuffer;

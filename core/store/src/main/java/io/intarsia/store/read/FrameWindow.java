@@ -29,7 +29,7 @@ public final class FrameWindow {
   /** About 40 MB of heap. */
   public static final int MAX_PIECES = Budget.scaled(1 << 18);
 
-  /** A worker takes this much at a time, which fills the SHA-256 lanes and the output's buffers. */
+  /** A worker takes this much at a time, which fills the SHA-256 lanes. */
   private static final int BATCH_BYTES = 2 * ChunkVerifier.BATCH_BYTES;
 
   private final Function<ChunkReader, FrameWriter> writers;
@@ -50,8 +50,7 @@ public final class FrameWindow {
   /** Accepts concurrent writes in any order. */
   @FunctionalInterface
   public interface Output {
-    /** Writes data that is followed by {@code zeros} optional zeros, up to a 4 KiB boundary. */
-    void write(long position, byte[] bytes, int offset, int length, int zeros) throws IOException;
+    void write(long position, byte[] bytes, int offset, int length) throws IOException;
 
     /** Called for a frame whose pieces have no intact copy. If it returns, they are skipped. */
     default void lost(DamagedException damage) throws IOException {

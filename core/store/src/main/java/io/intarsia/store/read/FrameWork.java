@@ -7,25 +7,11 @@ import java.util.List;
 
 /** The pieces that one window needs from one frame. */
 public record FrameWork(FrameId frame, List<Piece> pieces) {
-  /**
-   * A disk piece at {@code from} in the chunk at {@code chunkOffset} of the frame, followed by
-   * {@code zeros} up to a block boundary.
-   */
+  /** A disk piece at {@code from} in the chunk at {@code chunkOffset} of the frame. */
   public record Piece(
-      long disk,
-      Fingerprint chunk,
-      int chunkOffset,
-      int chunkLength,
-      int from,
-      int length,
-      int zeros) {
+      long disk, Fingerprint chunk, int chunkOffset, int chunkLength, int from, int length) {
     int frameOffset() {
       return chunkOffset + from;
-    }
-
-    /** Returns a copy that is followed by the given number of zeros. */
-    public Piece before(int count) {
-      return new Piece(disk, chunk, chunkOffset, chunkLength, from, length, count);
     }
   }
 

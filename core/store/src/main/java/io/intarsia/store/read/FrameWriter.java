@@ -82,8 +82,7 @@ final class FrameWriter {
         end++;
       }
       FrameWork.Piece piece = pieces.get(first);
-      int zeros = pieces.get(end - 1).zeros();
-      sink.write(piece.disk(), bytes, offset + piece.frameOffset(), (int) length, zeros);
+      sink.write(piece.disk(), bytes, offset + piece.frameOffset(), (int) length);
       progress.accept(length);
       first = end;
     }

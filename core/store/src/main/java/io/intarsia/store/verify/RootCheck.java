@@ -109,8 +109,7 @@ public final class RootCheck implements FrameWindow.Output {
           seenChunks.add(chunk);
         }
         int length = place.length();
-        window.add(
-            place.frame(), new FrameWork.Piece(0, chunk, place.offset(), length, 0, length, 0));
+        window.add(place.frame(), new FrameWork.Piece(0, chunk, place.offset(), length, 0, length));
         count(place);
       }
       return object.objectRefs();
@@ -126,7 +125,7 @@ public final class RootCheck implements FrameWindow.Output {
   }
 
   @Override
-  public void write(long position, byte[] bytes, int offset, int length, int zeros) {}
+  public void write(long position, byte[] bytes, int offset, int length) {}
 
   @Override
   public void lost(DamagedException damage) {

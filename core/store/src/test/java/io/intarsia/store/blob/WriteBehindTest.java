@@ -1,4 +1,4 @@
-package io.intarsia.bytes.file;
+package io.intarsia.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.intarsia.bytes.file;
+package io.intarsia.store.blob;
 
 import io.intarsia.bytes.IoAction;
 import io.intarsia.bytes.work.Futures;
@@ -9,11 +9,11 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a file's writes in order, in a background thread. A write may wait for the disk, and would
- * leave a worker's processor idle. The first failure is final. Several threads may submit writes,
- * but only one may finish or close.
+ * Runs a file's writes in order, in a background thread. A direct write waits for the disk, and
+ * would leave the processor of a compression worker idle. The first failure is final. Not
+ * thread-safe.
  */
-public final class WriteBehind implements AutoCloseable {
+final class WriteBehind implements AutoCloseable {
   private static final int MAX_PENDING = 4;
 
   private final ExecutorService thread =
@@ -22,7 +22,7 @@ public final class WriteBehind implements AutoCloseable {
   private volatile @Nullable Throwable failure;
 
   /** Waits while too many writes are pending. Throws if an earlier write has failed. */
-  public void submit(IoAction write) throws IOException {
+  void submit(IoAction write) throws IOException {
     Futures.rethrow(failure);
     Runnable task = () -> run(write);
     slots.acquireUninterruptibly();
@@ -46,7 +46,7 @@ public final class WriteBehind implements AutoCloseable {
   }
 
   /** Waits for all writes, and throws if one has failed. */
-  public void finish() throws IOException {
+  void finish() throws IOException {
     awaitPending();
     Futures.rethrow(failure);
   }
