@@ -61,7 +61,7 @@ def pair(task: str, reference: str, output: str, label: str, ours: int, theirs: 
 
 
 def images(results: Path, corpus: str) -> Iterator[Row]:
-    output = run(results / "images.md", "compare.sh", "--corpus", corpus, "--runs", "3", "--tools", "restic,openssl,cp",
+    output = run(results / "images.md", "compare.sh", "--corpus", corpus, "--tools", "restic,openssl,cp",
                  "--only", "first,second,again,restore,space")
     space, times = (output.partition(start)[2].partition("\n## ")[0] for start in ("All images:", "## Times"))
     yield Row(link("Space for four Debian images", "images.md"), figure(space, "| intarsia |"), "restic", figure(space, "| restic |"), "MB")
@@ -70,35 +70,24 @@ def images(results: Path, corpus: str) -> Iterator[Row]:
 
 def backups(results: Path, disk: str) -> Iterator[Row]:
     output = run(results / "server.md", "server-night.sh", disk)
-    yield pair(link("Full backup, 2 million files", "backup.md"), "virtnbdbackup", output, "| server full backup |", 0, 1)
-    yield pair("Incremental backup, 2 million files", "virtnbdbackup", output, "| server night |", 0, 1)
-    for kind, guest in ("ubuntu", "Ubuntu with snaps"), ("btrfs", "btrfs with snapshots"):
-        output = run(results / f"{kind}.md", "guest-nights.sh", kind, NIGHTS="3")
-        yield pair(f"Incremental backup, {guest}", "virtnbdbackup", output, "| night |", 1, 2)
+    yield pair(link("Incremental backup, 2 million files", "backup.md"), "virtnbdbackup", output, "| server night |", 0, 1)
 
 
 def reads(results: Path, disk: str) -> Iterator[Row]:
     cold, warm = (f"{state}: 10,000 scattered reads" for state in ("cold", "warm"))
     command = "guest-io.sh", disk, "qemu-nbd", "nbd"
-    output = run(results / "reads.md", *command)
+    output = run(results / "reads.md", *command, RUNS="5")
     yield pair(link("A VM's scattered reads", "guest-io.md") + ", cached", "qemu-nbd", output, warm, 1, 0)
     yield pair("Scattered reads, cold", "qemu-nbd", output, cold, 1, 0)
     output = run(results / "scattered.md", "scattered.sh", disk, "raw", "zstd", "plain")
-    ours = figure(output, "| plain |")
-    yield Row("Scattered reads, beyond the read cache", ours, "qemu-nbd", figure(output, "| raw |"))
-    yield Row("The same, against a compressed image", ours, "zstd qcow2", figure(output, "| zstd |"))
-
-
-def upload(results: Path) -> Iterator[Row]:
-    output = run(results / "upload.md", "upload.sh", "60")
-    yield Row(link("A mirror's nightly upload", "store.md"), figure(output, "mean upload"), "new data", figure(output, "mean upload", 1), "MiB")
+    yield Row("Scattered reads, beyond the read cache", figure(output, "| plain |"), "qemu-nbd", figure(output, "| raw |"))
 
 
 def main(corpus: str, system_disk: str, server_disk: str, directory: str) -> None:
     build = subprocess.check_output([os.environ.get("INTARSIA_COMMAND") or HERE.parent / "intarsia", "--version"], text=True).strip()
     results = Path(directory, "-".join(re.findall(r"[\w.]+", build)))
     results.mkdir(parents=True, exist_ok=True)
-    rows = [*images(results, corpus), *backups(results, server_disk), *reads(results, system_disk), *upload(results)]
+    rows = [*images(results, corpus), *backups(results, server_disk), *reads(results, system_disk)]
     print("| Task | Intarsia | Compared with | Ratio |", "|---|--:|--:|--:|", *(row.markdown() for row in rows), sep="\n")
     machine = re.findall(r"Machine: .*", (results / "images.md").read_text())[0]
     print(f"\nBuild: {build}. {machine}")
