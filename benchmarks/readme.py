@@ -77,7 +77,7 @@ def reads(results: Path, disk: str) -> Iterator[Row]:
     cold, warm = (f"{state}: 10,000 scattered reads" for state in ("cold", "warm"))
     command = "guest-io.sh", disk, "qemu-nbd", "nbd"
     output = run(results / "reads.md", *command, RUNS="5")
-    yield pair(link("A VM's scattered reads", "guest-io.md") + ", cached", "qemu-nbd", output, warm, 1, 0)
+    yield pair(link("A VM's scattered reads", "guest-io.md") + ", warm", "qemu-nbd", output, warm, 1, 0)
     yield pair("Scattered reads, cold", "qemu-nbd", output, cold, 1, 0)
     output = run(results / "scattered.md", "scattered.sh", disk, "raw", "zstd", "plain")
     yield Row("Scattered reads, beyond the read cache", figure(output, "| plain |"), "qemu-nbd", figure(output, "| raw |"))
