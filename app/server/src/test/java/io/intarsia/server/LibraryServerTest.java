@@ -56,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server on a real socket, with well-behaved and misbehaving clients. */
 class LibraryServerTest {
@@ -336,6 +337,25 @@ class LibraryServerTest {
         done.set(true);
         assertThat(machine.get(20, TimeUnit.SECONDS)).isEqualTo(Files.readAllBytes(disk(6)));
       }
+    }
+  }
+
+  /** The server sees the same when it stops. A reader reconnects only if it gets no error. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"read\":[0,0,1]}\n", "{\"read\":[0,"})
+  void reportsNoErrorForADiskWhoseConnectionEnds(String lastRequest) throws IOException {
+    local.checkIn(CheckInRequest.of(disk(6), "interrupted"), Progress.none());
+    try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      client.write(
+          text(
+              "POST /library/disk HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+                  + chunk("{\"call\":[\"interrupted\",0]}\n")
+                  + chunk(lastRequest)));
+      client.shutdownOutput();
+      assertThat(Channels.newInputStream(client).readAllBytes())
+          .asString(StandardCharsets.UTF_8)
+          .contains("{\"file\":")
+          .doesNotContain("{\"error\":");
     }
   }
 

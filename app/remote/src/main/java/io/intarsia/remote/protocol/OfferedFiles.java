@@ -1,6 +1,7 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.IoAction;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.checkin.GivenImage;
 import java.io.IOException;
@@ -93,49 +94,51 @@ public final class OfferedFiles implements AutoCloseable {
     return true;
   }
 
+  /** Reads the request first, so that a broken connection is not reported as a file's error. */
   private void answerOrFail(String kind) throws IOException {
-    byte[] data;
+    IoAction reply = readRequest(kind);
     try {
-      data = replyTo(kind);
+      reply.run();
     } catch (MalformedMessageException e) {
       throw e;
     } catch (IOException e) {
       wire.send(Failure.MESSAGE, Failure.of(e));
-      wire.flush();
-      return;
-    }
-    if (data != null) {
-      wire.sendData(data, 0, data.length);
     }
     wire.flush();
   }
 
-  private byte @Nullable [] replyTo(String kind) throws IOException {
-    switch (kind) {
+  /** Returns the action that sends the reply. */
+  private IoAction readRequest(String kind) throws IOException {
+    return switch (kind) {
       case READ -> {
         @Nullable Object[] range = wire.values(int.class, long.class, int.class);
-        return file(range[0]).source().read(number(range[1]), length(range[2]));
+        yield () -> sendData(file(range[0]).source().read(number(range[1]), length(range[2])));
       }
       case EXTENTS -> {
         @Nullable Object[] from = wire.values(int.class, long.class);
-        wire.send(EXTENTS, Extents.of(file(from[0]).source(), number(from[1])));
+        yield () -> wire.send(EXTENTS, Extents.of(file(from[0]).source(), number(from[1])));
       }
       case OPEN -> {
         @Nullable Object[] name = wire.values(int.class, String.class);
-        wire.send(FILE, add(file(name[0]).files().open(String.valueOf(name[1]))));
+        yield () -> wire.send(FILE, add(file(name[0]).files().open(String.valueOf(name[1]))));
       }
       case STREAM -> {
         int length = length(wire.value(int.class));
-        return Objects.requireNonNull(stream).readNBytes(length);
+        yield () -> sendData(Objects.requireNonNull(stream).readNBytes(length));
       }
-      default -> {
-        if (unchanged != null) {
-          unchanged.run();
-        }
-        wire.send(DONE, null);
-      }
+      default -> this::confirmUnchanged;
+    };
+  }
+
+  private void sendData(byte[] data) throws IOException {
+    wire.sendData(data, 0, data.length);
+  }
+
+  private void confirmUnchanged() throws IOException {
+    if (unchanged != null) {
+      unchanged.run();
     }
-    return null;
+    wire.send(DONE, null);
   }
 
   private BackingFiles.Backing file(@Nullable Object id) throws MalformedMessageException {

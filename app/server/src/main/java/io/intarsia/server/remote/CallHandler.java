@@ -31,6 +31,7 @@ import java.nio.channels.SocketChannel;
 import jdk.net.ExtendedSocketOptions;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -111,6 +112,11 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
                 library);
           });
     } catch (IOException | RuntimeException | Error e) {
+      if (operation.opensDisk() && e instanceof EofException) {
+        // The reader reconnects after a broken connection, but would pass an error on to its VM.
+        callback.failed(new Request.Handler.AbortException(e));
+        return true;
+      }
       answer.fail(gate.failure(request, e));
     }
     if (operation.opensDisk()) {
