@@ -9,6 +9,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.live.LiveImages;
+import io.intarsia.testing.Privilege;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
@@ -185,7 +186,9 @@ class JsonDocumentsTest {
     run("checkin", 0, "checkin", disk, "derived", "--derived-from", "disk@1");
     run("outdated", 0, "outdated");
     run("outdated --unbootable", 0, "outdated", "--unbootable");
-    run("rebase", 0, "rebase", "derived", "--onto", "disk", "--dry-run");
+    if (Privilege.MOUNT.isAvailable()) { // for root, even a dry run mounts the image
+      run("rebase", 0, "rebase", "derived", "--onto", "disk", "--dry-run");
+    }
     run("packages", 0, "packages", "disk");
     run("packages", 0, "packages", "--all");
     String advisory =
@@ -243,6 +246,7 @@ class JsonDocumentsTest {
     run("repair", 3, "repair");
     run("heal", 0, "heal");
     runOnCluster(disk);
+    Privilege.MOUNT.assume(); // otherwise rebase has not run
     assertThat(seen).containsAll(commands.keySet());
   }
 

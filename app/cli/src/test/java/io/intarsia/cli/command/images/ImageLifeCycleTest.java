@@ -20,6 +20,7 @@ import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.cloud.GlanceImage;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.testing.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Takes images through their life on every kind of store, and with every kind of account. Each step
  * must give the same JSON as on a plain store, or a documented refusal. To cover a feature, add a
- * row to {@link #steps}, and any files that it needs to {@link #prepareHome}.
+ * row to {@link #storeSteps}, and any files that it needs to {@link #prepareHome}.
  */
 @Tag("daemon")
 class ImageLifeCycleTest {
@@ -52,6 +53,14 @@ class ImageLifeCycleTest {
   private static List<String> onPlainStore;
 
   private static List<Step> steps() throws IOException {
+    List<Step> steps = new ArrayList<>(storeSteps());
+    if (Privilege.MOUNT.isAvailable()) {
+      steps.addAll(editSteps());
+    }
+    return steps;
+  }
+
+  private static List<Step> storeSteps() throws IOException {
     return List.of(
         checkIn("~/1.raw web").gives("version", "1"),
         checkIn("~/2.raw web")
@@ -101,8 +110,12 @@ class ImageLifeCycleTest {
         transfer("--store ~/host push db@2 $STORE"),
         step("verify db")
             .givesBetween(600_000, 700_000, "checkedBytes")
-            .ignoring("dataBytes", "readBytes"),
+            .ignoring("dataBytes", "readBytes"));
+  }
 
+  /** Even with {@code --no-mount}, an edit needs FUSE. */
+  private static List<Step> editSteps() throws IOException {
+    return List.of(
         // Offline changes
         edit("web --as app", "app").gives("version", "1"),
         edit("web", "fix").gives("version", "4"),
@@ -213,6 +226,7 @@ class ImageLifeCycleTest {
                     assertThat(results.get(i))
                         .as("%s: %s", setting, steps.get(i))
                         .isEqualTo(onPlainStore.get(i))));
+    Privilege.MOUNT.assume(); // otherwise nothing was edited
   }
 
   @ParameterizedTest
