@@ -176,7 +176,8 @@ for front_end; do
     export options='root=LABEL=guest ro'
     rpm -i kernel-0-* \$(for each in lib locked shared linked altered kernel old needed former; do echo \$each-1-*; done)"
   cp one two
-  inside two 'export options=base; rpm --import key; rpm -U lib-2-* locked-2-* shared-2-* linked-2-* altered-2-* new-1-* renamed-1-* unwanted-1-* pre-1-* post-1-* posttrans-1-*
+  inside two 'export options="root=LABEL=guest ro base"
+    rpm --import key; rpm -U lib-2-* locked-2-* shared-2-* linked-2-* altered-2-* new-1-* renamed-1-* unwanted-1-* pre-1-* post-1-* posttrans-1-*
     rpm -i kernel-2-*; rpm -e old needed kernel-0
     echo patched in the base >/srv/patched; rm /srv/gone; chmod 600 /srv/private; echo base >/opt/ghost
     for each in /etc/shared.conf /etc/altered.conf /srv/strict; do echo base >$each; done'
@@ -185,7 +186,8 @@ for front_end; do
   derive() { cp one image; inside image "$2"; i checkin image "$front_end-$1" --derived-from $base@1; image=$front_end-$1; }
 
   derive web "rpm -i app-1-*; $lock; : >/etc/machine-id; rm /etc/linked.conf; ln -sfn z /opt/link; chmod 600 /opt/a
-    for each in /etc/hostname /etc/lib.conf /etc/old.conf /etc/shared.conf /opt/m /srv/strict; do echo web >\$each; done"
+    for each in /etc/hostname /etc/lib.conf /etc/old.conf /etc/shared.conf /opt/m /srv/strict; do echo web >\$each; done
+    sed -i 's/^options .*/& web/' /boot/loader/entries/*"
   rebase 1 "$image" --onto $base --dry-run
   says 'lib 1-1 -> 2-1'
   grep '^    [a-z]' output >planned
@@ -208,7 +210,7 @@ for front_end; do
   is 'scriptlets ran once, and saw the files of the base' 'post 1 post 2 patched in the base' "$(words 'cat /etc/lib.log; tail -n 1 /srv/seen')"
   is 'hard links' '2 2' "$(words 'test /opt/a -ef /opt/z; stat -c %h /opt/a; cat /opt/link')"
   is 'the image has its own generic initramfs' 'web hostonly=no' "$(words 'cat /boot/initramfs-2.x.img')"
-  is 'boot loader entries, without a machine ID' "$builder-1.x.conf $builder-2.x.conf options root=LABEL=guest ro" \
+  is 'boot loader entries, without a machine ID' "$builder-1.x.conf $builder-2.x.conf options root=LABEL=guest ro web base" \
     "$(words 'cd /boot/loader/entries; ls; grep options *-2.x.conf; cat /etc/machine-id')"
   is 'SELinux labels' 'usr_t boot_t etc_t net_conf_t' \
     "$(words 'test ! -e /.autorelabel; stat -c %C /usr/share/lib-2/data /boot/initramfs-2.x.img /etc/new.conf /etc/resolv.conf | cut -d: -f3')"
@@ -248,7 +250,7 @@ for front_end; do
   base=$front_end-choices-base
   inside one 'rpm -i reverted-2-* rebuilt-1-* behind-2-*'
   cp one two
-  inside two 'export options=base; rpm -U --oldpackage reverted-1-*; rpm --reinstall other-vendor.rpm; rpm -i kernel-2-*
+  inside two 'export options="root=LABEL=guest ro base"; rpm -U --oldpackage reverted-1-*; rpm --reinstall other-vendor.rpm; rpm -i kernel-2-*
     echo patched >/srv/reverted; echo edited >/etc/behind.conf'
   debugfs -w -R 'ea_set /srv/rebuilt security.ima signature' two 2>/dev/null
   i checkin one $base
