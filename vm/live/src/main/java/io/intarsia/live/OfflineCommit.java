@@ -22,13 +22,14 @@ record OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase r
   static OfflineCommit of(
       Library library, LiveDirectory directory, LiveRecord live, int nextLayer, Rebase rebase)
       throws IOException {
+    byte[] key = library.liveRecords().key(live);
     LayerStack disk =
         LayeredDisk.openSealed(
             directory.layers(live),
             live.firstLayer(),
             nextLayer,
             OpenImage.base(library, live),
-            library.liveRecords().key(live));
+            key);
     return new OfflineCommit(library, live, disk, rebase);
   }
 

@@ -85,12 +85,13 @@ final class OpenImage {
         live.home() != null
             && OverlayFiles.of(directory.layers(live)).firstLayer() < live.firstLayer()
             && !trySync(library.liveRecords());
+    byte[] key = library.liveRecords().key(live);
     LayeredDisk disk =
         LayeredDisk.open(
             directory.layers(live),
             live.firstLayer(),
             OpenDisk.forVm(base(library, live)),
-            library.liveRecords().key(live),
+            key,
             keepsCommitted);
     try {
       boolean hasWrites = disk.hasWrites();

@@ -83,9 +83,8 @@ record Orphans(Library library, LiveDirectory directory) {
     }
     CheckInResult result;
     try (LiveLock _ = LiveLock.take(path(orphan), live.name())) {
-      try (ByteSource base = base(live);
-          LayeredDisk disk =
-              LayeredDisk.open(directory.layers(live), live.firstLayer(), base, key)) {
+      try (LayeredDisk disk =
+          LayeredDisk.open(directory.layers(live), live.firstLayer(), base(live), key)) {
         result = Commit.store(library, live, disk.seal(), request, progress);
       }
       delete(orphan);

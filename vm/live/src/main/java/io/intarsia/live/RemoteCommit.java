@@ -30,14 +30,10 @@ record RemoteCommit(
     try {
       int nextLayer = Integer.parseInt(ask(channel, CommitSocket.SEAL));
       LiveRecord live = library.liveRecords().find(name); // no other commit changes it now
+      byte[] key = library.liveRecords().key(live);
       ByteSource base = OpenImage.base(library, live);
       LayerStack disk =
-          LayeredDisk.openSealed(
-              directory.layers(live),
-              live.firstLayer(),
-              nextLayer,
-              base,
-              library.liveRecords().key(live));
+          LayeredDisk.openSealed(directory.layers(live), live.firstLayer(), nextLayer, base, key);
       return new RemoteCommit(library, directory, live, channel, disk);
     } catch (IOException | RuntimeException e) {
       channel.close();

@@ -78,14 +78,7 @@ final class FileStorage {
 
   private OverlayBytes overlay() throws IOException {
     Path path = files.host().existing(location().written());
-    ByteSource base = content();
-    LayeredDisk disk;
-    try {
-      disk = LayeredDisk.open(path, location().firstLayer(), base, NO_KEY);
-    } catch (IOException e) {
-      base.close();
-      throw e;
-    }
+    LayeredDisk disk = LayeredDisk.open(path, location().firstLayer(), content(), NO_KEY);
     try {
       if (disk.nextData(size()) < disk.size()) {
         disk.zero(size(), disk.size() - size()); // written before a crash, and not counted

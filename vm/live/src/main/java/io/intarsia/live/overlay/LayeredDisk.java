@@ -101,7 +101,7 @@ public final class LayeredDisk implements WritableDisk {
 
   /**
    * Opens an overlay, deleting the layers before {@code firstLayer}, which the base contains. Takes
-   * ownership of the base, and pads it with zeros.
+   * ownership of the base, even if it fails, and pads it with zeros.
    */
   public static LayeredDisk open(Path directory, int firstLayer, ByteSource base, byte[] key)
       throws IOException {
@@ -112,12 +112,17 @@ public final class LayeredDisk implements WritableDisk {
   public static LayeredDisk open(
       Path directory, int firstLayer, ByteSource base, byte[] key, boolean keepsCommitted)
       throws IOException {
-    LayerDirectory files = new LayerDirectory(directory, key);
-    List<Layer> layers = files.openFrom(firstLayer, keepsCommitted);
-    int nextLayer = firstLayer + layers.size();
-    long size = layers.getFirst().size();
-    LayerStack stack = new LayerStack(nextLayer, size, layers, base, false);
-    return new LayeredDisk(files, stack, key.length != 0);
+    try {
+      LayerDirectory files = new LayerDirectory(directory, key);
+      List<Layer> layers = files.openFrom(firstLayer, keepsCommitted);
+      int nextLayer = firstLayer + layers.size();
+      long size = layers.getFirst().size();
+      LayerStack stack = new LayerStack(nextLayer, size, layers, base, false);
+      return new LayeredDisk(files, stack, key.length != 0);
+    } catch (IOException | RuntimeException e) {
+      base.close();
+      throw e;
+    }
   }
 
   /** Opens the result of {@link #seal}, even in another process. Takes ownership of the base. */
@@ -125,11 +130,12 @@ public final class LayeredDisk implements WritableDisk {
       Path directory, int firstLayer, int nextLayer, ByteSource base, byte[] key)
       throws IOException {
     LayerDirectory files = new LayerDirectory(directory, key);
-    long size;
     try (Layer above = files.open(nextLayer)) {
-      size = above.size();
+      return new LayerStack(nextLayer, above.size(), files.open(firstLayer, nextLayer), base, true);
+    } catch (IOException | RuntimeException e) {
+      base.close();
+      throw e;
     }
-    return new LayerStack(nextLayer, size, files.open(firstLayer, nextLayer), base, true);
   }
 
   /** Grows a closed disk; returns false if an interrupted commit left several layers. */

@@ -1,7 +1,9 @@
 package io.intarsia.live.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +72,26 @@ class LayeredDiskTest {
       }
       assertThat(newBits).as("flushes of 256 new blocks that needed a second sync").isLessThan(20);
     }
+  }
+
+  /** An open base would keep its version from garbage collection for as long as a server runs. */
+  @Test
+  void closesTheBaseIfALayerIsMissing() {
+    AtomicInteger closings = new AtomicInteger();
+    ByteSource base =
+        new ForwardingSource(new MemorySource("base", new byte[0])) {
+          @Override
+          public void read(long offset, byte[] target, int targetOffset, int length) {}
+
+          @Override
+          public void close() {
+            closings.incrementAndGet();
+          }
+        };
+    assertThatIOException().isThrownBy(() -> LayeredDisk.open(directory, 0, base, new byte[0]));
+    assertThatIOException()
+        .isThrownBy(() -> LayeredDisk.openSealed(directory, 0, 1, base, new byte[0]));
+    assertThat(closings).hasValue(2);
   }
 
   @Test
