@@ -12,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.MethodFilter;
@@ -83,6 +85,7 @@ final class TestRunner {
       results.println("time\t" + name + "\t" + (cpuSeconds() - cpuBefore) + "\t" + wallSeconds);
       if (hasLeftovers()) {
         System.err.println("Restarting the JVM, because threads or memory remain after " + name);
+        System.err.println(threadCounts());
         return RESTART;
       }
     }
@@ -101,6 +104,15 @@ final class TestRunner {
       }
     }
     return threads.size() > MAX_IDLE_THREADS || retainsMemory();
+  }
+
+  /** The number of threads with each name, ignoring digits. */
+  private static Map<String, Integer> threadCounts() {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      counts.merge(thread.getName().replaceAll("\\d+", "N"), 1, Integer::sum);
+    }
+    return counts;
   }
 
   private static boolean retainsMemory() {
