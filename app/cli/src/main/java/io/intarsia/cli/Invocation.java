@@ -47,13 +47,16 @@ final class Invocation {
   }
 
   private static int execute(String[] args, Streams streams) {
-    Intarsia program = new Intarsia(streams, new StoreLocator());
+    StoreLocator locator = new StoreLocator();
+    Intarsia program = new Intarsia(streams, locator);
     try {
       CommandLine line = commandLine(args, program);
       return line.execute(args);
     } catch (Error e) {
       // Out of memory or stack overflow: report it in one line, like any other failure.
       return Failures.print(e, program);
+    } finally {
+      locator.closeClusters();
     }
   }
 

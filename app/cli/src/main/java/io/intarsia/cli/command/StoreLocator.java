@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves a {@code --store} value that is a directory, a cluster file or a mirror. */
 public final class StoreLocator implements Intarsia.Locator {
   private final List<MirrorLocation> mirrors = new ArrayList<>();
+  private final List<ClusterLocation> clusters = new CopyOnWriteArrayList<>();
   private final @Nullable Intarsia caller;
 
   public StoreLocator() {
@@ -47,6 +49,12 @@ public final class StoreLocator implements Intarsia.Locator {
     mirrors.clear();
   }
 
+  /** Waits for their background work, such as a compaction of the recovery log, and disconnects. */
+  public void closeClusters() {
+    clusters.forEach(ClusterLocation::close);
+    clusters.clear();
+  }
+
   /**
    * @param program its environment provides any credentials that are not in the cluster file
    */
@@ -57,7 +65,10 @@ public final class StoreLocator implements Intarsia.Locator {
       throw new LibraryException(mirror.refusal("this command"));
     }
     if (Files.isRegularFile(named)) {
-      return new ClusterLocation(NodeCacheSize.follow(settings(named, program)), program::note);
+      ClusterLocation cluster =
+          new ClusterLocation(NodeCacheSize.follow(settings(named, program)), program::note);
+      clusters.add(cluster);
+      return cluster;
     }
     if (named.toString().endsWith(".toml") && !Files.exists(named)) {
       throw new LibraryException(

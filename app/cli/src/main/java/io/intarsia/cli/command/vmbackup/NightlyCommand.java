@@ -131,6 +131,14 @@ public final class NightlyCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
+    try {
+      return execute();
+    } finally {
+      locator.closeClusters();
+    }
+  }
+
+  private int execute() throws IOException {
     refuseIf(brief.get() && !status.get(), "--brief requires --status");
     if (status.get() || !changes.get().isEmpty()) {
       try {

@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,12 +67,19 @@ class ClusterTest {
     runWorkflow(isEncrypted ? new String[] {"--encrypt", "--key-file", key} : new String[0]);
   }
 
+  /** The process ends with its command, so only closing lets the recovery log compact itself. */
   @Test
-  void theNightlyJobOpensACluster() throws Exception {
+  void commandsAndTheNightlyJobOpenAndCloseACluster() throws Exception {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
     String host = cluster.host(cluster.create(), home.resolve("one")).toString();
     Run.good(home, "--store", host, "init");
     Path file = Files.writeString(home.resolve("n.toml"), "connect = 'test:///default'\n");
     Run.good(home, "--store", host, "nightly", "--config", file.toString(), "--dry-run");
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (!earlier.contains(thread) && thread.getName().startsWith("HikariPool")) {
+        assertThat(thread.join(Duration.ofMinutes(1))).as("%s has ended", thread).isTrue();
+      }
+    }
   }
 
   @Test
