@@ -137,7 +137,9 @@ class NightCostTest {
         new Guest("ext4 with a journal", EXT4 + " -J size=32", "", State.MOUNTED, snaps, ""),
         new Guest(
             "ext4 with a long journal", EXT4 + " -J size=32", "", State.IN_JOURNAL, files, ""),
-        new Guest("encrypted files", EXT4 + " -O encrypt", files + "many fscrypt 10"),
+        // Linux encrypts with random nonces. Beside thousands of plain files, these would decide
+        // which frames of the listing the night reads.
+        new Guest("encrypted files", EXT4 + " -O encrypt", "many fscrypt 50"),
         new Guest("more snaps than are listed", EXT4, files + "many snap 7"),
         new Guest(
             "touched and renamed snaps",
