@@ -243,7 +243,8 @@ class GuestPathsTest {
     Run all = run(remote, "extract", "web:/", target.resolve("all").toString());
     for (Run each : List.of(listing, all)) {
       assertThat(each.status()).as(each.err()).isZero();
-      assertThat(each.err().lines()).hasSize(4);
+      // Only root can restore the owners.
+      assertThat(each.err().lines().filter(line -> !line.contains("ownership"))).hasSize(4);
       assertThat(each.err()).contains("/excluded", "/nfs", "/twin", "/manual");
     }
     assertThat(target.resolve("all/boot/efi/Loader")).hasContent("efi");
