@@ -56,16 +56,19 @@ final class Call {
    */
   void run(Object service, LocalServices library) throws IOException {
     Object result = invoke(service, arguments(), library);
-    heartbeat.close();
-    List<String> damages = library.damages();
-    if (!damages.isEmpty()) {
-      wire.send(Protocol.DAMAGES, new CallWarnings(damages, List.of()));
-    }
-    if (result instanceof ByteSource disk) {
-      serve(disk);
-    } else {
-      wire.send(Protocol.RESULT, result);
-      wire.flush();
+    // An open disk protects its data from gc, so it is closed even if the client has already left.
+    try (ByteSource disk = result instanceof ByteSource opened ? opened : null) {
+      heartbeat.close();
+      List<String> damages = library.damages();
+      if (!damages.isEmpty()) {
+        wire.send(Protocol.DAMAGES, new CallWarnings(damages, List.of()));
+      }
+      if (disk != null) {
+        serve(disk);
+      } else {
+        wire.send(Protocol.RESULT, result);
+        wire.flush();
+      }
     }
   }
 
