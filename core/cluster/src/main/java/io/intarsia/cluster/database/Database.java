@@ -264,6 +264,10 @@ public final class Database implements AutoCloseable {
     return System.nanoTime() - upSinceNanos > outages.timeout().toNanos() / STABLE_DIVISOR;
   }
 
+  boolean isClosed() {
+    return pool.isClosed();
+  }
+
   @Override
   public void close() {
     outages.close();

@@ -42,7 +42,7 @@ public final class HostLeases implements StoreHost, OverlayReports {
   /** Maps each path to the ID of this use, since another process may use the path next. */
   private final Map<String, Long> uses = new ConcurrentHashMap<>();
 
-  private final Renewal renewal = new Renewal();
+  private final Renewal renewal;
 
   /** Held from a measurement until it is sent, so that an older one never replaces a newer one. */
   private final Object reporting = new Object();
@@ -56,6 +56,7 @@ public final class HostLeases implements StoreHost, OverlayReports {
       Database database, HostIdentity host, NodeCalls calls, Consumer<String> warnings) {
     this.calls = calls;
     this.database = database;
+    this.renewal = new Renewal(database);
     this.host = host;
     this.rows = new HostRows(database, host);
     this.warnings = warnings;

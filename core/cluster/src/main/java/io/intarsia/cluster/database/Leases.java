@@ -25,10 +25,11 @@ final class Leases {
   /** Locks by name, with the token of this holder. */
   private final Map<String, Long> locks = new ConcurrentHashMap<>();
 
-  private final Renewal renewal = new Renewal();
+  private final Renewal renewal;
 
   Leases(Database database) {
     this.database = database;
+    this.renewal = new Renewal(database);
   }
 
   void addSession(long id) {

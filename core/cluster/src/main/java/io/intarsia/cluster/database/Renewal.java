@@ -4,11 +4,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Renews leases periodically, in a thread that ends when there are none. Thread-safe. */
+/**
+ * Renews leases periodically, in a thread that ends when there are none or the database is closed.
+ * Thread-safe.
+ */
 final class Renewal {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(8);
 
+  private final Database database;
   private boolean isRunning;
+
+  Renewal(Database database) {
+    this.database = database;
+  }
 
   /** Starts the thread unless it runs. Call this after adding a lease. */
   synchronized void start(String name, BooleanSupplier isIdle, Task renew) {
@@ -22,7 +30,7 @@ final class Renewal {
     while (true) {
       LockSupport.parkNanos(INTERVAL_NANOS);
       synchronized (this) {
-        if (isIdle.getAsBoolean()) {
+        if (isIdle.getAsBoolean() || database.isClosed()) {
           isRunning = false;
           return;
         }
