@@ -30,6 +30,8 @@ has_failed() { [ -n "$(find $work -maxdepth 1 -name '*.failed')" ]; }
 
 lint() {
   [ "${only:-lint}" = lint ] || return 0
+  # The tests wait for the compiler, so it has priority. In this subshell, $$ would be the parent.
+  renice -n 15 -p "$(exec sh -c 'echo $PPID')" >/dev/null
   phase scripts build/scripts.sh
   phase javascript build/javascript.sh
   phase format maven spotless:check

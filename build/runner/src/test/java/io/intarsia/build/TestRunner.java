@@ -42,6 +42,9 @@ final class TestRunner {
 
   private static final int MAX_IDLE_THREADS = 100;
 
+  /** A disk's session may linger for five seconds. Waiting costs less than a new JVM. */
+  private static final Duration SESSION_END = Duration.ofSeconds(6);
+
   private TestRunner() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
@@ -99,7 +102,7 @@ final class TestRunner {
   private static boolean hasLeftovers() throws InterruptedException {
     Set<Thread> threads = Thread.getAllStackTraces().keySet();
     for (Thread thread : threads) {
-      if (thread.getName().equals("session") && !thread.join(Duration.ofSeconds(1))) {
+      if (thread.getName().equals("session") && !thread.join(SESSION_END)) {
         return true;
       }
     }
