@@ -258,8 +258,8 @@ class StoredBackupsTest {
   @Test
   void attemptsOutliveTheirVersionsAndStayWithTheirImage() throws IOException {
     try (Library library = create();
-        Library anna = user(library, "anna");
-        Library bert = user(library, "bert")) {
+        Library anna = user(library, "anna.test");
+        Library bert = user(library, "bert.test")) {
       reportFailure(anna, WEB, "web", "no space");
       backUp(anna, "web", "crash", "not frozen");
       backUp(anna, "web");
@@ -336,7 +336,7 @@ class StoredBackupsTest {
   @Test
   void bootOutputBelongsToTheLatestTestOnly() throws IOException {
     try (Library library = create();
-        Library otherUser = user(library, "anna")) {
+        Library otherUser = user(library, "anna.test")) {
       StoredBackups backups = (StoredBackups) library.backups();
       backUp(library, "web");
       BootOutput output = new BootOutput("x".repeat(1 << 20) + "panic", new byte[] {1});

@@ -38,6 +38,9 @@ final class StoredSystems implements AutoCloseable {
       find ../$side.status -type f -exec cat {} + >var/lib/dpkg/status
       find ../$side.automatic -type f -exec cat {} + >var/lib/apt/extended_states
       mke2fs -q -F -t ext4 -O ^has_journal -d . ../$side.raw 2M
+      # The ID of the user who runs the tests could be that of one of the system's accounts.
+      [ "$(id -u)" = 0 ] ||
+        find . -printf 'sif "/%P" uid 0\\nsif "/%P" gid 0\\n' | debugfs -w -f - ../$side.raw
       """;
 
   private final Library library;
