@@ -112,11 +112,10 @@ class NightCostTest {
     String windows = "many placeholder 500; many stream 5; many efs 50; many compressed 20; ";
     String streams = ",compression,efs_raw,streams_interface=windows";
     String zstd = ",compress=zstd:1";
-    String snapshots =
-        "btrfs -q subvolume create live; (cd live; "
-            + files
-            + "seq ${N}00000 >log); "
-            + "for n in $(seq $((2 * N))); do btrfs -q subvolume snapshot -r live day-$n; echo >>live/log; done; ";
+    // Linux rewrites the references of every snapshot to every leaf of the subvolume. If both were
+    // scaled at once, the night's change itself could double.
+    String large = snapshots("$N", "1");
+    String numerous = snapshots("1", "$N");
     String append = "echo line >>live/log; ";
     String snapshot = append + "btrfs -q subvolume snapshot -r live today; ";
     String rotation = snapshot + "btrfs -q subvolume delete day-1";
@@ -160,18 +159,25 @@ class NightCostTest {
         // With reverse mapping, the default of newer xfsprogs, Linux checkpoints a log this small.
         new Guest("xfs with a long log", XFS + " -m rmapbt=0", "", State.IN_JOURNAL, files, wal),
         new Guest("btrfs", BTRFS, snaps),
-        new Guest("btrfs with snapshots", BTRFS, "", State.CLEAN, snapshots, append),
-        new Guest(
-            "compressed btrfs with a new snapshot", BTRFS, zstd, State.CLEAN, snapshots, snapshot),
-        new Guest(
-            "running btrfs with rotating snapshots",
-            BTRFS,
-            zstd,
-            State.MOUNTED,
-            snapshots,
-            rotation),
+        new Guest("large snapshots", BTRFS, "", State.CLEAN, large, append),
+        new Guest("many snapshots", BTRFS, "", State.CLEAN, numerous, append),
+        new Guest("a new, large snapshot", BTRFS, zstd, State.CLEAN, large, snapshot),
+        new Guest("a new snapshot among many", BTRFS, zstd, State.CLEAN, numerous, snapshot),
+        new Guest("rotating large snapshots", BTRFS, zstd, State.MOUNTED, large, rotation),
+        new Guest("rotating many snapshots", BTRFS, zstd, State.MOUNTED, numerous, rotation),
         new Guest("windows", NTFS, streams, State.CLEAN, windows, ""),
         new Guest("running windows", NTFS, streams, State.MARKED_DIRTY, windows, ""));
+  }
+
+  /** Creates a subvolume and its snapshots. Each argument is a factor, as a shell word. */
+  private static String snapshots(String files, String snapshots) {
+    return """
+    btrfs -q subvolume create live; (cd live; N=%s; many plain %d; seq ${N}00000 >log)
+    for n in $(seq $((2 * %s))); do
+      btrfs -q subvolume snapshot -r live day-$n; echo >>live/log
+    done
+    """
+        .formatted(files, FILES, snapshots);
   }
 
   @TempDir private Path directory = Path.of("");
