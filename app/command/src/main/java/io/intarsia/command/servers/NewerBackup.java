@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.LibraryServices;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.DiskNames;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version {@code NAME@V}
  * @param disk the live image's target in that VM
- * @param time the backup's point in time if that is recorded, or else its end
+ * @param time the backup's point in time if that is recorded, or else its version's creation time
  */
 record NewerBackup(String vm, String version, String disk, Instant time) {
   private static final Pattern TIME = Pattern.compile("<backup [^>]*\\btime=\"([^\"]+)\"");
@@ -41,7 +42,8 @@ record NewerBackup(String vm, String version, String disk, Instant time) {
     for (BackupStatus status : StoredBackups.listBriefly(library.backups())) {
       BackupStatus.GoodBackup good = status.lastGood();
       Instant toBeat = newest == null ? since : newest.time;
-      if (good != null && good.time().isAfter(toBeat)) {
+      // The recorded end of a backup is rounded down to a second.
+      if (good != null && good.time().plusSeconds(1).isAfter(toBeat)) {
         NewerBackup found = read(library, status.vm(), good, live);
         if (found != null && found.time.isAfter(toBeat) && !found.version.equals(base)) {
           newest = found;
@@ -59,11 +61,15 @@ record NewerBackup(String vm, String version, String disk, Instant time) {
       library.cat(PathReference.parse(version + ":attachments:/backup.xml"), bytes);
       String metadata = bytes.toString(StandardCharsets.UTF_8);
       String disk = DiskNames.ofLiveImage(metadata, live);
-      Matcher time = TIME.matcher(metadata);
-      return disk == null
-          ? null
-          : new NewerBackup(
-              vm, version, disk, time.find() ? Instant.parse(time.group(1)) : good.time());
+      if (disk == null) {
+        return null;
+      }
+      Matcher recorded = TIME.matcher(metadata);
+      String time =
+          recorded.find()
+              ? recorded.group(1)
+              : library.show(ImageReference.parse(version)).summary().created();
+      return new NewerBackup(vm, version, disk, Instant.parse(time));
     } catch (IOException | DateTimeParseException e) {
       DebugLog.ignored("cannot read a backup", e);
       return null;
