@@ -267,7 +267,7 @@ interop_part formats 'Qcow2*' 'Image*' CompressedImageTest CorpusTest ExactnessT
 interop_part other '*'
 
 for commit in c666f377 16ef71bb 796f5987 1d4a2229 10a0adfb 5b29ab69 c3eb972b; do
-  part earlier/$commit "commit:$commit tools" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
+  part earlier/$commit "commit:$commit tools procps:pgrep" 'program interop/earlier' "program interop/earlier/clients.sh $commit"
 done
 
 part clients/ssh 'openssh-server:/usr/sbin/sshd openssh-client:ssh jq:jq procps:pgrep python3:python3' 'program interop/ssh.sh' 'program interop/ssh.sh'

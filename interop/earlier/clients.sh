@@ -186,7 +186,7 @@ checkpointed() {
 
 # stored OPTION...: a store that the earlier program wrote, made with these options, opens whole
 stored() {
-  local store=$work/store$* directory= mirror=
+  local store=$work/store$* directory= mirror= pid pids
   must "$old" --store "$store" init "$@"
   must "$old" --store "$store" checkin "$work/first.raw" web
   must "$old" --store "$store" clone web vm
@@ -199,7 +199,11 @@ stored() {
     must sleep 12 # so that the file is stored, and a part of it written again
     must dd if="$work/written.raw" of="$directory/second.raw" bs=64k seek=16 skip=16 count=1 conv=notrunc status=none
     cp "$directory/second.raw" "$work/changed.raw"
+    must pgrep -f -- "mount --live .*$directory"
+    pids=$(<"$scratch/must")
     must "$old" umount "$directory"
+    # The 'umount' of early releases does not wait for the process.
+    for pid in $pids; do must timeout 120 tail --pid "$pid" -s 0.1 -f /dev/null; done
   fi
   if "$old" --store "$store" mirror --help 2>&1 | grep -q -e --restore; then
     mirror=$store.mirror
