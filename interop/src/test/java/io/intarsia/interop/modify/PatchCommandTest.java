@@ -89,6 +89,12 @@ class PatchCommandTest {
         .contains("ssl 2", "ssl-dev 2", "linux-image-amd64 10")
         .noneMatch(each -> each.contains("6.1.0-9"));
     assertThat(cli.json("versions", "web")).hasSize(2);
+
+    assertThat(cli.run("default", "base@1").err()).contains("hold any package");
+    assertThat(cli.run("patch", "base", "--advisories", advisories).out())
+        .asString()
+        .contains("--retry")
+        .doesNotContain("->");
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.intarsia.catalog.VersionStatus.PatchStep;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.packages.InstalledPackage;
 import io.intarsia.remote.download.Checksum;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -29,16 +29,17 @@ import org.jspecify.annotations.Nullable;
 final class Attempts {
   private static final String REMOVED = " removed";
 
-  private final Library library;
+  private final PatchOperations operations;
 
   /** Includes removed versions, because a removal undoes neither a rejection nor a rollback. */
   private final SequencedMap<String, VersionSummary> versions = new LinkedHashMap<>();
 
   private final VersionSummary current;
 
-  Attempts(Library library, VersionSummary current) throws IOException {
-    this.library = library;
+  Attempts(Gate gate, VersionSummary current) throws IOException {
+    this.operations = gate.operations();
     this.current = current;
+    Library library = gate.library();
     Stream.concat(
             library.versions(current.image()).stream(), library.removed(current.image()).stream())
         .sorted(Comparator.comparingInt(VersionSummary::version).reversed())
@@ -106,8 +107,14 @@ final class Attempts {
         .findFirst();
   }
 
-  /** The rejected or withdrawn version that an update would repeat. */
-  Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes)
+  /**
+   * The rejected or withdrawn version that an update would repeat.
+   *
+   * @param start the version to which the changes apply: the default, or what was made of the
+   *     source
+   */
+  Optional<VersionSummary> refused(
+      VersionSummary start, @Nullable ImageReference source, List<String> changes)
       throws IOException {
     Optional<VersionSummary> rejected =
         made(changes)
@@ -121,7 +128,7 @@ final class Attempts {
       return rejected;
     }
     // A rollback can withdraw several releases, each with a part of the changes.
-    List<VersionSummary> withdrawn = withdrawn(changes);
+    List<VersionSummary> withdrawn = withdrawn(start, changes);
     List<String> unseen = new ArrayList<>(changes);
     for (VersionSummary each : withdrawn) {
       if (!unseen.isEmpty()) {
@@ -137,7 +144,8 @@ final class Attempts {
    * The versions whose rollback still stands. A later edit ends it only by taking something out of
    * the update, as a hold on a package does.
    */
-  private List<VersionSummary> withdrawn(List<String> changes) {
+  private List<VersionSummary> withdrawn(VersionSummary start, List<String> changes)
+      throws IOException {
     List<VersionSummary> withdrawn =
         versions.values().stream()
             .takeWhile(each ->
@@ -150,10 +158,31 @@ final class Attempts {
         !withdrawn.isEmpty()
             && hasStep(
                 withdrawn.getFirst(),
-                step -> Set.copyOf(hashes(changes)).containsAll(step.packages()));
+                step -> Set.copyOf(hashes(changes)).containsAll(step.packages()))
+            && !leavesOut(withdrawn.getFirst(), start, changes);
     return withdrawn.stream()
         .filter(each -> isUnchanged || each.version() > current.version())
         .toList();
+  }
+
+  /** Whether a rebase and the changes after it lack a package that an earlier update brought. */
+  private boolean leavesOut(VersionSummary earlier, VersionSummary rebased, List<String> changes)
+      throws IOException {
+    PatchStep step = Objects.requireNonNull(earlier.knownStatus().patchStep());
+    VersionSummary before =
+        versions.get(new ImageReference(current.image(), step.from()).toString());
+    if (!isStep(rebased, PatchStep.Kind.REBASE)
+        || rebased.reference().equals(current.reference())
+        || earlier.removed() != null
+        || before == null
+        || before.removed() != null) {
+      return false;
+    }
+    Set<String> missing = new HashSet<>(operations.packages(earlier.reference()));
+    missing.removeAll(operations.packages(before.reference()));
+    missing.removeAll(operations.packages(rebased.reference()));
+    changes.forEach(missing::remove);
+    return !missing.isEmpty();
   }
 
   /** The newest candidate that a user has added since the default version. */
@@ -174,8 +203,8 @@ final class Attempts {
       return wasMade;
     }
     Set<String> installed = new HashSet<>();
-    for (InstalledPackage each : library.software(version.reference()).packages()) {
-      installed.addAll(List.of(each.name(), each.name() + " " + each.version()));
+    for (String each : operations.packages(version.reference())) {
+      installed.addAll(List.of(each, each.substring(0, each.indexOf(' '))));
     }
     return wasMade.or(change ->
         change.endsWith(REMOVED)

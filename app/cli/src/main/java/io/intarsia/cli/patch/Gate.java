@@ -81,7 +81,8 @@ record Gate(
     if (!boot.knowsServices()) {
       notes.accept(
           version.reference()
-              + " did not report the state of its services, so only failures on its console count");
+              + " did not report the state of its services, so only failures on its console count;"
+              + " that needs the QEMU guest agent, or DHCP and an SSH server");
     }
     if (newFailures(boot, before).isEmpty()) {
       return null;

@@ -40,7 +40,7 @@ final class ImageUpdate {
     this.options = gate.options();
     this.current = current;
     this.newBase = newBase;
-    this.attempts = new Attempts(library, current);
+    this.attempts = new Attempts(gate, current);
   }
 
   Verdict run() throws IOException {
@@ -78,7 +78,7 @@ final class ImageUpdate {
       library.releases().holdDefault(current.image());
       operations.refresh(current.image());
       last = lastDownload();
-      attempts = new Attempts(library, current);
+      attempts = new Attempts(gate, current);
     }
     if (last == null
         || (last.version() <= current.version()
@@ -162,7 +162,7 @@ final class ImageUpdate {
     if (changes.isEmpty()) {
       return withoutUpgrade(version, source);
     }
-    Optional<VersionSummary> refused = refused(source, changes);
+    Optional<VersionSummary> refused = refused(version, source, changes);
     if (refused.isPresent()) {
       return Verdict.refused(refused.get());
     }
@@ -183,7 +183,7 @@ final class ImageUpdate {
       VersionSummary version, @Nullable ImageReference source, List<String> changes)
       throws IOException {
     if (options.isDryRun()
-        || refused(source, changes).isPresent()
+        || refused(version, source, changes).isPresent()
         || attempts.upgrade(version, changes).isPresent()) {
       return false;
     }
@@ -200,7 +200,7 @@ final class ImageUpdate {
     boolean isRefused =
         (state == ReleaseState.REJECTED || state == ReleaseState.WITHDRAWN) && !options.retries();
     Optional<VersionSummary> refused =
-        isRefused ? Optional.of(version) : refused(source, List.of());
+        isRefused ? Optional.of(version) : refused(version, source, List.of());
     if (refused.isPresent()) {
       return Verdict.refused(refused.get());
     }
@@ -209,9 +209,10 @@ final class ImageUpdate {
         : testAndRelease(version);
   }
 
-  private Optional<VersionSummary> refused(@Nullable ImageReference source, List<String> changes)
+  private Optional<VersionSummary> refused(
+      VersionSummary version, @Nullable ImageReference source, List<String> changes)
       throws IOException {
-    return options.retries() ? Optional.empty() : attempts.refused(source, changes);
+    return options.retries() ? Optional.empty() : attempts.refused(version, source, changes);
   }
 
   private Verdict testAndRelease(VersionSummary version) throws IOException {

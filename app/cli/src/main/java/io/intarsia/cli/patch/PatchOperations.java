@@ -7,6 +7,7 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ public interface PatchOperations {
    */
   Rebased rebase(ImageReference version, @Nullable ImageReference oldBase, ImageReference newBase)
       throws IOException;
+
+  /** {@code NAME VERSION} for each installed package. */
+  Set<String> packages(ImageReference version) throws IOException;
 
   /** Why the packages of a version cannot be upgraded. */
   Optional<String> unsupported(ImageReference version) throws IOException;

@@ -63,7 +63,15 @@ public final class PatchReport {
                     .map(boot -> boot.result().word())
                     .orElse(NONE))
         .left("RESULT", each -> each.result().word())
-        .print(text, outcomes);
+        .print(text, outcomes.stream().map(PatchReport::row).toList());
+  }
+
+  /** The figures of a withdrawn version would look like those of a new release. */
+  private static PatchOutcome row(PatchOutcome outcome) {
+    return outcome.result() == PatchOutcome.Result.WITHDRAWN
+        ? new PatchOutcome(
+            outcome.from(), null, outcome.result(), outcome.reason(), null, outcome.before())
+        : outcome;
   }
 
   private static List<String> remarks(PatchOutcome outcome) {

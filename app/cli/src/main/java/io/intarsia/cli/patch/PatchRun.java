@@ -206,7 +206,7 @@ public final class PatchRun {
     if (verdict.result() == Result.CURRENT
         || (verdict.version() != null && verdict.result() != Result.WITHDRAWN)) {
       for (ImageReference obsolete :
-          new Attempts(library, current)
+          new Attempts(gate, current)
               .obsolete(Objects.requireNonNullElse(verdict.version(), current))) {
         library.releases().discard(obsolete);
       }

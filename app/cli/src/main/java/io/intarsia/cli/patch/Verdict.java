@@ -23,6 +23,7 @@ record Verdict(
         : new Verdict(
             PatchOutcome.Result.WITHDRAWN,
             version,
-            version.reference() + " was withdrawn, and there is no newer update");
+            version.reference()
+                + " was withdrawn, and there is no newer update; --retry installs it again");
   }
 }

@@ -206,6 +206,18 @@ class PatchRunTest {
   }
 
   @Test
+  void aHoldEndsTheRollbackOfAnUpdateThatCameWithTheBase() throws IOException {
+    publish(BASE);
+    patch();
+    library.setDefault("db", 1);
+    edit("db", "db", packages -> packages.put("unrelated", 1));
+    assertThat(patch()).endsWith("withdrawn");
+    edit("db", "db", packages -> packages.put(SimulatedOperations.HOLD + BASE, 1));
+    assertThat(patch()).endsWith("released");
+    assertThat(world.read(defaultOf("db"))).containsEntry(BASE, 1);
+  }
+
+  @Test
   void retentionKeepsThePreviousReleaseDespiteIntermediateVersions() throws IOException {
     publish(BASE);
     publish("db");

@@ -39,6 +39,9 @@ final class SimulatedOperations implements PatchOperations {
   /** An image with this package conflicts with every new base. */
   static final String CLASH = "clash";
 
+  /** The prefix of an entry that holds a package. */
+  static final String HOLD = "hold-";
+
   private static final String DOWNLOAD = "download";
   private static final int DISK_BYTES = 4096;
 
@@ -142,8 +145,14 @@ final class SimulatedOperations implements PatchOperations {
     List<String> conflicts = packages.containsKey(CLASH) ? List.of("/etc/clash") : List.of();
     Map<String, Integer> theirs = read(newBase);
     theirs.remove(CLASH);
+    theirs.keySet().removeIf(name -> packages.containsKey(HOLD + name));
     packages.putAll(theirs);
     return new Rebased(candidate(version.name(), newBase, packages), conflicts);
+  }
+
+  @Override
+  public Set<String> packages(ImageReference version) throws IOException {
+    return Set.copyOf(lines(read(version)));
   }
 
   @Override
@@ -155,8 +164,9 @@ final class SimulatedOperations implements PatchOperations {
     Map<String, Integer> pending = new TreeMap<>(repository);
     pending
         .entrySet()
-        .removeIf(
-            each -> installed.getOrDefault(each.getKey(), Integer.MAX_VALUE) >= each.getValue());
+        .removeIf(each ->
+            installed.containsKey(HOLD + each.getKey())
+                || installed.getOrDefault(each.getKey(), Integer.MAX_VALUE) >= each.getValue());
     return pending;
   }
 

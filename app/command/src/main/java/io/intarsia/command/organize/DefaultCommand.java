@@ -1,5 +1,6 @@
 package io.intarsia.command.organize;
 
+import io.intarsia.catalog.ReleaseState;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -75,6 +76,11 @@ public final class DefaultCommand extends LibraryCommand {
     }
   }
 
+  private static boolean isPatchRelease(VersionSummary version) {
+    return version.knownStatus().state() == ReleaseState.RELEASED
+        && version.knownStatus().patchStep() != null;
+  }
+
   @Override
   protected int run(LibraryServices library) throws IOException {
     String name = image.get().name();
@@ -95,6 +101,11 @@ public final class DefaultCommand extends LibraryCommand {
         .flatMap(each -> StatusReport.objection(each.knownStatus()).stream())
         .forEach(objection ->
             program.note(name + "@" + number + " is now the default, although it " + objection));
+    if (before.stream().anyMatch(each -> each.version() > number && isPatchRelease(each))) {
+      program.hint(
+          "'patch' will not repeat the withdrawn update, but its next update includes the same packages and moves the pin;"
+              + " hold any package that must stay out");
+    }
     CloudReport.afterChange(library, name, number).ifPresent(program::hint);
     String outcome =
         chosen == null

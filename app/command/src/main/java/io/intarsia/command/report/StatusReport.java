@@ -125,10 +125,13 @@ public final class StatusReport {
 
   public static String text(VersionStatus.Boot boot) {
     List<String> failed = boot.failedServices();
-    return boot.result().word()
-        + ": "
-        + boot.reason()
-        + (failed.isEmpty() ? "" : "; failed services: " + names(failed, failed.size()));
+    String outcome = boot.result().word() + ": " + boot.reason();
+    if (!failed.isEmpty()) {
+      return outcome + "; failed services: " + names(failed, failed.size());
+    }
+    return boot.result() == VersionStatus.Boot.Result.PASSED && !boot.knowsServices()
+        ? outcome + "; the state of its services is unknown"
+        : outcome;
   }
 
   /** The first few of {@code count} names. */

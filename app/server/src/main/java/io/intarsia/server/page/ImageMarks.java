@@ -153,13 +153,18 @@ public record ImageMarks(
         user.administrator()
             || user.name().equals(summary.owner())
             || (by != null && by.name().equals(user.name()));
+    String patch = "intarsia patch " + summary.name();
     return new Mark(
         "patch",
         Level.PROBLEM,
         "not patched",
         "The last attempt to patch it failed" + (seesText ? ": " + problem.text() : "") + ".",
         problem.by(),
-        List.of(new Command("To try again", "intarsia patch " + summary.name())));
+        image.newerStatus().state() == ReleaseState.WITHDRAWN
+            ? List.of(
+                new Command("To look for a newer update", patch),
+                new Command("To install the withdrawn update again", patch + " --retry"))
+            : List.of(new Command("To try again", patch)));
   }
 
   /** Whether the problem only repeats the reason for the rejection. */
@@ -168,12 +173,14 @@ public record ImageMarks(
   }
 
   /**
-   * It skips an image without a release, a rejected update, and the child of an outdated parent.
+   * It skips an image without a release, a rejected or withdrawn update, and the child of an
+   * outdated parent.
    */
   private static boolean canPatch(ImageStatus image) {
     OutdatedImage outdated = image.outdated();
     return image.status().state() == ReleaseState.RELEASED
         && image.newerStatus().state() != ReleaseState.REJECTED
+        && image.newerStatus().state() != ReleaseState.WITHDRAWN
         && (outdated == null || outdated.canRebase());
   }
 

@@ -39,6 +39,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Does the steps of {@code patch} on this host, as the commands of the same names do. */
@@ -85,7 +86,7 @@ final class HostPatchOperations implements PatchOperations {
   private @Nullable Source trustedSource(LastDownload last) throws IOException {
     Source source = new TrustedSources(program).find(last.version(), last.origin());
     if (source == null) {
-      warnOnce("the upstream was not checked: " + RefreshCommand.untrusted(last));
+      warnOnce("the upstream was not checked: " + RefreshCommand.untrusted(last) + " as root");
     }
     return source;
   }
@@ -122,6 +123,13 @@ final class HostPatchOperations implements PatchOperations {
         .filter(each -> each.resolution() == null)
         .forEach(each -> conflicts.add("package " + each.name()));
     return new Rebased(reference(created), conflicts);
+  }
+
+  @Override
+  public Set<String> packages(ImageReference version) throws IOException {
+    return library.software(version).packages().stream()
+        .map(each -> each.name() + " " + each.version())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   @Override

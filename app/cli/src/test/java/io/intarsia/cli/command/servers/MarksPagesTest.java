@@ -157,6 +157,19 @@ class MarksPagesTest {
   }
 
   @Test
+  void afterARollbackOnlyARetryIsOfferedToInstallTheUpdate() throws Exception {
+    record("base@1", scan(new Fixable(1, 0, 0, 0, 0)));
+    record(
+        "base@1",
+        VersionStatus.of(new Boot(Boot.Result.PASSED, "login prompt", false, List.of(), null)));
+    run("default base@1");
+    record("base@1", VersionStatus.of(new VersionStatus.PatchProblem("it was withdrawn", null)));
+    assertThat(admin.text("/images/base"))
+        .contains("patch base --retry", "the state of its services is unknown")
+        .doesNotContain("To install the updates");
+  }
+
+  @Test
   void marksRevealNothingOfUnreadableImages() throws Exception {
     record("web@1", VersionStatus.of(new VersionStatus.PatchProblem("cannot read base@2", null)));
     try (PageVisitor anna = new PageVisitor(library, ANNA)) {
