@@ -20,6 +20,8 @@ provide() {
   # A pass must be a pass of this source tree.
   unset INTARSIA_COMMAND
   set_test_environment
+  # Some cloud hosts have /dev/kvm without hardware virtualization. libguestfs would use it, and hang.
+  [ "$(uname -m)" != x86_64 ] || grep -qwE 'vmx|svm' /proc/cpuinfo || export LIBGUESTFS_BACKEND_SETTINGS=force_tcg
   for need; do
     # shellcheck disable=SC2086
     case $need in
