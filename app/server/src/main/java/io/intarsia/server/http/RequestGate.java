@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestGate {
   private static final int MAX_CAUSES = 5;
-  private static final long SMALL_BODY = 64 << 10;
+  private static final long SMALL_BODY = 1 << 20;
 
   private final LocalServices library;
   private final Users users;
@@ -131,7 +131,10 @@ public final class RequestGate {
     return failure;
   }
 
-  /** An unread body would close the connection, possibly just as the next request arrives. */
+  /**
+   * An unread body would close the connection, possibly just as the next request arrives. Some
+   * clients, such as Java's, then report the failed write instead of the response.
+   */
   private static void skipBody(Request request) {
     if (request.getLength() > 0 && request.getLength() <= SMALL_BODY) {
       try {

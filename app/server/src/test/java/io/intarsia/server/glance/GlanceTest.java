@@ -285,6 +285,7 @@ class GlanceTest {
         cloud.send("p14:member", "PUT", file, "application/octet-stream", DATA);
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(new String(response.body(), US_ASCII)).contains("set the container_format");
+    assertThat(response.headers().allValues("Connection")).doesNotContain("close");
   }
 
   @ParameterizedTest
