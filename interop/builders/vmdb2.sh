@@ -50,7 +50,7 @@ mke2fs -q -t ext4 -d job job.raw 1G >/dev/null
 truncate -s 1500M disk.raw
 # Some cloud hosts have /dev/kvm without hardware virtualization, where an ordinary kernel does not boot.
 grep -qwE 'vmx|svm' /proc/cpuinfo && accelerators=kvm:tcg || accelerators=tcg
-timeout 3600 qemu-system-x86_64 -machine accel=$accelerators -m 2G -nographic -monitor none -nic none -no-reboot \
+timeout 3600 qemu-system-x86_64 -machine accel="$accelerators" -m 2G -nographic -monitor none -nic none -no-reboot \
   -kernel "$tools/vmlinuz" -initrd "$tools/initrd.img" \
   -append 'console=ttyS0 quiet panic=-1 mitigations=off root=/dev/vdb rw init=/bin/sh -- -c "mount /dev/vdc /mnt; . /mnt/run"' \
   -drive file=disk.raw,format=raw,if=virtio,cache=unsafe -drive file=tools.raw,format=raw,if=virtio,cache=unsafe \
