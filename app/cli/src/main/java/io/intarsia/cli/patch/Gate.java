@@ -82,7 +82,7 @@ record Gate(
       notes.accept(
           version.reference()
               + " did not report the state of its services, so only failures on its console count;"
-              + " that needs the QEMU guest agent, or DHCP and an SSH server");
+              + " a full check needs the QEMU guest agent, or DHCP and an SSH server");
     }
     if (newFailures(boot, before).isEmpty()) {
       return null;
