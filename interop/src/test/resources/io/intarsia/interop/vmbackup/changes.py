@@ -117,6 +117,9 @@ def junction(path=None, target=None):
 def change_special(makers):
     """Files are created, linked, moved, touched and deleted, alone or with their directory."""
     os.makedirs('special', exist_ok=True)
+    # A version lists at most 64 squashfs files. At that limit, the removal of one causes a full listing.
+    while len(names := sorted(os.listdir('special'))) > 24:
+        shutil.rmtree(f'special/{random.choice(names)}')
     for make in makers:
         os.mkdir(directory := new_path('special'))
         make(new_path(directory))
