@@ -55,6 +55,21 @@ class DeviceCheckOutTest {
     }
   }
 
+  @Test
+  void loopDeviceProtectsOnlyItsOwnFile() {
+    Kernel.required();
+    Path other = target.resolveSibling("other.raw");
+    Tool.run("touch", other);
+    withLoopDevice(
+        "",
+        _ -> {
+          cli.refused("attached to /dev/loop", "checkout", "image", target);
+          Tool.run("rm", target);
+          cli.good("checkout", "image", other);
+        });
+    Tool.run("cmp", image, other);
+  }
+
   private void withLoopDevice(String option, Consumer<Path> work) {
     String name = Tool.run("sh", "-euc", "losetup -f --show " + option + " \"$0\"", target).text();
     Path device = Path.of(name.strip());

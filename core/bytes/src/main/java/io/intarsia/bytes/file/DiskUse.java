@@ -56,7 +56,10 @@ public final class DiskUse {
       }
     }
     Path backing = backingFile(DeviceUse.wholeDisk(device));
-    String use = backing == null ? null : byHolder(OpenDescriptors.of(backing), false);
+    if (backing == null || !Files.exists(backing)) {
+      return null;
+    }
+    String use = byHolder(OpenDescriptors.of(backing), false);
     return use == null ? null : backing + " is " + use;
   }
 
@@ -110,19 +113,28 @@ public final class DiskUse {
   private static @Nullable String byLoopDevice(Path path) throws IOException {
     for (Path loop : OpenDescriptors.list(BLOCK_DEVICES, "loop*")) {
       Path backing = backingFile(loop);
-      if (backing != null && Files.isSameFile(backing, path)) {
+      if (backing != null && isSameFile(backing, path)) {
         return "attached to /dev/" + loop.getFileName();
       }
     }
     return null;
   }
 
-  /** The file behind a disk in sysfs; null unless that is a loop device whose file is visible. */
+  /** Another program's backing file may be inaccessible, or disappear at any time. */
+  private static boolean isSameFile(Path backing, Path path) {
+    try {
+      return Files.isSameFile(backing, path);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** The file behind a disk in sysfs, which need not exist; null unless that is a loop device. */
   private static @Nullable Path backingFile(Path disk) {
     try {
       byte[] name = Files.readAllBytes(disk.resolve("loop/backing_file"));
       Path file = Path.of(new String(name, StandardCharsets.UTF_8).replaceFirst("\n$", ""));
-      return file.isAbsolute() && Files.exists(file) ? file : null;
+      return file.isAbsolute() ? file : null;
     } catch (IOException | InvalidPathException e) {
       return null;
     }
