@@ -7,6 +7,7 @@ import io.intarsia.store.blob.Replacement;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.inventory.InventoryEntry;
+import io.intarsia.store.inventory.StoredText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -100,13 +101,17 @@ public record SettingsFiles(StoreLocation location, BlobStore blobs, StoreHeader
     record(InventoryEntry.NONE);
   }
 
-  /** Brings the copy and the entry up to date. */
+  /**
+   * Brings the copy and the entry up to date. A damaged inventory is left for a repair to report.
+   */
   public void update() throws IOException {
     CopiedValue value = value();
     byte[] bytes = value.read();
     if (bytes != null) {
       value.updateCopy();
-      record(InventoryEntry.of(Inventory.digest(bytes)));
+      if (StoredText.read(blobs, Inventory.shardOf(KEY)).damage() == null) {
+        record(InventoryEntry.of(Inventory.digest(bytes)));
+      }
     }
   }
 

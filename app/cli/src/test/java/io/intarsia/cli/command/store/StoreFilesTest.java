@@ -16,6 +16,7 @@ import io.intarsia.store.StoreFile;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.inventory.Inventory;
 import io.intarsia.store.session.LocalCoordination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -217,6 +218,16 @@ class StoreFilesTest {
     assertUnchanged();
     harm(Harm.EMPTY, "settings", "settings.copy");
     assertThat(complete.json("repair").at("/lostFiles/0").asString()).isEqualTo("settings");
+  }
+
+  @Test
+  void anUpdateOfTheMirrorDoesNotHideDamageToTheInventory() throws Exception {
+    String shard = Inventory.shardOf("settings");
+    harm(Harm.DAMAGE, shard);
+    assertUpdateKeepsEssentialFiles();
+    assertDamaged(shard, "verify", "--quick");
+    assertThat(complete.good("repair").text()).contains(REPAIRED);
+    assertUnchanged();
   }
 
   @Test
