@@ -81,6 +81,9 @@ public interface Catalog extends AutoCloseable {
   /** The next version number of a known or new image. It skips those that lost records may hold. */
   long nextVersionNumber(long imageId) throws CatalogException;
 
+  /** Whether a version of an image, even a removed one, was created in this millisecond. */
+  boolean hasVersionCreatedAt(long imageId, Instant time) throws CatalogException;
+
   /** All images by name (in the order of its bytes), those without a present version included. */
   List<Image> images() throws CatalogException;
 

@@ -195,6 +195,16 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
+  public synchronized boolean hasVersionCreatedAt(long imageId, Instant time)
+      throws CatalogException {
+    return database.number(
+            "SELECT COUNT(*) FROM version WHERE image_id = ? AND created_millis = ?",
+            imageId,
+            time.toEpochMilli())
+        > 0;
+  }
+
+  @Override
   public synchronized List<Image> images() throws CatalogException {
     List<Image> images = database.inSnapshot(() -> Images.select(database, "ORDER BY i.name"));
     if (!database.cipher().isPlain()) {

@@ -218,15 +218,23 @@ record VersionCommit(
             : List.of());
   }
 
-  /** Other stores recognize a version by this time, so it must advance even if the clock stands. */
+  /**
+   * Other stores recognize a version by this time, so it must be unique in its image even if the
+   * clock stands still or was set back.
+   */
   private Instant creationTime(Catalog catalog, VersionId id) throws IOException {
     Instant now = workspace.now().truncatedTo(ChronoUnit.MILLIS);
     Version before =
         id.number() == 1 ? null : catalog.version(new VersionId(id.imageId(), id.number() - 1));
-    return before != null
-            && !before.created().isBefore(now)
-            && before.created().isBefore(now.plusSeconds(1))
-        ? before.created().plusMillis(1)
-        : now;
+    Instant time =
+        before != null
+                && !before.created().isBefore(now)
+                && before.created().isBefore(now.plusSeconds(1))
+            ? before.created().plusMillis(1)
+            : now;
+    while (catalog.hasVersionCreatedAt(id.imageId(), time)) {
+      time = time.plusMillis(1);
+    }
+    return time;
   }
 }

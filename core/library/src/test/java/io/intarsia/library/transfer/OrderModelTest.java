@@ -41,6 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OrderModelTest {
   private static final int STEPS = 45;
 
+  /** The odd second keeps all dates distinct, since clocks are wrong by whole hours. */
+  private static final Duration TICK = Duration.ofSeconds(3601);
+
   @TempDir private Path directory;
   private final List<Host> hosts = new ArrayList<>();
   private volatile Instant time = Instant.parse("2020-01-01T00:00:00Z");
@@ -125,6 +128,20 @@ class OrderModelTest {
         .isEmpty();
   }
 
+  @Test
+  void sendsAVersionThatWasCheckedInAtTheTimeOfARemovedOne() throws IOException {
+    Host source = new Host();
+    source.checkIn();
+    Instant first = time;
+    source.checkIn();
+    Host copy = new Host().pullAll(source);
+    source.remove(source.versions().getFirst());
+    source.skew = Duration.between(time.plus(TICK), first);
+    source.checkIn();
+
+    assertThat(copy.pullAll(source).order()).containsExactly(1, 2, 3);
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void allStoresHaveTheTrueOrderIfClocksAreRight(long seed) throws IOException {
@@ -196,9 +213,8 @@ class OrderModelTest {
     }
   }
 
-  /** The odd second keeps all dates distinct, since clocks are wrong by whole hours. */
   private synchronized void tick() {
-    time = time.plusSeconds(3601);
+    time = time.plus(TICK);
   }
 
   private static List<Integer> common(List<Integer> order, List<Integer> other) {
