@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class PushVersion {
   private final Progress progress;
   private final RateLimit limit;
   private boolean keepsDefault;
+  private @Nullable Instant sharedTime;
   private long sentChunks;
   private long sentBytes;
   private long knownChunks;
@@ -55,10 +57,22 @@ public final class PushVersion {
     return this;
   }
 
+  /**
+   * Names a version of the image that the receiver has, by its check-in time. Otherwise the
+   * receiver recognizes the image only if it has one of the {@linkplain SentVersion#siblings
+   * nearest versions}.
+   */
+  @Internal
+  public PushVersion sharing(@Nullable Instant created) {
+    sharedTime = created;
+    return this;
+  }
+
   /** Sends a version, renamed unless {@code name} is null. A rerun resumes the transfer. */
   public PushResult run(ImageReference version, @Nullable String name) throws IOException {
     Offer offer = from.offer(version);
-    SentVersion sent = offer.version();
+    SentVersion sent =
+        sharedTime == null ? offer.version() : offer.version().withSibling(sharedTime);
     Set<String> candidates = new LinkedHashSet<>(List.of(sent.id()));
     candidates.addAll(offer.similar());
     List<String> common = common(candidates);

@@ -9,6 +9,7 @@ import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.record.Dropped;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,28 @@ public record SentVersion(
 
   boolean isHeldBack() {
     return status != null && status.state() != ReleaseState.RELEASED;
+  }
+
+  /** A copy with one more sibling. */
+  SentVersion withSibling(Instant sibling) {
+    return new SentVersion(
+        id,
+        image,
+        number,
+        created,
+        Stream.concat(siblings.stream(), Stream.of(sibling)).toList(),
+        author,
+        message,
+        ancestors,
+        sizes,
+        sourceFormat,
+        fileSystems,
+        leftOut,
+        notes,
+        droppedBytes,
+        dropped,
+        neighbors,
+        status);
   }
 
   /** A copy with new siblings and ancestors, and no author. */

@@ -187,7 +187,7 @@ public final class OffsiteCopy {
     }
     for (int number : unsent) {
       try {
-        report.pushed().add(send(image.name(), number));
+        report.pushed().add(send(image, number));
       } catch (IOException e) {
         if (number == lastGood || !isDamage.test(e)) {
           throw e;
@@ -254,7 +254,7 @@ public final class OffsiteCopy {
       OffsiteImage image, List<VersionSummary> damaged, List<VersionSummary> failed)
       throws IOException {
     for (int number : image.originalsOf(join(damaged, List.of(image.copies().getLast())))) {
-      send(image.name(), number);
+      send(image, number);
     }
     return join(verify(failed), read(image.name()).damagedCopies());
   }
@@ -288,9 +288,11 @@ public final class OffsiteCopy {
     return recorder.read(name);
   }
 
-  private PushResult send(String image, int number) throws IOException {
-    PushVersion push = new PushVersion(from.transfer(), to.transfer(), progress, limit);
-    return retry.whileBroken(() -> push.run(new ImageReference(image, number), null));
+  private PushResult send(OffsiteImage image, int number) throws IOException {
+    PushVersion push =
+        new PushVersion(from.transfer(), to.transfer(), progress, limit)
+            .sharing(image.sharedTime());
+    return retry.whileBroken(() -> push.run(new ImageReference(image.name(), number), null));
   }
 
   /** The versions of both lists, each once, by number. */

@@ -5,6 +5,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of one image in this store and off-site, including removed ones. Their numbers may
@@ -41,9 +43,19 @@ public record OffsiteImage(String name, List<VersionSummary> local, List<Version
     return present(remote);
   }
 
-  void requireSameImage() throws LibraryException {
+  /** The creation time of a copy whose original is or was here; null if there is none. */
+  @Nullable Instant sharedTime() {
     Set<String> originals = times(local);
-    if (!copies().isEmpty() && times(copies()).stream().noneMatch(originals::contains)) {
+    return copies().reversed().stream()
+        .map(VersionSummary::created)
+        .filter(originals::contains)
+        .findFirst()
+        .map(Instant::parse)
+        .orElse(null);
+  }
+
+  void requireSameImage() throws LibraryException {
+    if (!copies().isEmpty() && sharedTime() == null) {
       throw new LibraryException(
           "the name '"
               + name

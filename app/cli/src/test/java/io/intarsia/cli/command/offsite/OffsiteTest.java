@@ -103,6 +103,22 @@ class OffsiteTest {
         .containsExactly("[web@2,web@3]", "[web@1,web@3]", "[web@2,web@3]", "[www@1]");
   }
 
+  /** An offer names only the 100 nearest removed versions. */
+  @Test
+  void resumesAfterMoreThan100BackupsHaveExpired() throws IOException {
+    backUp("web");
+    assertThat(push("").status()).isZero();
+    for (int night = 0; night < 101; night++) {
+      backUp("web");
+    }
+    Run.good(home, "remove", "web", "--keep-last", "1");
+
+    Run resumed = push("");
+
+    assertThat(resumed.status()).as(resumed.err()).isZero();
+    assertThat(recordedCopies()).containsExactlyInAnyOrder("web@1", "web@102");
+  }
+
   @Test
   void reportsAndRepairsOffsiteDamage() throws IOException {
     backUp("web");

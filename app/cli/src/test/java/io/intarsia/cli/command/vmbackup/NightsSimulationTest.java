@@ -345,6 +345,7 @@ class NightsSimulationTest {
    * nights later.
    */
   private void checkPush(NightlyRun run) {
+    count("push");
     assertThat(run.steps())
         .filteredOn(step -> step.name().equals("push"))
         .singleElement()
