@@ -13,7 +13,6 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cli</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <!-- The libraries of CycloneDX and SPDX validate our bills of materials. They bring Jackson 2 beside our Jackson 3, with which they share these annotations. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><scope>test</scope></dependency>

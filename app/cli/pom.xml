@@ -25,7 +25,6 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- SQLite's driver logs through slf4j, which warns on standard error if it has no backend. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
     <intarsia.commit>unknown commit</intarsia.commit>

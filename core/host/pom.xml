@@ -7,6 +7,6 @@
   <description>Finds and runs other programs, and reads their JSON output</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-versions</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

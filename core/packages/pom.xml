@@ -7,7 +7,7 @@
   <description>What software an image has: package databases, orders of versions, SBOMs, advisories</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-bytes</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>us.springett</groupId><artifactId>cvss-calculator</artifactId></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -12,7 +12,7 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-filesystems</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-store</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-catalog</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,9 +1,9 @@
 package io.intarsia.mirror;
 
-import io.intarsia.library.host.Json;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What rclone says about the storage behind a remote.
@@ -24,8 +24,9 @@ record Backend(
     @Nullable String listedHash) {
 
   /** Reads the output of {@code rclone backend features}. */
-  static Backend of(Json description) {
-    List<String> hashes = description.at("Hashes").elements().stream().map(Json::text).toList();
+  static Backend of(JsonNode description) {
+    List<String> hashes =
+        description.path("Hashes").valueStream().map(each -> each.asString("")).toList();
     // rclone calls a share a bucket too, but it has real directories.
     boolean isShare = has(description, "BucketBased") && has(description, "DirMove");
     return new Backend(
@@ -39,7 +40,7 @@ record Backend(
             : Stream.of("md5", "sha1").filter(hashes::contains).findFirst().orElse(null));
   }
 
-  private static boolean has(Json description, String feature) {
-    return description.text("Features/" + feature).equals("true");
+  private static boolean has(JsonNode description, String feature) {
+    return description.at("/Features/" + feature).asBoolean(false);
   }
 }

@@ -4,7 +4,6 @@ import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.text.DurationText;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.host.HostProgram;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs rclone, and kills it when it stops making progress.
@@ -204,14 +204,14 @@ public record Rclone(Map<String, String> environment, Duration stall) {
     }
 
     synchronized void log(String line) {
-      count(log.add(line).at("stats"));
+      count(log.add(line).path("stats"));
     }
 
     /** Failed attempts reset some counters, so only a new maximum is progress. */
-    private void count(Json stats) {
+    private void count(JsonNode stats) {
       for (String name : COUNTERS) {
         long before = counters.getOrDefault(name, 0L);
-        long now = stats.text(name).matches("\\d{1,18}") ? Long.parseLong(stats.text(name)) : 0;
+        long now = stats.path(name).asLong(0);
         if (now > before) {
           counters.put(name, now);
           steps.incrementAndGet();

@@ -1,6 +1,5 @@
 package io.intarsia.mirror;
 
-import io.intarsia.library.host.Json;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Follows remotes such as alias, crypt and union down to the local directories that hold their
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param remotes the output of {@code rclone config dump}
  */
-record RcloneConfig(Json remotes, Map<String, String> environment) {
+record RcloneConfig(JsonNode remotes, Map<String, String> environment) {
   private static final Pattern REMOTE =
       Pattern.compile("(:?[^,:/]+)((?:,(?:[^:'\"]|'[^']*'|\"[^\"]*\")*+)?):(.*)", Pattern.DOTALL);
   private static final Pattern PARAMETER =
@@ -64,7 +64,7 @@ record RcloneConfig(Json remotes, Map<String, String> environment) {
 
   /** Looks where rclone does, in the same order. Empty if the option is not set. */
   private String setting(String name, String type, String option, Map<String, String> parameters) {
-    String value = remotes.members().getOrDefault(name, Json.EMPTY).text(option);
+    String value = remotes.path(name).path(option).asString("");
     value = environment.getOrDefault(variable(type, option), value);
     value = environment.getOrDefault(variable("config_" + name, option), value);
     return parameters.getOrDefault(option, value);

@@ -35,6 +35,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * An rclone process, and a client of its <a href="https://rclone.org/rc/">remote control API</a>.
@@ -84,7 +86,7 @@ final class RcloneControl implements AutoCloseable {
     }
 
     /** Empty if the body is plain text. */
-    Json json() throws IOException {
+    JsonNode json() throws IOException {
       String text = new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
       try {
         return Json.parse(text);
@@ -92,7 +94,7 @@ final class RcloneControl implements AutoCloseable {
         if (isSuccess()) {
           throw new LibraryException("incomplete response", e);
         }
-        return Json.EMPTY;
+        return MissingNode.getInstance();
       }
     }
 
@@ -100,7 +102,7 @@ final class RcloneControl implements AutoCloseable {
       if (isSuccess()) {
         return this;
       }
-      String error = json().text("error");
+      String error = json().path("error").asString("");
       throw new LibraryException(error.isEmpty() ? "HTTP status " + status : error);
     }
 
@@ -127,7 +129,7 @@ final class RcloneControl implements AutoCloseable {
     try (BufferedReader in = process.errorReader(StandardCharsets.UTF_8)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         if (!port.isDone()) {
-          boolean isNotice = log.add(line).text("level").matches("notice|warning");
+          boolean isNotice = log.add(line).path("level").asString("").matches("notice|warning");
           Matcher address = ADDRESS.matcher(line);
           if (isNotice && address.find()) {
             port.complete(Integer.valueOf(address.group(1)));
@@ -145,7 +147,7 @@ final class RcloneControl implements AutoCloseable {
   }
 
   /** Calls a method that has a small result. */
-  Json call(String method, Map<String, ?> parameters) throws IOException {
+  JsonNode call(String method, Map<String, ?> parameters) throws IOException {
     try (Response response = post(method, parameters)) {
       return response.requireSuccess().json();
     }

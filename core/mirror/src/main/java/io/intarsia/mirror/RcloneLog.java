@@ -2,6 +2,8 @@ package io.intarsia.mirror;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.host.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Extracts the reason for a failure from rclone's standard error. Thread-safe. */
 final class RcloneLog {
@@ -11,11 +13,12 @@ final class RcloneLog {
   private String plainText = "";
 
   /** Returns the line's fields, if it has any. */
-  synchronized Json add(String line) {
+  synchronized JsonNode add(String line) {
     try {
-      Json entry = line.startsWith("{") ? Json.parse(line) : addPlain(line);
-      if (firstError.isEmpty() && entry.text("level").matches("error|critical|fatal")) {
-        firstError = entry.text("msg"); // later ones only sum up
+      JsonNode entry = line.startsWith("{") ? Json.parse(line) : addPlain(line);
+      if (firstError.isEmpty()
+          && entry.path("level").asString("").matches("error|critical|fatal")) {
+        firstError = entry.path("msg").asString(""); // later ones only sum up
       }
       return entry;
     } catch (LibraryException e) {
@@ -24,10 +27,10 @@ final class RcloneLog {
   }
 
   /** Fatal errors are plain text, after a timestamp, and may span several lines. */
-  private Json addPlain(String line) {
+  private JsonNode addPlain(String line) {
     plainText += " " + line.replaceFirst("^[\\d/]+ [\\d:]+ ", "");
     plainText = plainText.substring(Math.max(0, plainText.length() - MAX_TEXT));
-    return Json.EMPTY;
+    return MissingNode.getInstance();
   }
 
   /** Appends the reason, if there is one. */

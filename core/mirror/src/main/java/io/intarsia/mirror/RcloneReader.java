@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads ranges of a remote's files through an {@link RcloneServer}. That does not say why a request
@@ -177,9 +178,9 @@ public final class RcloneReader implements MirrorSource {
       throw new IOException("cannot list %s in %s: %s".formatted(folder, named, e.getMessage()), e);
     }
     Map<String, Long> sizes = new HashMap<>();
-    for (Json file : Json.parse(new String(json, StandardCharsets.UTF_8)).elements()) {
-      if (file.text("size").matches("\\d{1,18}")) {
-        sizes.put(file.text("name"), Long.parseLong(file.text("size")));
+    for (JsonNode file : Json.parse(new String(json, StandardCharsets.UTF_8))) {
+      if (file.path("size").asLong(-1) >= 0) {
+        sizes.put(file.path("name").asString(""), file.path("size").asLong());
       }
     }
     return sizes;
@@ -317,7 +318,8 @@ public final class RcloneReader implements MirrorSource {
         rclone.run(List.of("lsjson", "--stat", "--metadata", ALIAS + file), Progress.none());
     return stat.error() == null
         && Json.parse(String.join("\n", stat.lines()))
-            .text("Metadata/tier")
+            .at("/Metadata/tier")
+            .asString("")
             .matches("GLACIER|DEEP_ARCHIVE");
   }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
 
 /** The requests of one {@link RcloneStep}, as calls of rclone's API that share their statistics. */
 final class RcloneRequests implements RemoteSession.Requests {
@@ -83,7 +84,8 @@ final class RcloneRequests implements RemoteSession.Requests {
       }
       hasListed = true;
       return entries(
-          response, item -> entry(item.text("Path").substring(prefix.length()), item, hash));
+          response,
+          item -> entry(item.path("Path").asString("").substring(prefix.length()), item, hash));
     }
   }
 
@@ -91,8 +93,8 @@ final class RcloneRequests implements RemoteSession.Requests {
   public @Nullable Entry lookUp(String file, @Nullable String hash) throws IOException {
     Map<String, ?> parameters =
         file(file).with(Map.of("opt", fields("filesOnly", hash), "_group", group));
-    Json item = control.call("operations/stat", parameters).at("item");
-    return item.members().isEmpty() ? null : entry(item.text("Name"), item, hash);
+    JsonNode item = control.call("operations/stat", parameters).path("item");
+    return item.isEmpty() ? null : entry(item.path("Name").asString(""), item, hash);
   }
 
   @Override
@@ -101,7 +103,10 @@ final class RcloneRequests implements RemoteSession.Requests {
         Map.of("fs", directory, "command", "restore-status", "opt", Map.of("all", ""));
     try (var response = post("backend/command", parameters, Map.of())) {
       return entries(
-          response, item -> new Entry(item.text("Remote"), 0, "", item.text("StorageClass")));
+          response,
+          item ->
+              new Entry(
+                  item.path("Remote").asString(""), 0, "", item.path("StorageClass").asString("")));
     }
   }
 
@@ -118,16 +123,19 @@ final class RcloneRequests implements RemoteSession.Requests {
         Stream.ofNullable(hash).toList());
   }
 
-  private static Entry entry(String name, Json item, @Nullable String hash) {
-    return item.text("IsDir").equals("true")
+  private static Entry entry(String name, JsonNode item, @Nullable String hash) {
+    return item.path("IsDir").asBoolean(false)
         ? new Entry(name + "/", -1, "", "")
         : new Entry(
-            name, RcloneStep.number(item, "Size"), item.text("Hashes/" + hash), item.text("Tier"));
+            name,
+            RcloneStep.number(item, "Size"),
+            item.at("/Hashes/" + hash).asString(""),
+            item.path("Tier").asString(""));
   }
 
   /** Parses the objects of a result one by one, because there may be millions. */
-  private static List<Entry> entries(RcloneControl.Response response, Function<Json, Entry> parser)
-      throws IOException {
+  private static List<Entry> entries(
+      RcloneControl.Response response, Function<JsonNode, Entry> parser) throws IOException {
     List<Entry> entries = new ArrayList<>();
     try (JsonParser in = response.requireSuccess().parser()) {
       in.nextToken();
@@ -156,7 +164,7 @@ final class RcloneRequests implements RemoteSession.Requests {
         if (!response.isSuccess() && at == 0) {
           // Only a failed lookup has a JSON body; a file that cannot be opened has this status too.
           boolean isMissing =
-              response.status() == RcloneControl.NOT_FOUND && response.json().contains("error");
+              response.status() == RcloneControl.NOT_FOUND && response.json().has("error");
           return !isMissing && readCopy(file, to);
         }
         long bytes = response.isSuccess() ? transfer(response.body(), to) : 0;
@@ -289,7 +297,7 @@ final class RcloneRequests implements RemoteSession.Requests {
   }
 
   /** They omit {@link #readBytes}. */
-  Json statistics() throws IOException {
+  JsonNode statistics() throws IOException {
     return control.call("core/stats", Map.of("group", group));
   }
 

@@ -1,20 +1,21 @@
 package io.intarsia.mirror;
 
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Serves all requests for a remote with one rclone process, which keeps its connections open. */
 final class RcloneSession implements RemoteSession {
   private final Rclone rclone;
   private final String path;
   private @Nullable RcloneControl control;
-  private Json description = Json.EMPTY;
-  private Json options = Json.EMPTY;
+  private JsonNode description = MissingNode.getInstance();
+  private JsonNode options = MissingNode.getInstance();
 
   RcloneSession(Rclone rclone, String path) {
     this.rclone = rclone.withAlias(path);
@@ -27,7 +28,7 @@ final class RcloneSession implements RemoteSession {
     }
     RcloneControl started = new RcloneControl(rclone);
     control = started;
-    options = call(started, "options/get", Map.of()).at("main");
+    options = call(started, "options/get", Map.of()).path("main");
     open(started);
     return started;
   }
@@ -38,9 +39,9 @@ final class RcloneSession implements RemoteSession {
   }
 
   /** Makes a call without which the process is of no use. */
-  private Json call(RcloneControl process, String method, Map<String, ?> parameters)
+  private JsonNode call(RcloneControl process, String method, Map<String, ?> parameters)
       throws IOException {
-    CompletableFuture<Json> result = new CompletableFuture<>();
+    CompletableFuture<JsonNode> result = new CompletableFuture<>();
     Task task = (_, _) -> result.complete(process.call(method, parameters));
     String error =
         step(process, Progress.none()).run(List.of(method), Pace.IN_ORDER, task).get(method);
@@ -60,14 +61,14 @@ final class RcloneSession implements RemoteSession {
 
   @Override
   public Backend backend() throws IOException {
-    if (description.members().isEmpty()) {
+    if (description.isEmpty()) {
       connected();
     }
     return Backend.of(description);
   }
 
   @Override
-  public Json configuration() throws IOException {
+  public JsonNode configuration() throws IOException {
     return call(connected(), "config/dump", Map.of());
   }
 
@@ -87,7 +88,7 @@ final class RcloneSession implements RemoteSession {
    */
   @Override
   public void refresh() throws IOException {
-    if (description.text("Features/DirCacheFlush").equals("true")) {
+    if (description.at("/Features/DirCacheFlush").asBoolean(false)) {
       RcloneControl process = connected();
       call(process, "fscache/clear", Map.of());
       open(process);

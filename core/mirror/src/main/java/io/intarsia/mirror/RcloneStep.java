@@ -1,7 +1,6 @@
 package io.intarsia.mirror;
 
 import io.intarsia.bytes.text.DurationText;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.mirror.RemoteSession.Pace;
@@ -23,6 +22,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * One call of {@link RemoteSession#forEach}. If it stalls or is interrupted, the process is killed,
@@ -35,12 +36,12 @@ final class RcloneStep {
 
   private final RcloneControl control;
   private final RcloneRequests requests;
-  private final Json options;
+  private final JsonNode options;
   private final Duration stall;
   private final Progress progress;
   private final Map<String, String> errors = Collections.synchronizedMap(new LinkedHashMap<>());
   private final AtomicInteger next = new AtomicInteger();
-  private volatile Json stats = Json.EMPTY;
+  private volatile JsonNode stats = MissingNode.getInstance();
   private long reportedBytes;
   private long reportedSteps;
 
@@ -50,7 +51,7 @@ final class RcloneStep {
   RcloneStep(
       RcloneControl control,
       RcloneRequests requests,
-      Json options,
+      JsonNode options,
       Duration stall,
       Progress progress) {
     this.control = control;
@@ -75,7 +76,7 @@ final class RcloneStep {
         });
     try {
       if (!watch(all)) {
-        return Map.of(items.getFirst(), stats.text("lastError"));
+        return Map.of(items.getFirst(), stats.path("lastError").asString(""));
       }
       Threads.await(all);
       report();
@@ -119,7 +120,7 @@ final class RcloneStep {
       stats = requests.statistics();
       // rclone lists a local directory that it may not read as empty, and only counts an error.
       if (requests.hasListedAll() && number(stats, "errors") > 0) {
-        throw new StoppedException("rclone failed: " + stats.text("lastError"));
+        throw new StoppedException("rclone failed: " + stats.path("lastError").asString(""));
       }
     }
   }
@@ -168,7 +169,7 @@ final class RcloneStep {
 
   /** Returns whether there was progress. Failed attempts reset counters, so only maxima count. */
   private boolean report() {
-    Json now = stats;
+    JsonNode now = stats;
     long bytes = Math.max(reportedBytes, Math.max(0, number(now, "bytes")) + requests.readBytes());
     long steps = (long) next.get() - errors.size();
     steps += Rclone.COUNTERS.stream().mapToLong(name -> Math.max(0, number(now, name))).sum();
@@ -182,7 +183,7 @@ final class RcloneStep {
   }
 
   /** Returns -1 if the member is missing or negative. */
-  static long number(Json object, String member) {
-    return object.text(member).matches("\\d{1,18}") ? Long.parseLong(object.text(member)) : -1;
+  static long number(JsonNode object, String member) {
+    return object.path(member).asLong(-1);
   }
 }

@@ -3,7 +3,6 @@ package io.intarsia.mirror;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.mirror.RemoteSession.Entry;
 import io.intarsia.mirror.RemoteSession.Existing;
@@ -23,6 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A directory or bucket that rclone can reach. {@link RemoteWriter} changes it safely. Its first
@@ -115,7 +116,10 @@ public final class Remote {
   /** The disks that held the remote when this was first called. */
   LocalDisks disks() throws IOException {
     if (disks == null) {
-      Json remotes = isLocal(path) || backend().isBucket() ? Json.EMPTY : session.configuration();
+      JsonNode remotes =
+          isLocal(path) || backend().isBucket()
+              ? MissingNode.getInstance()
+              : session.configuration();
       disks = new LocalDisks(new RcloneConfig(remotes, rclone.variables()).directories(path));
     }
     return disks;

@@ -1,7 +1,6 @@
 package io.intarsia.mirror;
 
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A connection to a remote, which is opened on demand. One thread uses it at a time. */
 interface RemoteSession {
@@ -93,7 +93,7 @@ interface RemoteSession {
   Backend backend() throws IOException;
 
   /** The remotes in rclone's configuration. */
-  Json configuration() throws IOException;
+  JsonNode configuration() throws IOException;
 
   /**
    * Runs a task for each item. It begins no more of them after {@link #MAX_ERRORS} failures, and

@@ -1,6 +1,5 @@
 package io.intarsia.mirror;
 
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Intercepts the requests of another session.
@@ -66,7 +66,7 @@ record FaultySession(RemoteSession real, @Nullable Backend pretended, Fault faul
   }
 
   @Override
-  public Json configuration() throws IOException {
+  public JsonNode configuration() throws IOException {
     return real.configuration();
   }
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The life of the rclone process, and the user's settings. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -311,7 +312,7 @@ class RemoteTest {
 
   @Test
   void anSmbShareIsNotAnObjectStore() throws IOException {
-    Json share = Json.parse("{\"Features\":{\"BucketBased\":true,\"DirMove\":true}}");
+    JsonNode share = Json.parse("{\"Features\":{\"BucketBased\":true,\"DirMove\":true}}");
     assertThat(Backend.of(share).isBucket()).isFalse();
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.mirror;
 
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +16,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A remote in memory. Like rclone, it takes a request for each file or directory, and works in any
@@ -46,8 +47,8 @@ record SimulatedRclone(
   }
 
   @Override
-  public Json configuration() {
-    return Json.EMPTY;
+  public JsonNode configuration() {
+    return MissingNode.getInstance();
   }
 
   @Override

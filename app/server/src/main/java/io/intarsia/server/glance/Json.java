@@ -3,17 +3,13 @@ package io.intarsia.server.glance;
 import io.intarsia.library.cloud.PlainJson;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /** Reads requests as {@link PlainJson}, and rejects malformed ones. */
 final class Json {
-  private static final JsonFactory JSON = JsonFactory.builder().build();
-
   private Json() {}
 
   /**
@@ -26,11 +22,11 @@ final class Json {
     if (bytes.length > maxBytes) {
       throw new GlanceException(413, "the request is longer than " + maxBytes + " bytes");
     }
-    return parse(JSON.createParser(ObjectReadContext.empty(), bytes));
+    return parse(bytes);
   }
 
   static Map<String, @Nullable Object> object(String text) throws IOException {
-    return asObject(parse(JSON.createParser(ObjectReadContext.empty(), text)));
+    return asObject(parse(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -46,16 +42,9 @@ final class Json {
     throw GlanceException.malformed("expected a JSON object");
   }
 
-  private static @Nullable Object parse(JsonParser in) throws IOException {
-    try (in) {
-      if (in.nextToken() == null) {
-        throw GlanceException.malformed("expected a JSON document");
-      }
-      Object value = PlainJson.value(in);
-      if (in.nextToken() != null) {
-        throw GlanceException.malformed("the request has more than one JSON document");
-      }
-      return value;
+  private static @Nullable Object parse(byte[] document) throws IOException {
+    try {
+      return PlainJson.read(document);
     } catch (JacksonException e) {
       throw GlanceException.malformed("the request is not valid JSON: " + e.getOriginalMessage());
     }

@@ -94,12 +94,10 @@ final class OpenVex {
     for (JsonValue each : statement.get("products").required().elements()) {
       List<VexStatement.Product> own = each.isText() ? List.of() : subcomponents(each);
       // A misspelled "subcomponents" would extend the statement to the whole product.
-      for (JsonValue field : each.children()) {
-        if (!PRODUCT_KEYS.contains(field.key())) {
-          throw field.error(
-              "unknown key '"
-                  + field.key()
-                  + "': expected @id, identifiers, hashes or subcomponents");
+      for (String key : each.keys()) {
+        if (!PRODUCT_KEYS.contains(key)) {
+          throw each.error(
+              "unknown key '" + key + "': expected @id, identifiers, hashes or subcomponents");
         }
       }
       products.add(new VexStatement.Product(url(each), own.isEmpty() ? shared : own));

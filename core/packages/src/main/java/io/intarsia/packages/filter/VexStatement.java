@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an OpenVEX document says about one vulnerability.
  *
- * @param place the file and line, for messages
+ * @param place the file and JSON Pointer, for messages
  * @param names the vulnerability's name, followed by its aliases
  * @param suppresses whether the status is {@code not_affected} or {@code fixed}
  */

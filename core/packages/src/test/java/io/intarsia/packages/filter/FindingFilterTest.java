@@ -186,19 +186,18 @@ class FindingFilterTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "fixed | resolved | invalid status",
-        "fixed | not_affected | justification",
-        "products | product | 'products' is missing",
-        "generic/web | web | invalid package URL",
-        "web' | web','subcomponents':'zlib' | expected an array",
-        "fixed' | fixed','timestamp':'today' | invalid timestamp",
-        "web' | web','subComponents':[] | unknown key 'subComponents'",
-        "fixed' | fixed',, | invalid JSON"
+        "fixed | resolved | at /statements/0/status: invalid status",
+        "fixed | not_affected | at /statements/0/status: not_affected requires",
+        "products | product | at /statements/0/products: 'products' is missing",
+        "generic/web | web | at /statements/0/products/0/@id: invalid package URL",
+        "web' | web','subcomponents':'zlib' | at /statements/0/products/0/subcomponents: expected an array",
+        "fixed' | fixed','timestamp':'today' | at /statements/0/timestamp: invalid timestamp",
+        "web' | web','subComponents':[] | at /statements/0/products/0: unknown key 'subComponents'",
+        "fixed' | fixed',, | line 2, column "
       })
   void namesThePlaceOfAnInvalidStatement(String valid, String invalid, String reason) {
     assertThatThrownBy(() -> filter("", statement("fixed", IMAGE, "").replace(valid, invalid)))
-        .hasMessageStartingWith(home.resolve("vex") + ", line 2, column ")
-        .hasMessageContaining(reason);
+        .hasMessageStartingWith(home.resolve("vex") + ", " + reason);
   }
 
   private static String statement(String status, String product, String more) {

@@ -4,6 +4,8 @@ import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /**
  * The QMP monitor of a running VM, reached through libvirt. libvirt marks the VM as tainted
@@ -17,12 +19,12 @@ public record Monitor(Virsh virsh, String uuid) {
    * @param arguments the members of its {@code arguments} object, with single quotes
    * @throws LibvirtException if libvirt or QEMU refuses it
    */
-  public Json run(String command, String arguments) throws IOException {
+  public JsonNode run(String command, String arguments) throws IOException {
     return result(command, virsh.run(words(command, arguments)));
   }
 
   /** Like {@link #run}, as part of a batch. */
-  public Batch.Reply<Json> add(Batch batch, String command, String arguments) {
+  public Batch.Reply<JsonNode> add(Batch batch, String command, String arguments) {
     Batch.Reply<String> reply = batch.add(words(command, arguments));
     return () -> result(command, reply.get());
   }
@@ -33,13 +35,14 @@ public record Monitor(Virsh virsh, String uuid) {
     return new String[] {"qemu-monitor-command", uuid, request.replace('\'', '"')};
   }
 
-  private static Json result(String command, String output) throws IOException {
-    Json reply = Json.parse(output);
+  private static JsonNode result(String command, String output) throws IOException {
+    JsonNode reply = Json.parse(output);
     // virsh exits with 0 even if QEMU replies with an error.
-    if (!reply.members().containsKey("return")) {
-      throw new LibvirtException("QEMU refused " + command + ": " + reply.text("error/desc"));
+    if (!reply.has("return")) {
+      throw new LibvirtException(
+          "QEMU refused " + command + ": " + reply.at("/error/desc").asString(""));
     }
-    return reply.at("return");
+    return reply.path("return");
   }
 
   public static String action(String command, String arguments) {
@@ -58,7 +61,7 @@ public record Monitor(Virsh virsh, String uuid) {
     return "'actions':[" + String.join(",", actions) + "]";
   }
 
-  public Batch.Reply<Json> nodes(Batch batch) {
+  public Batch.Reply<JsonNode> nodes(Batch batch) {
     return add(batch, "query-named-block-nodes", "'flat':true");
   }
 
@@ -70,9 +73,11 @@ public record Monitor(Virsh virsh, String uuid) {
    */
   public boolean activateDisks() throws IOException {
     // In the state "postmigrate" the disks belong to another host.
-    if (nodes(new Batch(virsh)).get().elements().stream()
-            .noneMatch(node -> node.text("active").equals("false"))
-        || !run("query-status", "").text("status").equals("paused")) {
+    if (nodes(new Batch(virsh))
+            .get()
+            .valueStream()
+            .noneMatch(node -> node.path("active").equals(BooleanNode.FALSE))
+        || !run("query-status", "").path("status").asString("").equals("paused")) {
       return false;
     }
     run("blockdev-set-active", "'active':true");

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A connection to libvirt, through one {@code virsh} process per command or {@link Batch}.
@@ -75,7 +76,7 @@ public record Virsh(String uri) {
    *
    * @throws LibvirtException if the image cannot be opened
    */
-  public static Json qcow2Info(String path) throws IOException {
+  public static JsonNode qcow2Info(String path) throws IOException {
     return Json.parse(qemuImg("info", "-U", "--output=json", "-f", "qcow2", path));
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** An image file or block device on this host. */
 record HostImage(Path path, String format) {
@@ -36,7 +37,7 @@ record HostImage(Path path, String format) {
     return images;
   }
 
-  Json info() throws IOException {
+  JsonNode info() throws IOException {
     return Json.parse(Virsh.qemuImg("info", "-U", "--output=json", "-f", format, path.toString()));
   }
 
@@ -44,11 +45,12 @@ record HostImage(Path path, String format) {
   List<HostImage> chain() throws IOException {
     List<HostImage> chain = new ArrayList<>(List.of(this));
     try {
-      for (Json info = info();
-          info.text("full-backing-filename").startsWith("/") && chain.size() < MAX_CHAIN;
+      for (JsonNode info = info();
+          info.path("full-backing-filename").asString("").startsWith("/")
+              && chain.size() < MAX_CHAIN;
           info = chain.getLast().info()) {
-        String type = info.text("backing-filename-format");
-        Path below = Path.of(info.text("full-backing-filename"));
+        String type = info.path("backing-filename-format").asString("");
+        Path below = Path.of(info.path("full-backing-filename").asString(""));
         chain.add(new HostImage(below, type.isEmpty() ? "qcow2" : type));
       }
     } catch (LibvirtException e) {

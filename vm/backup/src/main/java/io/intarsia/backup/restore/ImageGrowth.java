@@ -3,7 +3,6 @@ package io.intarsia.backup.restore;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.text.SizeText;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.host.Json;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Estimates the space that writes to an image will allocate. */
 final class ImageGrowth {
@@ -43,7 +43,7 @@ final class ImageGrowth {
   /** {@code sizeBytes} is the size that the image will have. */
   static ImageGrowth of(ServedImage served, long sizeBytes) throws IOException {
     Path path = served.image().path();
-    Json info = served.image().info();
+    JsonNode info = served.image().info();
     long cluster = number(info, "cluster-size", RAW_CLUSTER_BYTES);
     // A device reports no size of its own, except as a raw image.
     long occupied =
@@ -52,8 +52,10 @@ final class ImageGrowth {
             : number(new HostImage(path, "raw").info(), "virtual-size", 0);
     ServedImage.Work<RangeList> map = disk -> data(disk, sizeBytes);
     RangeList data =
-        info.text("backing-filename").isEmpty() ? served.read(map) : served.readTopLayer(map);
-    if (info.at("snapshots").elements().isEmpty()) {
+        info.path("backing-filename").asString("").isEmpty()
+            ? served.read(map)
+            : served.readTopLayer(map);
+    if (info.path("snapshots").isEmpty()) {
       return new ImageGrowth(path, cluster, data, Math.max(0, occupied - data.bytes()));
     }
     // Any cluster may belong to an internal snapshot, and is then copied when it is written.
@@ -61,8 +63,8 @@ final class ImageGrowth {
     return new ImageGrowth(path, cluster, new RangeList(), spare);
   }
 
-  private static long number(Json info, String name, long otherwise) {
-    return info.text(name).isEmpty() ? otherwise : Long.parseLong(info.text(name));
+  private static long number(JsonNode info, String name, long otherwise) {
+    return info.path(name).asLong(otherwise);
   }
 
   private static RangeList data(RemoteDisk disk, long sizeBytes) {

@@ -6,13 +6,13 @@ import io.intarsia.bytes.CoarseRanges;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Makes an image equal to a stored disk in two passes. {@link #compare} reads all of both and
@@ -55,7 +55,7 @@ final class ImagePatch {
 
   /** Whether the image must be resized. Fails if it cannot take the disk. */
   boolean needsResize() throws IOException {
-    long size = Long.parseLong(served.image().info().text("virtual-size"));
+    long size = served.image().info().path("virtual-size").longValue();
     boolean isFixed = !Files.isRegularFile(path()) && served.image().format().equals("raw");
     if (isFixed && size < sizeBytes) {
       throw new LibraryException(
@@ -119,9 +119,10 @@ final class ImagePatch {
     HostImage image = served.image();
     String path = path().toString();
     // Bitmaps do not record a truncation. Without them, the next backup reads the whole disk.
-    for (Json bitmap : image.info().at("format-specific/data/bitmaps").elements()) {
-      if (bitmap.text("name").startsWith("intarsia-")) {
-        Virsh.qemuImg("bitmap", "--remove", "-f", image.format(), path, bitmap.text("name"));
+    for (JsonNode bitmap : image.info().at("/format-specific/data/bitmaps")) {
+      if (bitmap.path("name").asString("").startsWith("intarsia-")) {
+        Virsh.qemuImg(
+            "bitmap", "--remove", "-f", image.format(), path, bitmap.path("name").asString(""));
       }
     }
     Virsh.qemuImg("resize", "--shrink", "-f", image.format(), path, Long.toString(sizeBytes));

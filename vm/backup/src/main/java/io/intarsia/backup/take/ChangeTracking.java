@@ -124,7 +124,7 @@ final class ChangeTracking {
     for (VmDisk disk : vm.disks()) {
       if (!vm.isRunning() && !(policy.mayWrite() && disk.supportsCheckpoints())) {
         DiskFiles chain =
-            DiskFiles.of(vm.virsh(), vm.element(disk), bitmaps.topNode(disk).at("image"));
+            DiskFiles.of(vm.virsh(), vm.element(disk), bitmaps.topNode(disk).path("image"));
         files.put(disk, chain);
       }
       backing.put(disk, DiskFiles.backing(vm.virsh(), vm.element(disk)));

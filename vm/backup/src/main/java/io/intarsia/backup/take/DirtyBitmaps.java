@@ -4,7 +4,6 @@ import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,42 +11,44 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The dirty bitmaps in a QEMU process, as they were when the backup started. Bitmaps added here
  * exist only in QEMU's memory. See docs/internals/formats/backup.md for why no write is missed.
  */
-record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
+record DirtyBitmaps(LockedVm vm, JsonNode devices, JsonNode nodes) {
   private static final long MIN_GRANULARITY_BYTES = 4096;
 
   /** Larger disks get a coarser granularity, which limits a bitmap to 32 MiB. */
   private static final long MAX_BITS = 1L << 28;
 
   static Batch.Reply<DirtyBitmaps> query(LockedVm vm, Batch batch) {
-    Batch.Reply<Json> devices = vm.monitor().add(batch, "query-block", "");
-    Batch.Reply<Json> nodes = vm.monitor().nodes(batch);
-    return () -> new DirtyBitmaps(vm, devices.get().elements(), nodes.get().elements());
+    Batch.Reply<JsonNode> devices = vm.monitor().add(batch, "query-block", "");
+    Batch.Reply<JsonNode> nodes = vm.monitor().nodes(batch);
+    return () -> new DirtyBitmaps(vm, devices.get(), nodes.get());
   }
 
   /** For a backup that does not use the monitor: no disk is known. */
   static DirtyBitmaps none(LockedVm vm) {
-    return new DirtyBitmaps(vm, List.of(), List.of());
+    return new DirtyBitmaps(vm, MissingNode.getInstance(), MissingNode.getInstance());
   }
 
   /** QEMU's description of the node that the guest writes to; empty if it is not found. */
-  Json topNode(VmDisk disk) {
+  JsonNode topNode(VmDisk disk) {
     String alias = vm.element(disk).get("alias", "name");
-    for (Json device : devices) {
-      String path = device.text("qdev");
+    for (JsonNode device : devices) {
+      String path = device.path("qdev").asString("");
       if (path.equals(alias) || (path + "/").startsWith("/machine/peripheral/" + alias + "/")) {
-        return device.at("inserted");
+        return device.path("inserted");
       }
     }
-    return Json.EMPTY;
+    return MissingNode.getInstance();
   }
 
   private String nodeName(VmDisk disk) {
-    return topNode(disk).text("node-name");
+    return topNode(disk).path("node-name").asString("");
   }
 
   boolean canTrack(VmDisk disk) {
@@ -56,12 +57,13 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
 
   /** The bitmaps on a disk's top node that have recorded every write since they were added. */
   Set<String> intact(VmDisk disk) {
-    return nodes.stream()
-        .filter(node -> node.text("node-name").equals(nodeName(disk)))
-        .flatMap(node -> node.at("dirty-bitmaps").elements().stream())
-        .filter(each -> each.text("recording").equals("true"))
-        .filter(each -> !each.text("inconsistent").equals("true"))
-        .map(each -> each.text("name"))
+    return nodes
+        .valueStream()
+        .filter(node -> node.path("node-name").asString("").equals(nodeName(disk)))
+        .flatMap(node -> node.path("dirty-bitmaps").valueStream())
+        .filter(each -> each.path("recording").asBoolean(false))
+        .filter(each -> !each.path("inconsistent").asBoolean(false))
+        .map(each -> each.path("name").asString(""))
         .collect(Collectors.toSet());
   }
 
@@ -75,10 +77,12 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
       throws IOException {
     List<String> keep = removals(needed);
     List<String> actions = new ArrayList<>();
-    for (Json node : nodes) {
-      for (Json bitmap : node.at("dirty-bitmaps").elements()) {
-        if (isOurs.test(bitmap.text("name")) && !bitmap.text("busy").equals("true")) {
-          actions.add(removal(node.text("node-name"), bitmap.text("name")));
+    for (JsonNode node : nodes) {
+      for (JsonNode bitmap : node.path("dirty-bitmaps")) {
+        if (isOurs.test(bitmap.path("name").asString(""))
+            && !bitmap.path("busy").asBoolean(false)) {
+          actions.add(
+              removal(node.path("node-name").asString(""), bitmap.path("name").asString("")));
         }
       }
     }
@@ -101,9 +105,9 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
                     .formatted(scratchNode, copy, nodeName(disk), bitmap)));
     Monitor monitor = vm.monitor();
     Batch batch = new Batch(vm.virsh());
-    Batch.Reply<Json> copied = monitor.add(batch, "transaction", Monitor.actions(copying));
+    Batch.Reply<JsonNode> copied = monitor.add(batch, "transaction", Monitor.actions(copying));
     // Without the copy, QEMU refuses the export too.
-    Batch.Reply<Json> exported =
+    Batch.Reply<JsonNode> exported =
         monitor.add(
             batch,
             "block-export-add",
@@ -134,7 +138,7 @@ record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
   }
 
   private String addition(String node, String name, VmDisk disk, boolean disabled) {
-    long sizeBytes = Long.parseLong(topNode(disk).text("image/virtual-size"));
+    long sizeBytes = topNode(disk).at("/image/virtual-size").longValue();
     long granularity = MIN_GRANULARITY_BYTES;
     while (sizeBytes / granularity > MAX_BITS) {
       granularity *= 2;

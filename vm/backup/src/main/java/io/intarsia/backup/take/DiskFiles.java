@@ -2,7 +2,6 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The files of a stopped VM's disk, whose metadata shows whether the disk has been written to.
@@ -54,12 +55,14 @@ public record DiskFiles(List<Path> files, String fingerprint, String written) {
    * @param disk its element in the XML of the domain that has it open, with the resolved chain
    * @param image QEMU's description of it
    */
-  static DiskFiles of(Virsh virsh, Xml disk, Json image) throws IOException {
+  static DiskFiles of(Virsh virsh, Xml disk, JsonNode image) throws IOException {
     List<Path> files = new ArrayList<>();
     StringBuilder layout = new StringBuilder();
     // External data files and VMDK extents are not part of libvirt's chain.
     boolean conclusive =
-        !image.members().isEmpty() && !image.contains("data-file") && !image.contains("extents");
+        !image.isEmpty()
+            && image.findValue("data-file") == null
+            && image.findValue("extents") == null;
     for (Xml layer = disk;
         layer != null && layer.first("source") != null;
         layer = layer.first("backingStore")) {
@@ -88,7 +91,7 @@ public record DiskFiles(List<Path> files, String fingerprint, String written) {
   /** A digest of the identity, size and mtime of a disk's backing files, given its live XML. */
   static String backing(Virsh virsh, Xml disk) throws IOException {
     Xml below = disk.first("backingStore");
-    String files = below == null ? "" : of(virsh, below, Json.EMPTY).written;
+    String files = below == null ? "" : of(virsh, below, MissingNode.getInstance()).written;
     return UUID.nameUUIDFromBytes(files.getBytes(StandardCharsets.UTF_8)).toString();
   }
 

@@ -4,7 +4,6 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.debug.DebugLog;
-import io.intarsia.library.host.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A disk of a VM.
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param source distinguishes it from another disk with the same target, even from a copy
  * @param qcow2 the qcow2-specific part of {@code qemu-img info}; empty if unknown
  */
-record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
+record VmDisk(Xml xml, @Nullable Path file, String source, JsonNode qcow2) {
 
   /** The disks in a domain XML, without CD-ROMs and floppies. */
   static List<Xml> elements(Xml domain) {
@@ -65,15 +66,16 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
         .collect(Collectors.joining(" "));
   }
 
-  private static Json qcow2(Xml disk, @Nullable Path file) throws IOException {
+  private static JsonNode qcow2(Xml disk, @Nullable Path file) throws IOException {
     if (file == null || !disk.get("driver", "type").equals("qcow2")) {
-      return Json.EMPTY;
+      return MissingNode.getInstance();
     }
     try {
-      return Virsh.qcow2Info(file.toString()).at("format-specific/data");
+      return Virsh.qcow2Info(file.toString()).at("/format-specific/data");
     } catch (LibvirtException e) {
       DebugLog.ignored("cannot inspect a qcow2 image", e);
-      return Json.EMPTY; // QEMU may be updating the header; it reports real damage itself
+      return MissingNode
+          .getInstance(); // QEMU may be updating the header; it reports real damage itself
     }
   }
 
@@ -99,7 +101,7 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
 
   /** The names of the persistent bitmaps in its file. */
   List<String> storedBitmaps() {
-    return qcow2.at("bitmaps").elements().stream().map(each -> each.text("name")).toList();
+    return qcow2.path("bitmaps").valueStream().map(each -> each.path("name").asString("")).toList();
   }
 
   boolean isLocalAndWritable() {
@@ -119,8 +121,8 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
   /** Persistent bitmaps need qcow2 version 3, and miss direct writes to an external data file. */
   boolean supportsCheckpoints() {
     return format().equals("qcow2")
-        && !qcow2.text("compat").equals("0.10")
-        && !qcow2.contains("data-file")
+        && !qcow2.path("compat").asString("").equals("0.10")
+        && qcow2.findValue("data-file") == null
         && xml.first("transient") == null
         && whyUntrackable() == null;
   }

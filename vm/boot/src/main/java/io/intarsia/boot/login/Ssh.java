@@ -51,7 +51,8 @@ record Ssh(Path directory, int port, Duration timeout) {
   static Ssh of(Qemu qemu, ScratchDirectory scratch, Duration timeout) throws IOException {
     Matcher forward =
         FORWARD.matcher(
-            qemu.execute("human-monitor-command", "\"command-line\":\"info usernet\"").text());
+            qemu.execute("human-monitor-command", "\"command-line\":\"info usernet\"")
+                .asString(""));
     if (!forward.find()) {
       throw new LibraryException("QEMU did not report the forwarded SSH port");
     }

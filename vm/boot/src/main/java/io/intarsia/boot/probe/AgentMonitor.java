@@ -3,13 +3,14 @@ package io.intarsia.boot.probe;
 import io.intarsia.boot.login.Deadline;
 import io.intarsia.boot.qemu.JsonChannel;
 import io.intarsia.bytes.work.Waits;
-import io.intarsia.library.host.Json;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /**
  * Asks the guest agent for the system's state until closed. The agent can answer early in the boot
@@ -83,28 +84,33 @@ final class AgentMonitor implements AutoCloseable {
   /** Skips late replies to earlier commands. Returns whether the agent answers. */
   private boolean synchronize() throws IOException {
     String id = Long.toString(++round);
-    return agent.call("guest-sync", "\"id\":" + id, REPLY_TIMEOUT, r -> r.text("return").equals(id))
+    return agent.call(
+            "guest-sync",
+            "\"id\":" + id,
+            REPLY_TIMEOUT,
+            r -> r.path("return").asString("").equals(id))
         != null;
   }
 
   /** Returns a program's output, which is empty if the agent refuses; null on a timeout. */
   private @Nullable String execute(String arguments, Duration timeout) throws IOException {
     Deadline deadline = Deadline.after(timeout);
-    Json started = agent.call("guest-exec", arguments + ",\"capture-output\":true", REPLY_TIMEOUT);
+    JsonNode started =
+        agent.call("guest-exec", arguments + ",\"capture-output\":true", REPLY_TIMEOUT);
     if (started == null) {
       return null;
     }
-    String pid = started.text("return/pid");
+    String pid = started.at("/return/pid").asString("");
     if (!pid.matches("[0-9]{1,10}")) {
       return "";
     }
     while (!deadline.hasPassed()) {
       Waits.await("the guest agent", () -> Thread.sleep(POLL_INTERVAL));
-      Json status = agent.call("guest-exec-status", "\"pid\":" + pid, REPLY_TIMEOUT);
+      JsonNode status = agent.call("guest-exec-status", "\"pid\":" + pid, REPLY_TIMEOUT);
       if (status == null) {
         return null;
-      } else if (!status.text("return/exited").equals("false")) {
-        return decode(status.text("return/out-data"));
+      } else if (!status.at("/return/exited").equals(BooleanNode.FALSE)) {
+        return decode(status.at("/return/out-data").asString(""));
       }
     }
     return null;

@@ -17,14 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A client for QEMU's monitor or the guest agent, which is untrusted. One caller at a time. */
 public final class JsonChannel {
   private static final int MAX_LINE_BYTES = 64 << 10;
   private static final String UNAWAITED = "unawaited";
-  private static final Json END = new Json("end", Json.EMPTY.elements(), Json.EMPTY.members());
+  private static final JsonNode END = MissingNode.getInstance();
 
-  private final BlockingQueue<Json> replies = new ArrayBlockingQueue<>(16);
+  private final BlockingQueue<JsonNode> replies = new ArrayBlockingQueue<>(16);
   private final AtomicInteger resets = new AtomicInteger();
   private final OutputStream out;
 
@@ -34,20 +36,20 @@ public final class JsonChannel {
   }
 
   /** Sends a command. Returns an object with {@code return} or {@code error}; null on timeout. */
-  public @Nullable Json call(String command, String arguments, Duration timeout)
+  public @Nullable JsonNode call(String command, String arguments, Duration timeout)
       throws IOException {
     return call(command, arguments, timeout, _ -> true);
   }
 
   /** Like the other call, but skips replies that are not the expected one. */
-  public @Nullable Json call(
-      String command, String arguments, Duration timeout, Predicate<Json> expected)
+  public @Nullable JsonNode call(
+      String command, String arguments, Duration timeout, Predicate<JsonNode> expected)
       throws IOException {
     write("{\"execute\":\"" + command + "\",\"arguments\":{" + arguments + "}}\n");
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
       while (deadline - System.nanoTime() > 0) {
-        Json reply = replies.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        JsonNode reply = replies.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         if (END.equals(reply)) {
           throw new EOFException("QEMU has exited");
         } else if (reply != null && expected.test(reply)) {
@@ -96,13 +98,13 @@ public final class JsonChannel {
 
   private void receive(String line) {
     try {
-      Json message = Json.parse(line);
-      if (message.text("id").equals(UNAWAITED)) {
+      JsonNode message = Json.parse(line);
+      if (message.path("id").asString("").equals(UNAWAITED)) {
         return;
       }
-      if (message.members().containsKey("return") || message.members().containsKey("error")) {
+      if (message.has("return") || message.has("error")) {
         enqueue(message);
-      } else if (message.text("event").equals("RESET")) {
+      } else if (message.path("event").asString("").equals("RESET")) {
         resets.incrementAndGet();
       }
     } catch (IOException e) {
@@ -110,7 +112,7 @@ public final class JsonChannel {
     }
   }
 
-  private void enqueue(Json reply) {
+  private void enqueue(JsonNode reply) {
     while (!replies.offer(reply)) {
       replies.poll();
     }

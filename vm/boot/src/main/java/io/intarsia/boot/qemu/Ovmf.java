@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * UEFI firmware that is installed on this host, with the template for its variables.
@@ -112,28 +114,31 @@ public record Ovmf(Path code, String format, Path template, boolean secure, bool
    * Reads a descriptor (QEMU's docs/interop/firmware.json). An empty file masks one of the same
    * name.
    */
-  private static Json descriptor(File file) {
+  private static JsonNode descriptor(File file) {
     try {
       return Json.parse(Files.readString(file.toPath()));
     } catch (IOException e) {
       DebugLog.ignored("cannot read a firmware descriptor", e);
-      return Json.EMPTY; // another build may still be usable
+      return MissingNode.getInstance(); // another build may still be usable
     }
   }
 
-  private static void add(Json descriptor, String architecture, List<Ovmf> found) {
-    List<String> features = descriptor.at("features").elements().stream().map(Json::text).toList();
+  private static void add(JsonNode descriptor, String architecture, List<Ovmf> found) {
+    List<String> features =
+        descriptor.path("features").valueStream().map(each -> each.asString("")).toList();
     Set<String> formats = Set.of(FlashImage.RAW, FlashImage.QCOW2);
-    String format = descriptor.text("mapping/executable/format");
+    String format = descriptor.at("/mapping/executable/format").asString("");
     if (formats.contains(format)
-        && formats.contains(descriptor.text("mapping/nvram-template/format"))
-        && descriptor.at("targets").elements().stream()
-            .anyMatch(target -> target.text("architecture").equals(architecture))) {
+        && formats.contains(descriptor.at("/mapping/nvram-template/format").asString(""))
+        && descriptor
+            .path("targets")
+            .valueStream()
+            .anyMatch(target -> target.path("architecture").asString("").equals(architecture))) {
       found.add(
           new Ovmf(
-              Path.of(descriptor.text("mapping/executable/filename")),
+              Path.of(descriptor.at("/mapping/executable/filename").asString("")),
               format,
-              Path.of(descriptor.text("mapping/nvram-template/filename")),
+              Path.of(descriptor.at("/mapping/nvram-template/filename").asString("")),
               features.contains("requires-smm"),
               features.contains("enrolled-keys")));
     }

@@ -6,7 +6,6 @@ import io.intarsia.boot.machine.Machines;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.host.Json;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A running QEMU. The kernel kills it when the thread that started it ends, so that thread must
@@ -146,7 +146,7 @@ public final class Qemu implements AutoCloseable {
 
   /** False if the VM is emulated, which QEMU falls back to if KVM fails. */
   public boolean usesKvm() throws IOException {
-    return execute("query-kvm", "").text("enabled").equals("true");
+    return execute("query-kvm", "").path("enabled").asBoolean(false);
   }
 
   public Console console() {
@@ -160,8 +160,8 @@ public final class Qemu implements AutoCloseable {
   }
 
   /** Runs a QMP command; {@code arguments} are the members of a JSON object. */
-  public Json execute(String command, String arguments) throws IOException {
-    Json reply;
+  public JsonNode execute(String command, String arguments) throws IOException {
+    JsonNode reply;
     try {
       reply = unresponsive ? null : monitor.call(command, arguments, monitorTimeout);
     } catch (InterruptedIOException e) {
@@ -180,10 +180,11 @@ public final class Qemu implements AutoCloseable {
     if (reply == null) {
       unresponsive = true;
       throw new LibraryException("QEMU is not responding");
-    } else if (reply.members().containsKey("error")) {
-      throw new LibraryException("QEMU refused " + command + ": " + reply.text("error/desc"));
+    } else if (reply.has("error")) {
+      throw new LibraryException(
+          "QEMU refused " + command + ": " + reply.at("/error/desc").asString(""));
     }
-    return reply.at("return");
+    return reply.path("return");
   }
 
   /**
@@ -193,7 +194,7 @@ public final class Qemu implements AutoCloseable {
    */
   public String pollState() throws IOException {
     Waits.await("QEMU", () -> Thread.sleep(POLL));
-    String state = execute("query-status", "").text("status");
+    String state = execute("query-status", "").path("status").asString("");
     if (state.equals("suspended")) {
       execute("system_wakeup", "");
       return "running";
