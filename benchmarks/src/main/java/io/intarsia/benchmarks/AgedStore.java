@@ -19,6 +19,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.insert.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
@@ -54,7 +55,10 @@ public final class AgedStore {
       for (int image = 1; image <= images; image++) {
         String name = "image" + image;
         String uuid = new UUID(0, image).toString();
-        library.backups().report(new BackupAttempt(name, uuid, "host", name, versions, null));
+        library
+            .backups()
+            .report(
+                new BackupAttempt(name, uuid, "host", name, versions, null, List.of(), null, 0, 0));
       }
     }
   }
@@ -95,7 +99,8 @@ public final class AgedStore {
               null,
               first.sizes(),
               first.sourceFormat(),
-              first.fileSystems());
+              first.fileSystems(),
+              List.of());
       byte[] payload = VersionRecordCodec.encode(VersionRecord.of(added));
       records.append(payload, VersionRecordCodec.version(payload));
     }

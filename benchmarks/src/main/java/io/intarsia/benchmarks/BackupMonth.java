@@ -123,7 +123,7 @@ public final class BackupMonth {
     BackupRecords backups = store.library().backups();
     String uuid = uuidOf(vm);
     if ((vm.equals("erp-db") && night > 27) || (night < 27 && random.nextInt(60) == 0)) {
-      backups.report(new BackupAttempt(vm, uuid, host, vm, null, FAILURE));
+      backups.report(new BackupAttempt(vm, uuid, host, vm, null, FAILURE, List.of(), null, 0, 0));
       return;
     }
     CheckInResult made =

@@ -151,7 +151,8 @@ public final class BackupYears {
               new VersionId(vm, night - 1),
               first.sizes(),
               first.sourceFormat(),
-              first.fileSystems());
+              first.fileSystems(),
+              List.of());
       append(records, added, List.of(), night);
     }
     return records.last();
@@ -177,7 +178,7 @@ public final class BackupYears {
     RecordAuthor author = new RecordAuthor("root", time(night));
     byte[] payload =
         VersionRecordCodec.encode(
-            new VersionRecord(change, List.of(), notes, 0, List.of(), author));
+            new VersionRecord(change, List.of(), notes, 0, List.of(), author, false));
     records.append(payload, VersionRecordCodec.version(payload));
   }
 
@@ -185,7 +186,8 @@ public final class BackupYears {
     List<NightlyStep> steps = new ArrayList<>();
     for (int vm = 1; vm <= vms; vm++) {
       String name = "vm" + vm;
-      backups.report(new BackupAttempt(name, uuid(vm), host, name, night, null));
+      backups.report(
+          new BackupAttempt(name, uuid(vm), host, name, night, null, List.of(), null, 0, 0));
       steps.add(
           new NightlyStep("backup " + name, uuid(vm), null, NightlyStep.Outcome.OK, 1000, "", ""));
     }

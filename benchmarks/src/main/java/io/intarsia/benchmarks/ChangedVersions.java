@@ -8,7 +8,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -22,7 +21,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Adds versions of a disk to a store in which a few files of its second partition were changed each
@@ -53,8 +51,7 @@ public final class ChangedVersions {
           last =
               library.checkIn(
                   new ChangedDisk(source, last.id(), 0, new ChangedBlocks(changed, source.size())),
-                  new CheckInRequest(
-                      null, args[2], null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+                  CheckInRequest.builder(args[2]).build(),
                   Progress.none());
         }
       }

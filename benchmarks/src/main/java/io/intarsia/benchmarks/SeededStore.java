@@ -7,7 +7,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -22,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +85,7 @@ final class SeededStore implements AutoCloseable {
 
   private static CheckInRequest request(
       @Nullable Path disk, String name, @Nullable ImageReference base, @Nullable String message) {
-    return new CheckInRequest(
-        disk, name, null, base, FreeSpace.KEEP, Set.of(), true, List.of(), message);
+    return CheckInRequest.builder(name).file(disk).derivedFrom(base).message(message).build();
   }
 
   /** An object that differs from the real one in the result of one method. */

@@ -50,7 +50,11 @@ public final class Stored {
       throws IOException {
     try (Library library = Libraries.open(store, keys)) {
       CheckOutRequest request =
-          new CheckOutRequest(ImageReference.parse(name), file, "raw", 0, true);
+          CheckOutRequest.builder(ImageReference.parse(name))
+              .file(file)
+              .disk(0)
+              .verify(true)
+              .build();
       library.checkOut(request, OutputStream.nullOutputStream(), Progress.none());
     }
   }

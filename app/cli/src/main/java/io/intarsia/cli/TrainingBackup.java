@@ -9,7 +9,6 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.nbd.Exports;
@@ -23,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,9 +76,7 @@ final class TrainingBackup implements Exports {
     try (RemoteDisk served = RemoteDisk.openSnapshot(address, null)) {
       GivenMachine machine =
           new GivenMachine(List.of(new GivenMachine.Disk(served, 512, changes)), List.of(), base);
-      CheckInRequest request =
-          new CheckInRequest(
-              null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+      CheckInRequest request = CheckInRequest.builder("vm").build();
       return library.checkIn(machine, request, Progress.none()).id();
     }
   }

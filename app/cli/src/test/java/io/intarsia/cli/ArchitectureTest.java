@@ -253,9 +253,6 @@ class ArchitectureTest {
     forbid(named("ChunkReader"), in("store.read"), "an interface does not know its users");
     forbid(
         named("StoreReader|PackReader|ReadPlanner"), named("ReadPlan"), "a plan calls its reader");
-    assertThat(callersOf(ROOT + "store.ChunkReader.expect", ROOT + "store.ChunkReader.prefetch"))
-        .as("these names remain only for the released API; use fetch or decode")
-        .isEmpty();
   }
 
   /** CacheFiles holds the deploy cache, which is not part of a store. */

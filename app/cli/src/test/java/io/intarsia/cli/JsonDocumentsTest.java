@@ -254,10 +254,14 @@ class JsonDocumentsTest {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       library
           .backups()
-          .report(new BackupAttempt("a", new UUID(0, 1) + "", "host", "disk", 1, null));
+          .report(
+              new BackupAttempt(
+                  "a", new UUID(0, 1) + "", "host", "disk", 1, null, List.of(), null, 0, 0));
       library
           .backups()
-          .report(new BackupAttempt("b", new UUID(0, 2) + "", "host", "b", null, "full"));
+          .report(
+              new BackupAttempt(
+                  "b", new UUID(0, 2) + "", "host", "b", null, "full", List.of(), null, 0, 0));
     }
     Run.good(home, "verify");
     run("backups", 1, "backups");

@@ -158,7 +158,7 @@ class LibraryServerTest {
               ByteArrayOutputStream copy = new ByteArrayOutputStream();
               ImageReference image = ImageReference.parse("disk" + seed);
               remote.checkOut(
-                  new CheckOutRequest(image, null, "raw", null, true), copy, Progress.none());
+                  CheckOutRequest.builder(image).verify(true).build(), copy, Progress.none());
               return copy.toByteArray();
             }));
       }

@@ -12,7 +12,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.GivenMachine.Changes;
 import io.intarsia.library.checkin.GivenMachine.Disk;
@@ -54,8 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The server reads the disks of a machine through the connection. */
 @Tag("slow")
 class MachineThroughServerTest {
-  private static final CheckInRequest REQUEST =
-      new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+  private static final CheckInRequest REQUEST = CheckInRequest.builder("vm").build();
   private static final int SIZE = (6 << 20) + 512;
 
   @TempDir Path directory = Path.of("");

@@ -126,7 +126,7 @@ class NetworkTest {
     try (Library remote = remote()) {
       remote.checkIn(CheckInRequest.of(disk, "disk"), Progress.none());
       remote.checkOut(
-          new CheckOutRequest(ImageReference.parse("disk"), copy, "raw", null, false),
+          CheckOutRequest.builder(ImageReference.parse("disk")).file(copy).build(),
           OutputStream.nullOutputStream(),
           Progress.none());
     }

@@ -42,32 +42,6 @@ public sealed interface CatalogChange {
       fileSystems = List.copyOf(fileSystems);
       access = List.copyOf(access);
     }
-
-    /** A version of an image whose access list is empty or known. */
-    public VersionAdded(
-        VersionId id,
-        String imageName,
-        String owner,
-        byte[] manifest,
-        Instant created,
-        @Nullable String message,
-        @Nullable VersionId derivedFrom,
-        VersionSizes sizes,
-        String sourceFormat,
-        List<VersionFileSystem> fileSystems) {
-      this(
-          id,
-          imageName,
-          owner,
-          manifest,
-          created,
-          message,
-          derivedFrom,
-          sizes,
-          sourceFormat,
-          fileSystems,
-          List.of());
-    }
   }
 
   /** A version was reindexed: same disk, new sizes and manifest (32 bytes, not to be modified). */
@@ -118,9 +92,9 @@ public sealed interface CatalogChange {
       statuses = List.copyOf(statuses);
     }
 
-    /** A user's pin, which changes no status. */
-    public DefaultSet(long imageId, @Nullable Long number) {
-      this(imageId, number, false, false, List.of());
+    /** An explicit pin that changes no status. */
+    public static DefaultSet of(long imageId, @Nullable Long number) {
+      return new DefaultSet(imageId, number, false, false, List.of());
     }
 
     public boolean releasesVersion() {
@@ -146,11 +120,6 @@ public sealed interface CatalogChange {
       if (lock != null && !locked) {
         throw new IllegalArgumentException("an unlocked image cannot have lock details");
       }
-    }
-
-    /** Unlocks an image, or locks it without a holder. */
-    public ImageLocked(long imageId, boolean locked) {
-      this(imageId, locked, null);
     }
   }
 
@@ -195,17 +164,6 @@ public sealed interface CatalogChange {
       if (virtualBytes < 0) {
         throw new IllegalArgumentException("a size is negative: " + virtualBytes);
       }
-    }
-
-    /** For a store that is not shared. */
-    public LiveCreated(
-        String name,
-        String owner,
-        Instant created,
-        long virtualBytes,
-        byte[] key,
-        @Nullable LiveBase base) {
-      this(name, owner, created, virtualBytes, key, base, null);
     }
   }
 

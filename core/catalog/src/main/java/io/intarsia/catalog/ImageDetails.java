@@ -20,22 +20,14 @@ public record ImageDetails(
     Map<String, String> labels,
     @Nullable ImageLock lock,
     Set<Long> protectedVersions) {
-  public static final ImageDetails NONE = new ImageDetails(Map.of(), null, Map.of(), null);
+  public static final ImageDetails NONE =
+      new ImageDetails(Map.of(), null, Map.of(), null, Set.of());
 
   /** The maps and the set are sorted. */
   public ImageDetails {
     access = Collections.unmodifiableMap(new TreeMap<>(access));
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     protectedVersions = Collections.unmodifiableSet(new TreeSet<>(protectedVersions));
-  }
-
-  /** The details of an image without protected versions. */
-  public ImageDetails(
-      Map<String, AccessRight> access,
-      @Nullable String description,
-      Map<String, String> labels,
-      @Nullable ImageLock lock) {
-    this(access, description, labels, lock, Set.of());
   }
 
   public boolean isProtected(long version) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -114,17 +115,17 @@ public abstract class CatalogContract {
     apply(Changes.added(1, 1, "web"));
     apply(Changes.added(1, 2, "web"));
     assertThat(defaultVersion()).isEqualTo(2);
-    apply(new DefaultSet(1, 1L));
+    apply(DefaultSet.of(1, 1L));
     assertThat(defaultVersion()).isEqualTo(1);
     apply(new VersionRemoved(new VersionId(1, 1), Changes.START));
     assertThat(defaultVersion()).isEqualTo(2);
     apply(Changes.added(1, 3, "web"));
-    apply(new DefaultSet(1, 2L));
-    apply(new DefaultSet(1, null));
+    apply(DefaultSet.of(1, 2L));
+    apply(DefaultSet.of(1, null));
     assertThat(defaultVersion()).isEqualTo(3);
-    assertRefused(new DefaultSet(1, 1L), "was removed");
-    assertRefused(new DefaultSet(1, 4L), "does not exist");
-    assertRefused(new DefaultSet(2, null), "no image 2");
+    assertRefused(DefaultSet.of(1, 1L), "was removed");
+    assertRefused(DefaultSet.of(1, 4L), "does not exist");
+    assertRefused(DefaultSet.of(2, null), "no image 2");
   }
 
   @Test
@@ -188,7 +189,7 @@ public abstract class CatalogContract {
     catalog.check(Changes.added(1, 1, "web"));
     assertThat(catalog.lastRecord()).isZero();
     assertThat(catalog.images()).isEmpty();
-    assertThatThrownBy(() -> catalog.check(new ImageLocked(1, true)))
+    assertThatThrownBy(() -> catalog.check(new ImageLocked(1, true, null)))
         .isInstanceOf(ChangeRefusedException.class);
   }
 
@@ -235,9 +236,9 @@ public abstract class CatalogContract {
   @Test
   void storesLockState() throws CatalogException {
     apply(Changes.added(1, 1, "web"));
-    apply(new ImageLocked(1, true));
+    apply(new ImageLocked(1, true, null));
     assertThat(Objects.requireNonNull(catalog.image("web")).locked()).isTrue();
-    apply(new ImageLocked(1, false));
+    apply(new ImageLocked(1, false, null));
     assertThat(Objects.requireNonNull(catalog.image("web")).locked()).isFalse();
   }
 
@@ -262,15 +263,18 @@ public abstract class CatalogContract {
                 Map.of("bob", AccessRight.READ, "@dev", AccessRight.ADMIN),
                 "a web\tserver",
                 Map.of("os", "debian", "a", ""),
-                lock));
+                lock,
+                Set.of()));
     assertThat(catalog.images()).extracting(Image::details).contains(ImageDetails.NONE, details());
-    apply(new ImageLocked(1, false));
+    apply(new ImageLocked(1, false, null));
     apply(new ImageDescribed(1, null));
     apply(new ImageLabeled(1, List.of(new ImageLabel("os", null), new ImageLabel("b", null))));
     apply(new AccessChanged(1, List.of(new AccessGrant("@dev", null))));
     apply(new AccessChanged(1, List.of(new AccessGrant("bob", AccessRight.WRITE))));
     assertThat(details())
-        .isEqualTo(new ImageDetails(Map.of("bob", AccessRight.WRITE), null, Map.of("a", ""), null));
+        .isEqualTo(
+            new ImageDetails(
+                Map.of("bob", AccessRight.WRITE), null, Map.of("a", ""), null, Set.of()));
     apply(new OwnerChanged(1, "carol"));
     assertThat(Objects.requireNonNull(catalog.image(1)).owner()).isEqualTo("carol");
     assertRefused(new ImageDescribed(3, "x"), "no image 3");
@@ -306,7 +310,7 @@ public abstract class CatalogContract {
     RecordAuthor author = new RecordAuthor("b\u00f6b", Changes.START.plusNanos(999));
     catalog.apply(1, Changes.added(1, 1, "web"), PAYLOAD);
     assertThat(catalog.author(1)).isNull();
-    catalog.apply(2, new ImageLocked(1, true), author, PAYLOAD);
+    catalog.apply(2, new ImageLocked(1, true, null), author, PAYLOAD);
     assertThat(catalog.author(1)).isNull();
     assertThat(catalog.author(2)).isEqualTo(new RecordAuthor("b\u00f6b", Changes.START));
     assertThat(Changes.dump(catalog))
@@ -406,7 +410,7 @@ public abstract class CatalogContract {
   }
 
   private static LiveCreated live(String name, @Nullable LiveBase base) {
-    return new LiveCreated(name, "alice", Changes.START, 4096, new byte[64], base);
+    return new LiveCreated(name, "alice", Changes.START, 4096, new byte[64], base, null);
   }
 
   @Test
@@ -428,8 +432,8 @@ public abstract class CatalogContract {
     assertThat(catalog.keepsAllRecords()).isTrue();
     assertThat(catalog.record(1)).isNull();
     apply(Changes.added(1, 1, "web"));
-    catalog.apply(2, new ImageLocked(1, true), longest);
-    catalog.apply(2, new ImageLocked(1, true), PAYLOAD);
+    catalog.apply(2, new ImageLocked(1, true, null), longest);
+    catalog.apply(2, new ImageLocked(1, true, null), PAYLOAD);
     assertThat(catalog.record(1)).isEqualTo(PAYLOAD);
     assertThat(catalog.record(2)).isEqualTo(longest);
     assertThat(catalog.keepsAllRecords()).isTrue();
@@ -437,7 +441,7 @@ public abstract class CatalogContract {
         .endsWith("record\t1\t010203", "record\t2\t" + "a5".repeat(longest.length));
     try (Catalog other = empty()) {
       other.apply(1, Changes.added(1, 1, "web"), PAYLOAD);
-      other.apply(2, new ImageLocked(1, true), new byte[] {4});
+      other.apply(2, new ImageLocked(1, true, null), new byte[] {4});
       assertThat(catalog.firstDifference(other))
           .contains("record\t2\ta5a5", "record\t2\t04")
           .hasSizeLessThan(1000);
@@ -499,7 +503,8 @@ public abstract class CatalogContract {
         from,
         SIZES,
         "qcow2",
-        fileSystems);
+        fileSystems,
+        List.of());
   }
 
   private void apply(CatalogChange change) throws CatalogException {

@@ -53,6 +53,7 @@ public final class Changes {
         null,
         new VersionSizes(100, 90, 80, 5, 4, 60),
         "raw",
+        List.of(),
         List.of());
   }
 
@@ -116,10 +117,10 @@ public final class Changes {
         image.name = "renamed-" + changeCount;
         yield new ImageRenamed(imageId, image.name);
       }
-      case 1 -> new ImageLocked(imageId, random.nextBoolean());
-      case 2 -> new DefaultSet(imageId, null);
+      case 1 -> new ImageLocked(imageId, random.nextBoolean(), null);
+      case 2 -> DefaultSet.of(imageId, null);
       case 3, 4, 5 -> add(imageId);
-      case 6 -> random.nextBoolean() ? remove(id) : new DefaultSet(imageId, number);
+      case 6 -> random.nextBoolean() ? remove(id) : DefaultSet.of(imageId, number);
       default -> new VersionReplaced(id, fingerprint(-changeCount), sizes(), fileSystems());
     };
   }
@@ -152,7 +153,7 @@ public final class Changes {
     }
     live.add((long) changeCount); // the number of its record
     return new LiveCreated(
-        "live-" + changeCount, "owner", START, random.nextLong(1L << 44), new byte[0], null);
+        "live-" + changeCount, "owner", START, random.nextLong(1L << 44), new byte[0], null, null);
   }
 
   private VersionRemoved remove(VersionId id) {

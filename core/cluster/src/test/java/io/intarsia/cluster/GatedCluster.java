@@ -66,7 +66,7 @@ final class GatedCluster implements AutoCloseable {
                 : Libraries.create(location, OPTIONS)) {
       // Without retention, a wrong deletion shows at once.
       library.changeSettings(
-          settings -> new StoreSettings(settings.options(), new GcPolicy(50, 3, 0, 0)));
+          settings -> new StoreSettings(settings.options(), new GcPolicy(50, 3, 0, 0, 0)));
     }
   }
 

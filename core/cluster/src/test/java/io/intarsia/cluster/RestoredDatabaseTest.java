@@ -183,7 +183,7 @@ class RestoredDatabaseTest {
         "one",
         library -> {
           library.changeSettings(
-              settings -> new StoreSettings(settings.options(), new GcPolicy(50, 3, 0, 0)));
+              settings -> new StoreSettings(settings.options(), new GcPolicy(50, 3, 0, 0, 0)));
           library.remove(new ImageReference(IMAGE, 1), false);
         });
     long before = storedBytes();

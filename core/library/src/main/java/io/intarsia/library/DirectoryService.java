@@ -1,6 +1,5 @@
 package io.intarsia.library;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.maintenance.DirectoryUsage;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.util.List;
  * module {@code directory}. Each method works whether or not the directory is mounted. Not part of
  * the stable API.
  */
-@Internal
 public interface DirectoryService {
   DirectoryUsage usage(LocalServices library) throws IOException;
 

@@ -1,6 +1,5 @@
 package io.intarsia.library;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
@@ -10,7 +9,6 @@ import java.io.OutputStream;
 import java.util.List;
 
 /** What a client needs to make a version from changes to a stored disk. */
-@Internal
 public interface EditService {
   int MAX_PARTS = 1024;
 

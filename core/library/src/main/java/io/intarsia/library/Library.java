@@ -98,10 +98,8 @@ public interface Library extends AutoCloseable {
    *
    * @param request must not specify a file
    */
-  default CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library can only check in from a file");
-  }
+  CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
+      throws IOException;
 
   /**
    * Checks in a disk incrementally. Only the changed ranges and file system metadata are read from
@@ -109,10 +107,8 @@ public interface Library extends AutoCloseable {
    *
    * @param request must not specify a file or a format
    */
-  default CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library can only check in whole disks");
-  }
+  CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
+      throws IOException;
 
   /**
    * Checks in the disks of a VM as one version. If a disk has a list of changed ranges, only those
@@ -120,10 +116,8 @@ public interface Library extends AutoCloseable {
    *
    * @param request must not specify a file or a format
    */
-  default CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support checking in VMs");
-  }
+  CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
+      throws IOException;
 
   /** Checks out a disk to the file in the request, or to {@code out} if the request has no file. */
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
@@ -134,22 +128,16 @@ public interface Library extends AutoCloseable {
    * writing only the differences. After a failure or interruption, the file is not a valid disk
    * until the call is repeated.
    */
-  default DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library does not support deploying disks");
-  }
+  DeployResult deploy(DeployRequest request, Progress progress) throws IOException;
 
   /**
    * Fills a local cache with the contents that the most default versions share. A repeated call
    * fetches only what is missing and evicts contents that are no longer selected.
    */
-  default CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library does not support filling a cache");
-  }
+  CacheResult fillCache(CacheRequest request, Progress progress) throws IOException;
 
   /** Gives caches and deployments on other hosts access to the contents of this library. */
-  default Contents contents() {
-    throw new UnsupportedOperationException("this library does not support reading file contents");
-  }
+  Contents contents();
 
   /**
    * Opens a stored disk for thread-safe random access. Disks are numbered from 0.
@@ -159,18 +147,14 @@ public interface Library extends AutoCloseable {
    * removed version after the disk is closed. Reading from a closed disk throws {@link
    * java.nio.channels.ClosedChannelException}.
    */
-  default ByteSource openDisk(ImageReference image, int disk) throws IOException {
-    throw new UnsupportedOperationException("this library does not support opening disks");
-  }
+  ByteSource openDisk(ImageReference image, int disk) throws IOException;
 
   /**
    * Opens a stored disk by version id, which is the hexadecimal fingerprint of the image manifest.
    * This also works for a removed version whose data is still in the store, for example because it
    * backs a live image.
    */
-  default ByteSource openDisk(String id, int disk) throws IOException {
-    throw new UnsupportedOperationException("this library does not support opening disks");
-  }
+  ByteSource openDisk(String id, int disk) throws IOException;
 
   /**
    * Opens the original image file of a version for thread-safe random access. The file is available
@@ -179,29 +163,19 @@ public interface Library extends AutoCloseable {
    *
    * @throws LibraryException if the file was not kept
    */
-  default ByteSource openFile(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library does not support opening image files");
-  }
+  ByteSource openFile(ImageReference image) throws IOException;
 
   /** The live images: writable copy-on-write disks backed by stored versions. */
-  default LiveRecords liveRecords() {
-    throw new UnsupportedOperationException("this library does not support live images");
-  }
+  LiveRecords liveRecords();
 
   /** The outcomes of VM backups. */
-  default BackupRecords backups() {
-    throw new UnsupportedOperationException("this library does not support backups");
-  }
+  BackupRecords backups();
 
   /** Opens the file trees of all versions for thread-safe random access. */
-  default OpenTrees openTrees() throws IOException {
-    throw new UnsupportedOperationException("this library does not support opening file trees");
-  }
+  OpenTrees openTrees() throws IOException;
 
   /** Returns this library as the sender or receiver of a transfer between two stores. */
-  default Transfer transfer() {
-    throw new UnsupportedOperationException("this library does not support transferring versions");
-  }
+  Transfer transfer();
 
   /** Lists the images that have at least one version, sorted by name. */
   List<ImageSummary> list() throws IOException;
@@ -213,26 +187,20 @@ public interface Library extends AutoCloseable {
   List<VersionSummary> versions(String name) throws IOException;
 
   /** Returns the summary of one image, as in {@link #list}. */
-  default ImageSummary image(String name) throws IOException {
-    throw new UnsupportedOperationException("this library cannot filter the image list");
-  }
+  ImageSummary image(String name) throws IOException;
 
   /**
    * Lists removed versions, sorted by image and number.
    *
    * @param name the image to list, or null for all images
    */
-  default List<VersionSummary> removed(@Nullable String name) throws IOException {
-    throw new UnsupportedOperationException("this library cannot list removed versions");
-  }
+  List<VersionSummary> removed(@Nullable String name) throws IOException;
 
   /** Returns the details of a version, including its disks, partitions and file systems. */
   VersionDetails show(ImageReference image) throws IOException;
 
   /** Returns the operating system and the installed packages of a version. */
-  default InstalledSoftware software(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library does not support listing software");
-  }
+  InstalledSoftware software(ImageReference image) throws IOException;
 
   /**
    * Returns the hexadecimal SHA-256 of a disk's raw content. It is computed on first use and then
@@ -259,10 +227,7 @@ public interface Library extends AutoCloseable {
    * Streams a file or a tree to another host, which extracts it with {@link
    * io.intarsia.library.extract.ReceivedTree}.
    */
-  default void sendTree(PathReference path, OutputStream out, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support sending files");
-  }
+  void sendTree(PathReference path, OutputStream out, Progress progress) throws IOException;
 
   /**
    * Lists the files that were added, removed or modified in {@code b} relative to {@code a}. The
@@ -274,38 +239,28 @@ public interface Library extends AutoCloseable {
    * Expands a path that may contain {@code *}, {@code ?} and {@code [...]}. The result is never
    * empty.
    */
-  default List<PathReference> expand(PathReference pattern) throws IOException {
-    return List.of(pattern);
-  }
+  List<PathReference> expand(PathReference pattern) throws IOException;
 
   /**
    * Writes files and trees as a tar archive, with the same names as {@link #extract}. The result
    * lists what could not be preserved or written, including damaged files.
    */
-  default ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support writing archives");
-  }
+  ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
+      throws IOException;
 
   /**
    * Compares two files or directory trees, following symbolic links to reach them. All paths in the
    * result are expressed under the second path, even for files that exist only under the first.
    */
-  default Comparison compare(PathReference a, PathReference b) throws IOException {
-    throw new UnsupportedOperationException("this library can only compare whole versions");
-  }
+  Comparison compare(PathReference a, PathReference b) throws IOException;
 
   /** Visits the files that differ between two versions, with a patch for each text file. */
-  default void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library does not support patches");
-  }
+  void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException;
 
   /**
    * Visits the differences between two files or directory trees, with a patch for each text file.
    */
-  default void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library does not support patches");
-  }
+  void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException;
 
   /**
    * Reports how many bytes of file content versions have in common.
@@ -314,10 +269,7 @@ public interface Library extends AutoCloseable {
    *     default versions of all other images, and an empty list compares all default versions
    * @param bySystem whether to group versions by operating system
    */
-  default List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support reporting shared data");
-  }
+  List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem) throws IOException;
 
   /** Visits the files that match a query. */
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
@@ -329,10 +281,7 @@ public interface Library extends AutoCloseable {
    * @param query must not specify an owner
    * @param most the maximum number of paths to return; the total counts all matches
    */
-  default RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support ranking paths");
-  }
+  RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most) throws IOException;
 
   /**
    * Finds the versions whose id, disk or image file has the given SHA-256. A disk matches only
@@ -340,19 +289,13 @@ public interface Library extends AutoCloseable {
    *
    * @param sha256 64 hexadecimal digits
    */
-  default List<ImageReference> searchVersions(String sha256) throws IOException {
-    throw new UnsupportedOperationException("this library can only find versions by name");
-  }
+  List<ImageReference> searchVersions(String sha256) throws IOException;
 
   /** Lists the versions in the scope of a text query that are not fully indexed yet. */
-  default List<ImageReference> withUnreadText(SearchQuery query) throws IOException {
-    return List.of();
-  }
+  List<ImageReference> withUnreadText(SearchQuery query) throws IOException;
 
   /** Visits the matching packages of each version that satisfies all conditions of the query. */
-  default void searchPackages(PackageQuery query, PackageVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library does not support package search");
-  }
+  void searchPackages(PackageQuery query, PackageVisitor visitor) throws IOException;
 
   /**
    * Adds one batch of text files to the full-text index for {@link SearchQuery#text}. Call it
@@ -360,9 +303,7 @@ public interface Library extends AutoCloseable {
    *
    * @param maxBytes the batch size; no further file is opened once this many bytes have been read
    */
-  default TextIndexed indexText(long maxBytes, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library does not support text indexing");
-  }
+  TextIndexed indexText(long maxBytes, Progress progress) throws IOException;
 
   /**
    * Runs a scanner on the files of the given versions, and visits the files with findings.
@@ -371,15 +312,13 @@ public interface Library extends AutoCloseable {
    * @param temporary a local directory with space for 256 MiB of files, or for the largest file if
    *     that is larger
    */
-  default ScanResult scan(
+  ScanResult scan(
       List<ImageReference> versions,
       ContentScanner scanner,
       Path temporary,
       ScanVisitor visitor,
       Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support scanning");
-  }
+      throws IOException;
 
   /**
    * Stores scan results for default versions, for display on the server's start page. Results are
@@ -387,33 +326,25 @@ public interface Library extends AutoCloseable {
    *
    * @param command the scanner's command; empty for a comparison with advisories
    */
-  default void reportScan(String command, List<ScanOutcome> outcomes) throws IOException {}
+  void reportScan(String command, List<ScanOutcome> outcomes) throws IOException;
 
   /** Returns the derivation tree that contains a version, rooted at its oldest ancestor. */
   ProvenanceNode provenance(ImageReference image) throws IOException;
 
   /** Lists the versions that a version is derived from, nearest first. */
-  default List<Ancestor> ancestors(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library does not support listing ancestors");
-  }
+  List<Ancestor> ancestors(ImageReference image) throws IOException;
 
   /** Lists the versions of other images that are directly derived from any version of an image. */
-  default List<VersionSummary> derived(String name) throws IOException {
-    throw new UnsupportedOperationException("this library does not support tracking parent images");
-  }
+  List<VersionSummary> derived(String name) throws IOException;
 
   /** Lists the images whose parent image has a newer default version, sorted by name. */
-  default List<OutdatedImage> outdated() throws IOException {
-    throw new UnsupportedOperationException("this library does not support tracking parent images");
-  }
+  List<OutdatedImage> outdated() throws IOException;
 
   /** Pins the default version, to which the bare image name refers. */
   void setDefault(String name, int version) throws IOException;
 
   /** Unpins the default version, so that the bare name refers to the newest version again. */
-  default void unsetDefault(String name) throws IOException {
-    throw new UnsupportedOperationException("this library does not support default versions");
-  }
+  void unsetDefault(String name) throws IOException;
 
   /** Renames an image. Its versions keep their numbers. */
   void rename(String oldName, String newName) throws IOException;
@@ -428,18 +359,12 @@ public interface Library extends AutoCloseable {
    * Removes the versions that a retention policy does not keep. A pinned default version is removed
    * only by {@link Retention#NOTHING}, which fails if any version is protected.
    */
-  default RemoveResult removeAllBut(String name, Retention stay, boolean dryRun)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support retention policies");
-  }
+  RemoveResult removeAllBut(String name, Retention stay, boolean dryRun) throws IOException;
 
   /**
    * Reports what garbage collection would free if the given versions were removed. Changes nothing.
    */
-  default GcResult gcWithout(String name, List<Integer> versions, Progress progress)
-      throws IOException {
-    throw new UnsupportedOperationException("this library cannot estimate reclaimable space");
-  }
+  GcResult gcWithout(String name, List<Integer> versions, Progress progress) throws IOException;
 
   /** Locks or unlocks an image. While it is locked, versions cannot be added or removed. */
   void setLocked(String name, boolean locked) throws IOException;
@@ -450,37 +375,26 @@ public interface Library extends AutoCloseable {
    * @param reason free text, or null
    * @param holderMayCommit whether the user of this library may still add versions
    */
-  default void lock(String name, @Nullable String reason, boolean holderMayCommit)
-      throws IOException {
-    throw new UnsupportedOperationException("this library does not support lock holders");
-  }
+  void lock(String name, @Nullable String reason, boolean holderMayCommit) throws IOException;
 
   /**
    * Grants or revokes permissions on an image. The owner and administrators always have all
    * permissions.
    */
-  default void changeAccess(String name, List<AccessGrant> grants) throws IOException {
-    throw new UnsupportedOperationException("this library does not support permissions");
-  }
+  void changeAccess(String name, List<AccessGrant> grants) throws IOException;
 
   /** Transfers the ownership of an image to another user. */
-  default void setOwner(String name, String owner) throws IOException {
-    throw new UnsupportedOperationException("this library does not support permissions");
-  }
+  void setOwner(String name, String owner) throws IOException;
 
   /**
    * Sets the description of an image.
    *
    * @param description null to remove it
    */
-  default void describe(String name, @Nullable String description) throws IOException {
-    throw new UnsupportedOperationException("this library does not support descriptions");
-  }
+  void describe(String name, @Nullable String description) throws IOException;
 
   /** Adds, changes or removes labels of an image. */
-  default void label(String name, List<ImageLabel> labels) throws IOException {
-    throw new UnsupportedOperationException("this library does not support labels");
-  }
+  void label(String name, List<ImageLabel> labels) throws IOException;
 
   /**
    * Returns the change log, oldest entry first.
@@ -488,9 +402,7 @@ public interface Library extends AutoCloseable {
    * @param name the image to report on, even if all its versions are removed; null for all images
    * @param since the earliest time to include, or null
    */
-  default List<LogEntry> log(@Nullable String name, @Nullable Instant since) throws IOException {
-    throw new UnsupportedOperationException("this library does not keep a change log");
-  }
+  List<LogEntry> log(@Nullable String name, @Nullable Instant since) throws IOException;
 
   /**
    * Indexes a stored version again with the current file system readers, and returns what they
@@ -565,9 +477,7 @@ public interface Library extends AutoCloseable {
   /**
    * Repairs damaged packs using only their parity data. An encrypted store needs no key for this.
    */
-  default HealResult heal(Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library does not support repair from parity");
-  }
+  HealResult heal(Progress progress) throws IOException;
 
   /** Rebuilds the chunk index from the packs. */
   void rebuildIndex(Progress progress) throws IOException;

@@ -7,7 +7,6 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.fixture.Shell;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +66,8 @@ class SeeksTest {
     count(
         "checkout",
         library ->
-            library.checkOut(new CheckOutRequest(IMAGE, out, "raw", null, true), discard, none));
+            library.checkOut(
+                CheckOutRequest.builder(IMAGE).file(out).verify(true).build(), discard, none));
     assertThat(Arrays.mismatch(Files.readAllBytes(out), disk)).isEqualTo(-1);
     count("verify", library -> LocalServices.of(library).recovery().verify(IMAGE, none));
     count("extract", library -> library.extract(root, directory.resolve("files"), none));
@@ -123,9 +122,7 @@ class SeeksTest {
     ChangedDisk now =
         new ChangedDisk(
             new MemorySource("disk", disk), base, 0, ChangedRanges.of(changed, disk.length));
-    CheckInRequest request =
-        new CheckInRequest(
-            null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    CheckInRequest request = CheckInRequest.builder("image").build();
     base = library.checkIn(now, request, Progress.none()).id();
   }
 }

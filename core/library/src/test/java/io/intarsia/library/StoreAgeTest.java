@@ -74,7 +74,9 @@ class StoreAgeTest {
     disk[random.nextInt(disk.length)]++;
     Path file = Files.write(directory.resolve("disk"), disk);
     int version = library.checkIn(CheckInRequest.of(file, "vm"), Progress.none()).version();
-    library.backups().report(new BackupAttempt("vm", UUID, "host", "vm", version, null));
+    library
+        .backups()
+        .report(new BackupAttempt("vm", UUID, "host", "vm", version, null, List.of(), null, 0, 0));
     return version;
   }
 

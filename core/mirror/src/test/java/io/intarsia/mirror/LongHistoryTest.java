@@ -229,7 +229,7 @@ class LongHistoryTest {
     create(false, 0);
     Instant later = Instant.now().plusSeconds(3600);
     for (CatalogChange change :
-        List.of(new CatalogChange.DefaultSet(1, null), new CatalogChange.ImageRenamed(1, "b"))) {
+        List.of(CatalogChange.DefaultSet.of(1, null), new CatalogChange.ImageRenamed(1, "b"))) {
       try (Workspace workspace = new Workspace(store())) {
         workspace.commit(
             null,

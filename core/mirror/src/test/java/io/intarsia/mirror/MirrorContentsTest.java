@@ -177,7 +177,18 @@ class MirrorContentsTest {
     int version = library.checkIn(CheckInRequest.of(disk, "web"), Progress.none()).version();
     library
         .backups()
-        .report(new BackupAttempt("web", new UUID(0, 1).toString(), "kvm1", "web", version, null));
+        .report(
+            new BackupAttempt(
+                "web",
+                new UUID(0, 1).toString(),
+                "kvm1",
+                "web",
+                version,
+                null,
+                List.of(),
+                null,
+                0,
+                0));
   }
 
   private void update(IoAction duringUpload) throws IOException {

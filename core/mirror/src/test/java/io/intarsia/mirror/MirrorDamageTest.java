@@ -224,7 +224,11 @@ class MirrorDamageTest {
         Files.deleteIfExists(out);
         try {
           library.checkOut(
-              new CheckOutRequest(ImageReference.parse(version), out, "raw", 0, true),
+              CheckOutRequest.builder(ImageReference.parse(version))
+                  .file(out)
+                  .disk(0)
+                  .verify(true)
+                  .build(),
               OutputStream.nullOutputStream(),
               Progress.none());
         } catch (StoreException | LibraryException e) {

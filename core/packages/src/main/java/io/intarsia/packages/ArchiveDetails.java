@@ -1,6 +1,5 @@
 package io.intarsia.packages;
 
-import io.intarsia.bytes.Internal;
 import java.util.List;
 
 /**
@@ -11,7 +10,6 @@ import java.util.List;
  * @param namespaces its Java packages, and the dotted names in its manifest
  * @param isConfirmed whether the content supports the first artifact ID
  */
-@Internal
 public record ArchiveDetails(
     String entry, List<String> artifacts, List<String> namespaces, boolean isConfirmed) {
   public ArchiveDetails {

@@ -1,6 +1,5 @@
 package io.intarsia.packages;
 
-import io.intarsia.bytes.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,58 +30,14 @@ public record InstalledPackage(
     String path,
     @Nullable OtherSystem otherSystem,
     @Nullable PackageOrigin origin,
-    @Internal @Nullable ArchiveDetails archive) {
-
-  @Internal
-  public InstalledPackage {}
-
-  /** A package of unknown origin. */
-  public InstalledPackage(
-      String manager,
-      String name,
-      String version,
-      String architecture,
-      @Nullable String source,
-      @Nullable String sourceVersion,
-      @Nullable String section,
-      @Nullable String licence,
-      String path,
-      @Nullable OtherSystem otherSystem) {
-    this(
-        manager,
-        name,
-        version,
-        architecture,
-        source,
-        sourceVersion,
-        section,
-        licence,
-        path,
-        otherSystem,
-        null,
-        null);
-  }
-
-  /** A package of the system that boots. */
-  public InstalledPackage(
-      String manager,
-      String name,
-      String version,
-      String architecture,
-      @Nullable String source,
-      @Nullable String sourceVersion,
-      @Nullable String section,
-      @Nullable String licence,
-      String path) {
-    this(manager, name, version, architecture, source, sourceVersion, section, licence, path, null);
-  }
+    @Nullable ArchiveDetails archive) {
 
   /** A package of which only the name and version are known. */
-  public InstalledPackage(String manager, String name, String version) {
-    this(manager, name, version, "", null, null, null, null, "");
+  public static InstalledPackage of(String manager, String name, String version) {
+    return new InstalledPackage(
+        manager, name, version, "", null, null, null, null, "", null, null, null);
   }
 
-  @Internal
   public InstalledPackage withName(String other) {
     return new InstalledPackage(
         manager,
@@ -147,7 +102,6 @@ public record InstalledPackage(
         archive);
   }
 
-  @Internal
   public InstalledPackage withOrigin(@Nullable PackageOrigin other) {
     return new InstalledPackage(
         manager,
@@ -164,7 +118,6 @@ public record InstalledPackage(
         archive);
   }
 
-  @Internal
   public InstalledPackage withArchive(@Nullable ArchiveDetails other) {
     return new InstalledPackage(
         manager,
@@ -181,22 +134,18 @@ public record InstalledPackage(
         other);
   }
 
-  @Internal
   public PackageOrigin.Publisher publisher() {
     return origin == null ? PackageOrigin.Publisher.UNKNOWN : origin.publisher();
   }
 
-  @Internal
   public @Nullable String vendor() {
     return origin == null ? null : origin.vendor();
   }
 
-  @Internal
   public @Nullable String moduleStream() {
     return origin == null ? null : origin.moduleStream();
   }
 
-  @Internal
   public @Nullable String owner() {
     return origin == null ? null : origin.owner();
   }

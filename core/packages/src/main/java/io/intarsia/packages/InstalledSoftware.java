@@ -1,6 +1,5 @@
 package io.intarsia.packages;
 
-import io.intarsia.bytes.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,7 @@ public record InstalledSoftware(
     List<String> notes,
     List<String> containers,
     List<String> defaultKernels,
-    @Internal boolean hasOrigins) {
-  @Internal
+    boolean hasOrigins) {
   public InstalledSoftware {
     packages = List.copyOf(packages);
     notes = List.copyOf(notes);
@@ -31,23 +29,14 @@ public record InstalledSoftware(
     defaultKernels = List.copyOf(defaultKernels);
   }
 
-  /** Software without containers, whose default kernel is unknown. */
-  public InstalledSoftware(
-      @Nullable OperatingSystem system, List<InstalledPackage> packages, List<String> notes) {
-    this(system, packages, notes, List.of(), List.of(), true);
-  }
-
-  @Internal
   public InstalledSoftware withPackages(List<InstalledPackage> other) {
     return new InstalledSoftware(system, other, notes, containers, defaultKernels, hasOrigins);
   }
 
-  @Internal
   public InstalledSoftware withNotes(List<String> other) {
     return new InstalledSoftware(system, packages, other, containers, defaultKernels, hasOrigins);
   }
 
-  @Internal
   public InstalledSoftware withDefaultKernels(List<String> other) {
     return new InstalledSoftware(system, packages, notes, containers, other, hasOrigins);
   }

@@ -24,10 +24,12 @@ class KernelPackagesTest {
       String name, String version, String other, String boots, boolean isMarked) {
     String manager = name.startsWith("linux") ? "dpkg" : "rpm";
     InstalledPackage each =
-        new InstalledPackage(manager, name, version, "x86_64", null, null, null, null, "");
+        new InstalledPackage(
+            manager, name, version, "x86_64", null, null, null, null, "", null, null, null);
     OperatingSystem system =
         new OperatingSystem("linux", "Linux", null, null, List.of(other, boots), null, null);
-    InstalledSoftware unsure = new InstalledSoftware(system, List.of(each), List.of());
+    InstalledSoftware unsure =
+        new InstalledSoftware(system, List.of(each), List.of(), List.of(), List.of(), true);
     assertThat(unsure.isNonDefaultKernel(each)).isFalse();
     assertThat(unsure.withDefaultKernels(List.of(boots)).isNonDefaultKernel(each))
         .isEqualTo(isMarked);

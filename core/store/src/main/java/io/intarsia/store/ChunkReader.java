@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
@@ -8,7 +7,6 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Collection;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +70,6 @@ public interface ChunkReader {
   }
 
   /** Whether fetching a frame may mean downloading it. */
-  @Internal
   default boolean isRemote() {
     return false;
   }
@@ -84,47 +81,16 @@ public interface ChunkReader {
    * @param isTrace whether the frames are a boot's, which does not need their neighbors
    * @param proceed asked before each request; it may wait, and cancels the rest by returning false
    */
-  @Internal
   default void fetch(Set<FrameId> frames, boolean isTrace, BooleanSupplier proceed)
       throws IOException {}
 
   /** Decodes the frame of a chunk that will be read soon, unless it is cached or being decoded. */
-  @Internal
   default void decode(Fingerprint chunk) throws IOException {}
 
   /** Decodes a chunk's frame only if the read cache takes it; false if it does not. */
-  @Internal
   default boolean decodeToReadCache(Fingerprint chunk) throws IOException {
     return false;
   }
-
-  /**
-   * Writes a chunk's frame to the store's read cache; false if the cache does not take it.
-   *
-   * @deprecated open disks and files read ahead by themselves
-   */
-  @Deprecated
-  default boolean prefetch(Fingerprint fingerprint) throws IOException {
-    return decodeToReadCache(fingerprint);
-  }
-
-  /**
-   * Reads a chunk ahead, unless there is no cache or another thread is loading it.
-   *
-   * @deprecated open disks and files read ahead by themselves
-   */
-  @Deprecated
-  default void expect(Fingerprint fingerprint) throws IOException {
-    decode(fingerprint);
-  }
-
-  /**
-   * Has no effect.
-   *
-   * @deprecated bulk reads fetch their own data ahead
-   */
-  @Deprecated
-  default void expectFrames(Collection<FrameId> frames) {}
 
   /** Records that a frame has a valid checksum but the wrong contents. */
   default void reportDamage(FrameId frame) throws IOException {}

@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.store.cache.SpaceWatch;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
  *
  * @param isKept whether this process also creates the reserve
  */
-@Internal
 public record CommitReserve(Path directory, boolean isKept) implements SpaceWatch.Cache {
   /** VMs must leave this much free, or they would take the reserve once it is released. */
   public static final int BYTES = 8 << 20;

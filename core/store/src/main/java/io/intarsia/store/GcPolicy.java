@@ -13,7 +13,7 @@ package io.intarsia.store;
 public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int undeleteDays) {
   private static final int MAX_KEEP_DAYS = 3650;
 
-  public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14);
+  public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14, 0);
 
   /**
    * @throws IllegalArgumentException if a value is out of its range
@@ -39,15 +39,5 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int 
       throw new IllegalArgumentException(
           "undelete.days must be between 0 and " + MAX_KEEP_DAYS + ", not " + undeleteDays);
     }
-  }
-
-  /** Does not keep removed versions. */
-  public GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
-    this(rewriteBelow, slack, auto, keepDays, 0);
-  }
-
-  /** Uses the default retention of deleted objects. */
-  public GcPolicy(int rewriteBelow, int slack, int auto) {
-    this(rewriteBelow, slack, auto, DEFAULT.keepDays);
   }
 }

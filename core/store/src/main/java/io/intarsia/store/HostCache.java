@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.store.blob.BlobStore;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +13,6 @@ public interface HostCache {
   Filling fill() throws IOException;
 
   /** Caches what this process uploads, until the result is closed. */
-  @Internal
   default Closeable cacheUploads() {
     return () -> {};
   }

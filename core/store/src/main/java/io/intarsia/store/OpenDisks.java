@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
@@ -11,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The stored disks that this process's VMs run from, for a host that keeps them. Thread-safe. */
-@Internal
 public interface OpenDisks {
   /** Its version may have been removed. */
   record Disk(Fingerprint manifest, int number) {}

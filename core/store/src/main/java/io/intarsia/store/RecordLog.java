@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 import java.util.List;
 
@@ -80,7 +79,6 @@ public interface RecordLog {
   long append(byte[] payload, int version) throws IOException;
 
   /** A record to add, and its format version. Its bytes must not be modified. */
-  @Internal
   record Payload(byte[] bytes, int version) {}
 
   /**
@@ -89,7 +87,6 @@ public interface RecordLog {
    *
    * @return the number of the first
    */
-  @Internal
   default long appendAll(List<Payload> payloads) throws IOException {
     long last = 0;
     for (Payload payload : payloads) {

@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.IoConsumer;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.Budget;
@@ -338,7 +337,6 @@ public final class Store implements AutoCloseable {
    * Runs work with a reader that has cached nothing, and opens packs in other raw files. The
    * store's own readers then use the same files, even if a pack was replaced since they opened it.
    */
-  @Internal
   public void readThrough(BlobStore raw, IoConsumer<ChunkReader> work) throws IOException {
     IndexPlaces places = new IndexPlaces(parts.index(), parts.blobs(), location.cachesIndex());
     try (PackReader packs = new PackReader(parts.keys().blobs(raw), parts.codec(), places)) {

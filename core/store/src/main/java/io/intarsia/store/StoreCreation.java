@@ -15,7 +15,7 @@ final class StoreCreation {
   private StoreCreation() {}
 
   static void plain(StoreLocation location, StoreOptions options) throws IOException {
-    create(location, new StoreHeader(StoreHeader.randomId(), options), StoreKeys::discard);
+    create(location, new StoreHeader(StoreHeader.randomId(), options, false), StoreKeys::discard);
   }
 
   /** Creates an encrypted store whose initial key is {@code first}. */

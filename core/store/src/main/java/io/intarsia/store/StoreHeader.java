@@ -19,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record StoreHeader(String id, StoreOptions options, boolean isEncrypted) {
   private static final int ID_LENGTH = 16;
 
-  public StoreHeader(String id, StoreOptions options) {
-    this(id, options, false);
-  }
-
   /** Returns null if the header and its copy are both missing or damaged. */
   public static @Nullable StoreHeader stored(BlobStore raw) throws IOException {
     try {
@@ -42,9 +38,5 @@ public record StoreHeader(String id, StoreOptions options, boolean isEncrypted) 
 
   public int chunkSize() {
     return options.chunkSize();
-  }
-
-  public int frameSize() {
-    return options.frameSize();
   }
 }

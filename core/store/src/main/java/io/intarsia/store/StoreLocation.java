@@ -1,6 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.insert.Workers;
 import io.intarsia.store.session.Coordination;
@@ -45,11 +44,9 @@ public interface StoreLocation {
   boolean exists();
 
   /** Checks within seconds that a cluster's bucket can be read, bypassing all caches. */
-  @Internal
   default void probe() throws IOException {}
 
   /** Checks within seconds that a cluster's bucket takes new objects. */
-  @Internal
   default void probeWrite() throws IOException {}
 
   /** The locks and sessions shared by all processes that use the store. */
@@ -73,13 +70,11 @@ public interface StoreLocation {
   }
 
   /** Like {@link #originals()}, for a session that repairs them. */
-  @Internal
   default BlobStore originals(String session) {
     return blobs(session);
   }
 
   /** Whether this host keeps all of a remote index, so that lookups need no downloads. */
-  @Internal
   default boolean cachesIndex() throws IOException {
     return false;
   }
@@ -101,33 +96,27 @@ public interface StoreLocation {
    *
    * @param hasSources whether the repair has other copies, so that even an empty bucket is of use
    */
-  @Internal
   default List<String> recover(boolean hasSources) throws IOException {
     return List.of();
   }
 
   /** Whether {@link #recover} has used a log whose damaged end had been removed. */
-  @Internal
   default boolean hasLostChanges() throws IOException {
     return false;
   }
 
   /** Resets {@link #hasLostChanges}, once the store itself has recorded the loss. */
-  @Internal
   default void forgetLostChanges() throws IOException {}
 
   /** Makes the orphaned packs in a cluster's bucket part of the store, without indexing them. */
-  @Internal
   default void adoptPacks() throws IOException {}
 
   /**
    * The objects in a cluster's bucket that belong to no file, such as a killed writer's uploads.
    */
-  @Internal
   record Orphans(long count, long bytes) {}
 
   /** Completes a cluster's recovery log, and counts its orphans. */
-  @Internal
   default Orphans checkObjects() throws IOException {
     return new Orphans(0, 0);
   }
@@ -136,7 +125,6 @@ public interface StoreLocation {
    * Compacts a cluster's recovery log, and adds its orphans to {@link #keptBytes}. Returns their
    * size.
    */
-  @Internal
   default long collectObjects() throws IOException {
     return 0;
   }

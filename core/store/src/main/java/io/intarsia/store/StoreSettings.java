@@ -2,7 +2,6 @@ package io.intarsia.store;
 
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.CopiedValue;
-import java.io.IOException;
 
 /**
  * The settings of a store. Changing them does not affect stored data.
@@ -57,15 +56,6 @@ public record StoreSettings(
   /** Enables frame checks. */
   public StoreSettings(StoreOptions options, GcPolicy gc) {
     this(options, gc, true, true);
-  }
-
-  /**
-   * The settings in force.
-   *
-   * @throws io.intarsia.store.error.DamagedException if their file is damaged
-   */
-  public static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
-    return StoreSettingsFile.read(blobs, header);
   }
 
   /** The file of the settings and its copy. */

@@ -53,7 +53,9 @@ class FrameSizeTest {
 
     versions.removeFirst();
     try (Store store = Store.open(directory, Access.WRITE)) {
-      store.change(old -> new StoreSettings(old.options(), new GcPolicy(100, 0, 0)));
+      store.change(old ->
+          new StoreSettings(
+              old.options(), new GcPolicy(100, 0, 0, GcPolicy.DEFAULT.keepDays(), 0)));
       assertThat(Gc.run(store, all).rewrittenPacks()).isPositive();
     }
     assertThat(costliestRead(current)).isLessThanOrEqualTo(2L * SMALL);

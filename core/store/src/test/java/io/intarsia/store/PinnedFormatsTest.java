@@ -63,7 +63,7 @@ class PinnedFormatsTest {
   @Test
   void readsFilesBuiltFromSpecification() throws IOException {
     try (Store store = Store.open(directory, Access.WRITE)) {
-      assertThat(store.header()).isEqualTo(new StoreHeader(ID, Samples.SMALL));
+      assertThat(store.header()).isEqualTo(new StoreHeader(ID, Samples.SMALL, false));
       for (PinnedFormats.Chunk chunk : chunks) {
         assertThat(store.reader().readChunk(Samples.fingerprint(chunk.plain())))
             .isEqualTo(chunk.plain());

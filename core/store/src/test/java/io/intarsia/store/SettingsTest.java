@@ -42,7 +42,7 @@ class SettingsTest {
     StoreSettings changed =
         new StoreSettings(
             new StoreOptions(4 << 10, 64 << 10, 1 << 20, 7),
-            new GcPolicy(70, 200, 25, 14),
+            new GcPolicy(70, 200, 25, 14, 0),
             false,
             true);
     change(changed);

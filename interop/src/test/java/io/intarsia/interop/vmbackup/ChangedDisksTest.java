@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,16 +128,10 @@ class ChangedDisksTest {
       Path store, Path disk, @Nullable String base, FileChanges changes, FreeSpace freeSpace)
       throws IOException {
     CheckInRequest request =
-        new CheckInRequest(
-            base == null ? disk : null,
-            "image",
-            null,
-            null,
-            freeSpace,
-            Set.of(),
-            true,
-            List.of(),
-            null);
+        CheckInRequest.builder("image")
+            .file(base == null ? disk : null)
+            .freeSpace(freeSpace)
+            .build();
     try (Library library = Libraries.open(store, KeySource.NONE);
         ByteSource source = FileSource.open(disk)) {
       return base == null

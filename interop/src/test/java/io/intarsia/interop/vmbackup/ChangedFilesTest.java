@@ -22,7 +22,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.unchanged.ChangeSearch;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.progress.Progress;
@@ -42,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -420,8 +418,7 @@ class ChangedFilesTest {
 
   private static CheckInResult checkInChanges(
       Path store, String base, Path disk, FileChanges changes, String name) throws IOException {
-    CheckInRequest request =
-        new CheckInRequest(null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    CheckInRequest request = CheckInRequest.builder(name).build();
     try (Library library = Libraries.open(store, KeySource.NONE);
         ByteSource source = FileSource.open(disk)) {
       return library.checkIn(new ChangedDisk(source, base, 0, changes), request, Progress.none());

@@ -16,7 +16,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.StoreOptions;
@@ -27,7 +26,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -221,8 +219,7 @@ class NightCostTest {
     Libraries.create(store, StoreOptions.DEFAULT).close();
     String base = Stored.checkIn(store, before, "vm").id();
     var changes = new GivenMachine.Changes(0, FileChanges.between(before, after, BLOCK));
-    CheckInRequest request =
-        new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    CheckInRequest request = CheckInRequest.builder("vm").build();
     try (Library library = Libraries.open(store, KeySource.NONE);
         CountingDisk disk = new CountingDisk(FileSource.open(after))) {
       Map<String, Long> start = counts(disk);

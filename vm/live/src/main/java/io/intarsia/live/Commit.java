@@ -4,7 +4,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.defaults.ReplacementWarnings;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
@@ -12,8 +11,6 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,17 +48,15 @@ final class Commit {
     LiveRecord.Base base = live.base();
     String image = commit.image();
     CheckInRequest request =
-        new CheckInRequest(
-                null,
-                image == null ? defaultImage(library, live) : image,
-                null,
-                commit.derivedFrom() == null ? backingVersion(library, base) : commit.derivedFrom(),
-                FreeSpace.KEEP,
-                Set.of(),
-                true,
-                List.of(),
-                commit.message())
-            .toBuilder().keepDefault(commit.keepDefault()).newestSeen(commit.newestSeen()).build();
+        CheckInRequest.builder(image == null ? defaultImage(library, live) : image)
+            .derivedFrom(
+                commit.derivedFrom() == null ? backingVersion(library, base) : commit.derivedFrom())
+            .message(commit.message())
+            .build()
+            .toBuilder()
+            .keepDefault(commit.keepDefault())
+            .newestSeen(commit.newestSeen())
+            .build();
     ChangedDisk changed =
         new ChangedDisk(
             disk, base == null ? null : base.id(), base == null ? 0 : base.disk(), disk);

@@ -469,7 +469,9 @@ public final class LiveImages implements LiveService {
       // base.
       long id = add(overlay -> records().takeOver(live, overlay));
       discardHere(
-          new LiveRecord(id, name, live.owner(), live.virtualBytes(), live.base(), 0), null, true);
+          new LiveRecord(id, name, live.owner(), live.virtualBytes(), live.base(), 0, null),
+          null,
+          true);
     } else {
       records().discard(live);
       reporter.forget(live.id());

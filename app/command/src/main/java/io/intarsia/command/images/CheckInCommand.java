@@ -191,20 +191,20 @@ public class CheckInCommand extends LibraryCommand {
   }
 
   private CheckInRequest requestOfDisks() throws IOException {
-    return new CheckInRequest(
-        path(),
-        imageName(),
-        format(),
-        derivedFrom.orNull(),
-        freeSpace.get() == FreeSpaceOption.drop ? FreeSpace.DROP : FreeSpace.KEEP,
-        Set.copyOf(drop.get()),
-        !noIndex.get(),
-        allowedBacking.get(),
-        message.orNull(),
-        force.get(),
-        skipManifest.get(),
-        backing.orNull(),
-        keepDefault.get());
+    return CheckInRequest.builder(imageName())
+        .file(path())
+        .format(format())
+        .derivedFrom(derivedFrom.orNull())
+        .freeSpace(freeSpace.get() == FreeSpaceOption.drop ? FreeSpace.DROP : FreeSpace.KEEP)
+        .drop(Set.copyOf(drop.get()))
+        .index(!noIndex.get())
+        .allowedBacking(allowedBacking.get())
+        .message(message.orNull())
+        .ignoreWriters(force.get())
+        .skipManifest(skipManifest.get())
+        .backing(backing.orNull())
+        .keepDefault(keepDefault.get())
+        .build();
   }
 
   @Override

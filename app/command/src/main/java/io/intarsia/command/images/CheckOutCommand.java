@@ -253,7 +253,10 @@ public final class CheckOutCommand extends LibraryCommand {
       return null;
     }
     return new Qcow2Options(
-        compression(), backing.orNull(), backing.isAbsent() ? null : backingFile(backing.get()));
+        compression(),
+        backing.orNull(),
+        backing.isAbsent() ? null : backingFile(backing.get()),
+        false);
   }
 
   private Qcow2StreamWriter.Compression compression() {

@@ -116,7 +116,7 @@ public final class RemoveCommand extends LibraryCommand {
         warnings.add(CloudWarnings.spared(name, each.version(), each.id()));
       }
     }
-    return new RemoveResult(name, List.copyOf(expired), true, warnings);
+    return new RemoveResult(name, List.copyOf(expired), true, warnings, List.of());
   }
 
   private static RemoveResult byArrival(
@@ -127,14 +127,15 @@ public final class RemoveCommand extends LibraryCommand {
     for (int version : plan.versions()) {
       needed.addAll(library.remove(new ImageReference(name, version), dryRun).neededBases());
     }
-    return new RemoveResult(name, plan.versions(), dryRun, plan.warnings()).withNeededBases(needed);
+    return new RemoveResult(name, plan.versions(), dryRun, plan.warnings(), List.of())
+        .withNeededBases(needed);
   }
 
   private RemoveResult purge(LibraryServices library) throws IOException {
     String name = image.get().name();
     Integer number = image.get().version();
     Set<Integer> numbers = new TreeSet<>();
-    RemoveResult removed = new RemoveResult(name, List.of(), dryRun.get());
+    RemoveResult removed = new RemoveResult(name, List.of(), dryRun.get(), List.of(), List.of());
     if (all.get() || number != null) {
       library.removed(name).stream()
           .map(VersionSummary::version)

@@ -111,7 +111,7 @@ public final class ExpireCommand extends LibraryCommand {
         library.recovery().removeWithGrace(version);
       }
     }
-    return new RemoveResult(name, plan.versions(), dryRun.get(), plan.warnings())
+    return new RemoveResult(name, plan.versions(), dryRun.get(), plan.warnings(), List.of())
         .withNeededBases(needed);
   }
 

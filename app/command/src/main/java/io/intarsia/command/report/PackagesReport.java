@@ -76,7 +76,9 @@ public final class PackagesReport {
   public void beginEmpty(JsonOutput json) {
     begin(
         json,
-        new Installed(new InstalledPackage("", "", "", "", null, null, null, null, ""), Map.of()));
+        new Installed(
+            new InstalledPackage("", "", "", "", null, null, null, null, "", null, null, null),
+            Map.of()));
   }
 
   private JsonOutput begin(JsonOutput json, Installed each) {

@@ -47,7 +47,9 @@ class ActionsTest {
             List.of(),
             null,
             NOW,
-            List.of(checks));
+            List.of(checks),
+            null,
+            List.of());
     var host = new VmLife.OnHost(VmLife.Presence.RUNNING, false, false, null);
     return Actions.advice(new VmLife("1", "web", host, status, BackupStatus.USUAL_MAX_AGE));
   }

@@ -64,7 +64,8 @@ record ClientLiveRecords(Library server, Path directory) implements LiveRecords 
               values.getProperty("image", ""),
               Long.parseLong(values.getProperty("version", "")),
               values.getProperty("id", ""),
-              Integer.parseInt(values.getProperty("disk", "")));
+              Integer.parseInt(values.getProperty("disk", "")),
+              null);
       return Optional.of(
           new LiveRecord(
               id,
@@ -72,7 +73,8 @@ record ClientLiveRecords(Library server, Path directory) implements LiveRecords 
               "",
               Long.parseLong(values.getProperty("size", "")),
               base,
-              Integer.parseInt(values.getProperty("firstLayer", ""))));
+              Integer.parseInt(values.getProperty("firstLayer", "")),
+              null));
     } catch (NoSuchFileException e) {
       return Optional.empty(); // another process has discarded it
     } catch (IllegalArgumentException e) {
@@ -149,7 +151,8 @@ record ClientLiveRecords(Library server, Path directory) implements LiveRecords 
                 "",
                 virtualBytes == null ? size : virtualBytes,
                 base(version, number),
-                0));
+                0,
+                null));
     try {
       preparation.prepare(id, live.virtualBytes(), key(live));
     } catch (IOException | RuntimeException e) {
@@ -160,7 +163,7 @@ record ClientLiveRecords(Library server, Path directory) implements LiveRecords 
 
   private static LiveRecord.Base base(VersionDetails version, int disk) {
     VersionSummary summary = version.summary();
-    return new LiveRecord.Base(summary.image(), summary.version(), summary.id(), disk);
+    return new LiveRecord.Base(summary.image(), summary.version(), summary.id(), disk, null);
   }
 
   @Override
@@ -173,7 +176,8 @@ record ClientLiveRecords(Library server, Path directory) implements LiveRecords 
             live.owner(),
             live.virtualBytes(),
             base(server.show(version), 0),
-            firstLayer));
+            firstLayer,
+            null));
   }
 
   @Override

@@ -239,12 +239,8 @@ public final class RemoteLibrary implements InvocationHandler {
   /** Runs an unlisted method, whose default implementation may use listed ones. */
   private static @Nullable Object invokeDefault(
       Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
-    try {
-      if (method.isDefault()) {
-        return InvocationHandler.invokeDefault(proxy, method, arguments);
-      }
-    } catch (UnsupportedOperationException e) {
-      // reported below
+    if (method.isDefault()) {
+      return InvocationHandler.invokeDefault(proxy, method, arguments);
     }
     LibraryException refusal = new LibraryException(LocalServices.REFUSAL);
     if (Arrays.asList(method.getExceptionTypes()).contains(IOException.class)) {

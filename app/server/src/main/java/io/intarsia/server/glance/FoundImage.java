@@ -14,6 +14,7 @@ import io.intarsia.library.rights.Principal;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ record FoundImage(GlanceImage image, @Nullable Image stored, @Nullable Version d
             ? Visibility.subjects(image).stream()
                 .collect(Collectors.toMap(each -> each, _ -> AccessRight.READ))
             : Visibility.applicable(image, stored.details().access());
-    return new ImageDetails(access, null, Map.of(), null);
+    return new ImageDetails(access, null, Map.of(), null, Set.of());
   }
 
   /** The version that has the data. */

@@ -72,7 +72,7 @@ final class StoreMetrics {
       try {
         cached = library.stats();
       } catch (IOException e) {
-        cached = cached == null ? new LibraryStats(0, 0, 0, 0, 0, 0, 0, 0) : cached;
+        cached = cached == null ? new LibraryStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0) : cached;
       }
       stats = cached;
       loadedNanos = System.nanoTime();

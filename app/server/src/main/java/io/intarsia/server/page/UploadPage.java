@@ -3,7 +3,6 @@ package io.intarsia.server.page;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.reference.ImageReference;
@@ -14,9 +13,7 @@ import io.intarsia.server.job.JobWork;
 import io.intarsia.server.upload.Upload;
 import io.intarsia.server.upload.Uploads;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,16 +80,10 @@ final class UploadPage {
     }
     String base = form.field("derived-from");
     String message = form.field("message");
-    return new CheckInRequest(
-        null,
-        image,
-        null,
-        base.isEmpty() ? null : ImageReference.parse(base),
-        FreeSpace.KEEP,
-        Set.of(),
-        true,
-        List.of(),
-        message.isEmpty() ? null : message);
+    return CheckInRequest.builder(image)
+        .derivedFrom(base.isEmpty() ? null : ImageReference.parse(base))
+        .message(message.isEmpty() ? null : message)
+        .build();
   }
 
   private static JobWork work(Visit visit, Upload upload, CheckInRequest request) {

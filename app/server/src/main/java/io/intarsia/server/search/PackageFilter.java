@@ -138,7 +138,7 @@ final class PackageFilter {
   }
 
   private boolean matches(String manager, String name, String installed) {
-    return condition.matches(new InstalledPackage(manager, name, installed))
+    return condition.matches(InstalledPackage.of(manager, name, installed))
         && words.stream().allMatch(SearchText.lowerCase(name)::contains)
         && version.matches(manager, installed);
   }

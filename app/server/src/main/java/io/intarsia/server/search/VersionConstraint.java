@@ -20,7 +20,7 @@ record VersionConstraint(List<PackageCondition.Bound> bounds) {
     String compared = bound.version().contains(":") ? version : version.replaceFirst("^\\d+:", "");
     return (WITH_EQUAL.contains(bound.relation()) && hasPrefix(compared, bound.version()))
         || new PackageCondition(null, "*", List.of(bound))
-            .matches(new InstalledPackage(manager, "any", version));
+            .matches(InstalledPackage.of(manager, "any", version));
   }
 
   /** {@code 3.0.1-2} begins with {@code 3.0.1}; {@code 3.0.11} does not. */

@@ -9,7 +9,6 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.overview.DiskSpace;
 import io.intarsia.library.overview.Forecast;
 import io.intarsia.library.progress.Progress;
@@ -63,9 +62,7 @@ class HealthCheckTest {
     new Random(1).nextBytes(bytes);
     Path disk = Files.write(home.resolve("disk"), bytes);
     library.checkIn(
-        new CheckInRequest(
-            disk, name, null, base, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false),
-        Progress.none());
+        CheckInRequest.builder(name).file(disk).derivedFrom(base).build(), Progress.none());
   }
 
   /** Ignores disk alerts, since the test machine's disk may be full. */
@@ -79,7 +76,11 @@ class HealthCheckTest {
   @Test
   void eachUserSeesTheAlertsForTheirImagesWithTheirCommands() throws IOException {
     checkIn("web", new ImageReference("base", 1));
-    library.backups().report(new BackupAttempt("my vm", new UUID(0, 1) + "", "h", "web", 1, null));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "my vm", new UUID(0, 1) + "", "h", "web", 1, null, List.of(), null, 0, 0));
     assertThat(commands(library, now)).isEmpty();
     Path updated = Files.writeString(home.resolve("updated"), "new ".repeat(1024));
     library.checkIn(CheckInRequest.of(updated, "base"), Progress.none());
@@ -102,7 +103,11 @@ class HealthCheckTest {
 
   @Test
   void aFailedBootTestRaisesAnAlert() throws IOException {
-    library.backups().report(new BackupAttempt("vm", new UUID(0, 1) + "", "h", "base", 1, null));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "vm", new UUID(0, 1) + "", "h", "base", 1, null, List.of(), null, 0, 0));
     library
         .backups()
         .record(
@@ -161,7 +166,9 @@ class HealthCheckTest {
   void alertsOnNodesThatAreNotActive() {
     List<StoreNode> nodes =
         Stream.of("active", "unreachable", "gone")
-            .map(state -> new StoreNode(state, "node", "host:1", state, 0, Duration.ZERO))
+            .map(state ->
+                new StoreNode(
+                    state, "node", "host:1", state, 0, Duration.ZERO, null, null, null, null))
             .toList();
     assertThat(AlertRules.nodes(nodes)).map(Alert::cause).containsExactly("unreachable", "gone");
   }

@@ -32,7 +32,11 @@ class NightlyAlertsTest {
         List.of(
             run(NightlyRun.DEFAULT_JOB, 100, NightlyRun.State.SUCCEEDED),
             run("/weekly.toml", 0, weekly));
-    var vms = List.of(new BackupStatus("web", "u", "kvm1", "web", at(100), false, null, null));
+    var vms =
+        List.of(
+            new BackupStatus(
+                "web", "u", "kvm1", "web", at(100), false, null, null, List.of(), null, null,
+                List.of(), null, List.of()));
     List<Alert> alerts = NightlyAlerts.of(latest, vms, at(101));
     assertThat(String.join(", ", alerts.stream().map(Alert::cause).toList())).isEqualTo(cause);
   }
@@ -75,7 +79,21 @@ class NightlyAlertsTest {
         lastAttempt == null
             ? List.of()
             : List.of(
-                new BackupStatus("web", "u", "kvm1", "web", at(lastAttempt), false, null, null));
+                new BackupStatus(
+                    "web",
+                    "u",
+                    "kvm1",
+                    "web",
+                    at(lastAttempt),
+                    false,
+                    null,
+                    null,
+                    List.of(),
+                    null,
+                    null,
+                    List.of(),
+                    null,
+                    List.of()));
     List<Alert> alerts = NightlyAlerts.of(List.of(run), vms, at(now));
     assertThat(String.join(", ", alerts.stream().map(Alert::cause).toList())).isEqualTo(cause);
   }

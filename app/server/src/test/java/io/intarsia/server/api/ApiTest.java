@@ -132,7 +132,9 @@ class ApiTest {
     library.checkIn(CheckInRequest.of(image(), "disk"), Progress.none());
     library
         .backups()
-        .report(new BackupAttempt("vm", new UUID(0, 1) + "", "host", "disk", 1, "full"));
+        .report(
+            new BackupAttempt(
+                "vm", new UUID(0, 1) + "", "host", "disk", 1, "full", List.of(), null, 0, 0));
     try (AccountService accounts = Accounts.of(library)) {
       accounts.addAccount(new Account("anna", Set.of(), true, false, null), null);
     }

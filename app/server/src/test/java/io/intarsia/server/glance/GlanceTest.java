@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -205,9 +203,7 @@ class GlanceTest {
     // A guest can write anything to its disk.
     Path disk = Files.write(directory.resolve("guest"), qcow2WithBackingFile("/etc/shadow"));
     cloud.library.checkIn(
-        new CheckInRequest(
-            disk, "guest", "raw", null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
-        Progress.none());
+        CheckInRequest.builder("guest").file(disk).format("raw").build(), Progress.none());
     Object guest = cloud.images(ADMIN, "?name=guest").getFirst().get("id");
     assertThat(cloud.status(ADMIN, "GET", "images/" + guest + "/file", "")).isEqualTo(400);
   }

@@ -36,7 +36,9 @@ class BackupMetricsTest {
       for (String name : List.of("anna.test", "bert.test")) {
         try (Library user = Libraries.forUser(library, new Principal(name, Set.of(), false))) {
           user.backups()
-              .report(new BackupAttempt("d\"b", new UUID(0, 2) + "", "h", "db", null, "x"));
+              .report(
+                  new BackupAttempt(
+                      "d\"b", new UUID(0, 2) + "", "h", "db", null, "x", List.of(), null, 0, 0));
         }
       }
       assertThat(samples(library))
@@ -64,7 +66,11 @@ class BackupMetricsTest {
   private void backUp(Library library, BackupCheck check) throws IOException {
     Path disk = Files.write(home.resolve("disk"), new byte[4096]);
     library.checkIn(CheckInRequest.of(disk, "web"), Progress.none());
-    library.backups().report(new BackupAttempt("web", new UUID(0, 1) + "", "h", "web", 1, null));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "web", new UUID(0, 1) + "", "h", "web", 1, null, List.of(), null, 0, 0));
     library.backups().record("web", check);
   }
 

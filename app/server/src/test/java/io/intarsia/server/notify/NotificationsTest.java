@@ -107,7 +107,9 @@ class NotificationsTest {
 
   private void reportFailedBackup(String vm) throws IOException {
     String uuid = new UUID(0, vm.hashCode()).toString();
-    library.backups().report(new BackupAttempt(vm, uuid, "kvm1", "db", null, "no room"));
+    library
+        .backups()
+        .report(new BackupAttempt(vm, uuid, "kvm1", "db", null, "no room", List.of(), null, 0, 0));
   }
 
   /**

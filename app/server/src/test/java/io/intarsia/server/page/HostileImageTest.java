@@ -11,7 +11,6 @@ import io.intarsia.library.backup.BootOutput;
 import io.intarsia.library.backup.NightlyRun;
 import io.intarsia.library.backup.NightlyStep;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -108,18 +107,7 @@ class HostileImageTest {
     assertThat(process.waitFor()).as(output).isZero();
     library = LocalServices.of(Libraries.create(directory.resolve("store"), 1 << 16));
     library.checkIn(
-        new CheckInRequest(
-            directory.resolve("disk"),
-            "odd",
-            null,
-            null,
-            FreeSpace.KEEP,
-            Set.of(),
-            true,
-            List.of(),
-            MARKUP,
-            false,
-            false),
+        CheckInRequest.builder("odd").file(directory.resolve("disk")).message(MARKUP).build(),
         Progress.none());
     library.describe("odd", MARKUP + Character.toString(0x202E) + "\u001b\u0007");
     library.label("odd", List.of(new ImageLabel("x", "<script>")));

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,18 +28,7 @@ class StoredPathTest {
     assertThat(process.waitFor()).as(output).isZero();
     try (Library library = Libraries.create(directory.resolve("store"), 1 << 16)) {
       library.checkIn(
-          new CheckInRequest(
-              directory.resolve("disk"),
-              "windows",
-              null,
-              null,
-              FreeSpace.KEEP,
-              Set.of(),
-              true,
-              List.of(),
-              null,
-              false,
-              false),
+          CheckInRequest.builder("windows").file(directory.resolve("disk")).build(),
           Progress.none());
       try (OpenTrees trees = library.openTrees()) {
         PathReference path = PathReference.parse("windows:/README");

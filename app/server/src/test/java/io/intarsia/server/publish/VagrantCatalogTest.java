@@ -9,7 +9,6 @@ import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
@@ -26,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,9 +128,7 @@ class VagrantCatalogTest {
     tar.add("box.img", 0644, 0, text("x".repeat(8192)));
     ByteSource box = tar.finish();
     Path file = Files.write(home.resolve("box"), box.read(0, (int) box.size()));
-    var request =
-        new CheckInRequest(
-            file, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), message);
+    var request = CheckInRequest.builder(name).file(file).message(message).build();
     library.checkIn(request.withDerivedFrom(parent), Progress.none());
   }
 

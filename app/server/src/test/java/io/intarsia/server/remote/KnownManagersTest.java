@@ -12,22 +12,30 @@ import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
 
 class KnownManagersTest {
-  private static final InstalledPackage FLASK = new InstalledPackage("python", "flask", "3.0");
+  private static final InstalledPackage FLASK = InstalledPackage.of("python", "flask", "3.0");
   private static final InstalledSoftware SOFTWARE =
       new InstalledSoftware(
           null,
           List.of(
               FLASK,
-              new InstalledPackage("windows", "7-Zip", "24.08"),
-              new InstalledPackage("windows", "PuTTY", "0.81")),
-          List.of());
+              InstalledPackage.of("windows", "7-Zip", "24.08"),
+              InstalledPackage.of("windows", "PuTTY", "0.81")),
+          List.of(),
+          List.of(),
+          List.of(),
+          true);
 
   @Test
   void sendsAnOlderClientANoteInPlaceOfUnknownPackages() {
     assertThat(KnownManagers.of(HttpFields.EMPTY).filter(SOFTWARE))
         .isEqualTo(
             new InstalledSoftware(
-                null, List.of(FLASK), List.of("upgrade this client to see the windows packages")));
+                null,
+                List.of(FLASK),
+                List.of("upgrade this client to see the windows packages"),
+                List.of(),
+                List.of(),
+                true));
   }
 
   @Test

@@ -29,7 +29,22 @@ class NightsTest {
 
   @Test
   void aNightSpansMidnightAndIsMissedOnlyIfItWasDue() {
-    BackupStatus vm = new BackupStatus("web", "", "", "web", Instant.EPOCH, false, null, null);
+    BackupStatus vm =
+        new BackupStatus(
+            "web",
+            "",
+            "",
+            "web",
+            Instant.EPOCH,
+            false,
+            null,
+            null,
+            List.of(),
+            null,
+            null,
+            List.of(),
+            null,
+            List.of());
     List<BackupRun> runs =
         List.of(
             run(2, 23, null),

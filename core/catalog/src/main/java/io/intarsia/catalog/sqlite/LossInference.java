@@ -68,7 +68,7 @@ record LossInference(Database database, long number, Instant time) {
         ensureImage(image);
         yield version == null || ensurePresent(new VersionId(image, version))
             ? change
-            : new DefaultSet(image, null);
+            : DefaultSet.of(image, null);
       }
       case ImageRenamed(long image, String name) -> {
         ensureImage(image);

@@ -69,6 +69,7 @@ class ChronologyTest {
         parent == 0 ? null : new VersionId(1, parent),
         new VersionSizes(0, 0, 0, 0, 0, 0),
         "raw",
+        List.of(),
         List.of());
   }
 

@@ -132,7 +132,8 @@ class QueryCostTest {
               null,
               plain.sizes(),
               "raw",
-              List.of(new VersionFileSystem(0, "p1", "ext4", "uuid", 1))));
+              List.of(new VersionFileSystem(0, "p1", "ext4", "uuid", 1)),
+              List.of()));
     }
   }
 

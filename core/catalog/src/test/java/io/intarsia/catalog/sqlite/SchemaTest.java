@@ -118,7 +118,7 @@ class SchemaTest {
     Schema released =
         new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 3), 3);
     CatalogChange live =
-        new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null);
+        new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null, null);
     try (SqliteCatalog catalog =
         SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
@@ -140,7 +140,7 @@ class SchemaTest {
     Path file = folder.resolve("catalog.db");
     Schema released =
         new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 4), 3);
-    CatalogChange locked = new CatalogChange.ImageLocked(1, true);
+    CatalogChange locked = new CatalogChange.ImageLocked(1, true, null);
     try (SqliteCatalog catalog =
         SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
@@ -160,7 +160,7 @@ class SchemaTest {
         SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(
           1,
-          new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null),
+          new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null, null),
           Changes.payload(1));
     }
     Path target = folder.resolve("catalog.db");

@@ -410,7 +410,11 @@ public final class Node implements AutoCloseable {
                 row.address(),
                 row.state(),
                 row.cacheBytes(),
-                Duration.ZERO))
+                Duration.ZERO,
+                null,
+                null,
+                null,
+                null))
         .toList();
   }
 

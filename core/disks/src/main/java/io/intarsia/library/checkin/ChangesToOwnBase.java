@@ -1,6 +1,5 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 
 /**
@@ -9,7 +8,6 @@ import java.io.IOException;
  *
  * @param base the id of a version, or of the base of a live image
  */
-@Internal
 public record ChangesToOwnBase(String base, ChangedRanges ranges) implements ChangedRanges {
   @Override
   public long nextChanged(long offset) throws IOException {

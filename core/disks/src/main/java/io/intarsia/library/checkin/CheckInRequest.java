@@ -1,6 +1,5 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.reference.ImageReference;
 import java.nio.file.Path;
@@ -9,8 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source and options of a check-in. Create one with {@link #of} or {@link #builder}; the
- * shorter constructors remain for programs that were compiled against earlier releases.
+ * The source and options of a check-in. Create one with {@link #of} or {@link #builder}.
  *
  * @param file an image file or block device; null for standard input
  * @param name the image name, which must be valid for {@link ImageReference}
@@ -52,235 +50,11 @@ public record CheckInRequest(
     boolean reuse,
     boolean keepFile,
     List<String> notes,
-    @Internal @Nullable Integer newestSeen) {
-  @Internal
+    @Nullable Integer newestSeen) {
   public CheckInRequest {
     drop = Set.copyOf(drop);
     allowedBacking = List.copyOf(allowedBacking);
     notes = List.copyOf(notes);
-  }
-
-  /** Creates a request that does not check for concurrent changes. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest,
-      @Nullable ImageReference backing,
-      boolean keepDefault,
-      boolean reuse,
-      boolean keepFile,
-      List<String> notes) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        reuse,
-        keepFile,
-        notes,
-        null);
-  }
-
-  /** Creates a request without notes. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest,
-      @Nullable ImageReference backing,
-      boolean keepDefault,
-      boolean reuse,
-      boolean keepFile) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        reuse,
-        keepFile,
-        List.of());
-  }
-
-  /** Creates a request that does not keep the original image file. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest,
-      @Nullable ImageReference backing,
-      boolean keepDefault,
-      boolean reuse) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        reuse,
-        false);
-  }
-
-  /** Creates a request that always adds a new version. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest,
-      @Nullable ImageReference backing,
-      boolean keepDefault) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        false);
-  }
-
-  /** Creates a request whose version becomes the default, unless a default was set explicitly. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest,
-      @Nullable ImageReference backing) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        false);
-  }
-
-  /** Creates a request without a stored backing version. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message,
-      boolean ignoreWriters,
-      boolean skipManifest) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        null);
-  }
-
-  /** Creates a request that rejects files open for writing and verifies appliance manifests. */
-  public CheckInRequest(
-      @Nullable Path file,
-      String name,
-      @Nullable String format,
-      @Nullable ImageReference derivedFrom,
-      FreeSpace freeSpace,
-      Set<Junk> drop,
-      boolean index,
-      List<Path> allowedBacking,
-      @Nullable String message) {
-    this(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        false,
-        false);
   }
 
   /** Creates a request with default options. */
@@ -438,7 +212,6 @@ public record CheckInRequest(
       return this;
     }
 
-    @Internal
     public Builder newestSeen(@Nullable Integer newestSeen) {
       this.newestSeen = newestSeen;
       return this;

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
@@ -18,7 +17,6 @@ import java.io.IOException;
  * Finds the best base for checking in a live image. An automatic commit lists no files, so a
  * check-in on top of it would read them all. The version that preceded it does list them.
  */
-@Internal
 public record ListedBase(Workspace workspace) {
   /** Returns the same disk. If its base is an automatic commit, the result has an earlier one. */
   public ChangedDisk of(ChangedDisk changed) throws IOException {

@@ -3,7 +3,6 @@ package io.intarsia.library.checkin;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.HoleCache;
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 
@@ -11,7 +10,6 @@ import java.io.IOException;
  * A stored disk overlaid with the changed ranges of another disk. Only those ranges of the other
  * disk are read.
  */
-@Internal
 public final class PatchedDisk extends ForwardingSource {
   private final ByteSource stored;
   private final ByteSource given;

@@ -1,7 +1,6 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem says in each partition why it has no files
  */
-@Internal
 public record PatchedImage(Workspace workspace, Inserter inserter, String problem) {
   private static final DiskManifest EMPTY =
       new DiskManifest(0, "none", List.of(), List.of(), List.of(), 0);

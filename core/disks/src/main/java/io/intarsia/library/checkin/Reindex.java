@@ -277,6 +277,9 @@ public final class Reindex {
         (System.nanoTime() - startNanos) / 1e9,
         Understood.of(imported.regions()),
         List.of(),
+        List.of(),
+        0,
+        false,
         List.of());
   }
 }

@@ -168,7 +168,10 @@ record VersionCommit(
         (System.nanoTime() - startNanos) / 1e9,
         stored.understood(),
         leftOut(),
-        notes(stored));
+        notes(stored),
+        0,
+        false,
+        List.of());
   }
 
   /** Nothing is omitted if the image file itself is kept. */
@@ -194,7 +197,7 @@ record VersionCommit(
         catalog -> {
           Image now = Objects.requireNonNull(catalog.image(request.name()));
           workspace.permissions().requireCheckIn(request.name(), now);
-          return VersionRecord.of(new CatalogChange.DefaultSet(now.id(), now.defaultVersion()));
+          return VersionRecord.of(CatalogChange.DefaultSet.of(now.id(), now.defaultVersion()));
         });
   }
 

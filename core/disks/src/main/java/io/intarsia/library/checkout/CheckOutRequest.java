@@ -27,27 +27,6 @@ public record CheckOutRequest(
     @Nullable Qcow2Options qcow2,
     boolean skipSync) {
 
-  /** Creates a request that syncs the output before it returns. */
-  public CheckOutRequest(
-      ImageReference image,
-      @Nullable Path file,
-      String format,
-      @Nullable Integer disk,
-      boolean verify,
-      @Nullable Qcow2Options qcow2) {
-    this(image, file, format, disk, verify, qcow2, false);
-  }
-
-  /** Creates a request without format-specific options. */
-  public CheckOutRequest(
-      ImageReference image,
-      @Nullable Path file,
-      String format,
-      @Nullable Integer disk,
-      boolean verify) {
-    this(image, file, format, disk, verify, null);
-  }
-
   /** Returns a builder with default options: all disks, as raw data, to standard output. */
   public static Builder builder(ImageReference image) {
     return new Builder(image);

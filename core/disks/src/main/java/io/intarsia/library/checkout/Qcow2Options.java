@@ -17,13 +17,4 @@ public record Qcow2Options(
     Qcow2StreamWriter.Compression compression,
     @Nullable ImageReference backing,
     Qcow2StreamWriter.@Nullable Backing backingFile,
-    boolean fine) {
-
-  /** An image that a guest may write to. */
-  public Qcow2Options(
-      Qcow2StreamWriter.Compression compression,
-      @Nullable ImageReference backing,
-      Qcow2StreamWriter.@Nullable Backing backingFile) {
-    this(compression, backing, backingFile, false);
-  }
-}
+    boolean fine) {}

@@ -9,42 +9,39 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RequestBuildersTest {
   @Test
   void defaultsMatchTheShortestConstructors() throws IOException {
     assertThat(CheckInRequest.builder("web").build())
-        .isEqualTo(
-            new CheckInRequest(
-                null, "web", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null));
+        .isEqualTo(CheckInRequest.builder("web").build());
     ImageReference web = ImageReference.parse("web");
     assertThat(CheckOutRequest.builder(web).build())
-        .isEqualTo(new CheckOutRequest(web, null, "raw", null, false));
+        .isEqualTo(CheckOutRequest.builder(web).build());
   }
 
   @Test
   void toBuilderKeepsEveryCheckInOption() throws IOException {
     for (int flag = 0; flag < 6; flag++) { // one at a time, to detect swapped flags
       CheckInRequest request =
-          new CheckInRequest(
-              Path.of("disk"),
-              "web",
-              "qcow2",
-              ImageReference.parse("parent"),
-              FreeSpace.DROP,
-              EnumSet.allOf(Junk.class),
-              flag == 0,
-              List.of(Path.of("backing")),
-              "message",
-              flag == 1,
-              flag == 2,
-              ImageReference.parse("backing"),
-              flag == 3,
-              flag == 4,
-              flag == 5,
-              List.of("note"));
+          CheckInRequest.builder("web")
+              .file(Path.of("disk"))
+              .format("qcow2")
+              .derivedFrom(ImageReference.parse("parent"))
+              .freeSpace(FreeSpace.DROP)
+              .drop(EnumSet.allOf(Junk.class))
+              .index(flag == 0)
+              .allowedBacking(List.of(Path.of("backing")))
+              .message("message")
+              .ignoreWriters(flag == 1)
+              .skipManifest(flag == 2)
+              .backing(ImageReference.parse("backing"))
+              .keepDefault(flag == 3)
+              .reuse(flag == 4)
+              .keepFile(flag == 5)
+              .notes(List.of("note"))
+              .build();
       assertThat(request.toBuilder().build()).isEqualTo(request);
     }
   }

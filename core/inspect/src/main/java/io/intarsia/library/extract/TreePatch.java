@@ -1,6 +1,5 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.UnwritableException;
@@ -36,9 +35,7 @@ public final class TreePatch implements AutoCloseable {
    * Starts patching a tree.
    *
    * @param directory the host directory that corresponds to the root
-   * @deprecated {@link ChunkReader} belongs to the storage engine; use {@code FileTree.patch}
    */
-  @Deprecated
   public TreePatch(ChunkReader reader, Path directory, Progress progress) throws IOException {
     this.contents = (file, visitor) -> ContentBytes.visit(reader, file.content(), visitor);
     this.progress = progress;
@@ -48,13 +45,6 @@ public final class TreePatch implements AutoCloseable {
       throw new FileSystemException(directory.toString(), null, posix.message(-root));
     }
     this.open = root;
-  }
-
-  /** Starts patching the tree whose root is a host directory. */
-  @Internal
-  public static TreePatch open(ChunkReader reader, Path directory, Progress progress)
-      throws IOException {
-    return new TreePatch(reader, directory, progress);
   }
 
   /** Whether the parent directory of a path exists, and has nothing of that name. */

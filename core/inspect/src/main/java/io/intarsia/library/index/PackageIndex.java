@@ -157,7 +157,9 @@ public final class PackageIndex {
   private byte[] encode() throws IOException {
     BodyWriter body = new BodyWriter();
     body.raw(new byte[HEADER_LENGTH], 0, HEADER_LENGTH);
-    body.bytes(SoftwareCodec.encode(new InstalledSoftware(null, packages, List.of())));
+    body.bytes(
+        SoftwareCodec.encode(
+            new InstalledSoftware(null, packages, List.of(), List.of(), List.of(), true)));
     versions.forEach((manifest, numbers) -> {
       body.raw(manifest.toBytes(), 0, Fingerprint.LENGTH).varint(numbers.length);
       long expected = 0;

@@ -83,7 +83,8 @@ record ScanEntry(
         false,
         total,
         !hasNew && total == count ? examples : outcome.examples(),
-        Stream.concat(outcome.marks().stream(), kept.stream()).toList());
+        Stream.concat(outcome.marks().stream(), kept.stream()).toList(),
+        List.of());
   }
 
   /** Whether an incomplete scan of another version would only take findings away. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.scan;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.chunk.Fingerprint;
 import java.nio.charset.StandardCharsets;
@@ -23,31 +22,20 @@ public record ScanOutcome(
     int count,
     List<String> examples,
     List<Integer> marks,
-    @Internal List<Integer> suppressed) {
+    List<Integer> suppressed) {
   /** The number of examples that are kept. */
-  @Internal public static final int MAX_EXAMPLES = 3;
+  public static final int MAX_EXAMPLES = 3;
 
   /** Two lists of this length fit into one message to a server. */
   private static final int MAX_MARKS = 40_000;
 
   private static final int MAX_CHARACTERS = 200;
 
-  @Internal
   public ScanOutcome {
     count = Math.max(0, count);
     examples = examples.stream().limit(MAX_EXAMPLES).map(ScanOutcome::cut).toList();
     marks = bounded(marks);
     suppressed = bounded(suppressed);
-  }
-
-  /** Creates the outcome of a scan without filters. */
-  public ScanOutcome(
-      ImageReference version,
-      boolean isWhole,
-      int count,
-      List<String> examples,
-      List<Integer> marks) {
-    this(version, isWhole, count, examples, marks, List.of());
   }
 
   /**
@@ -75,11 +63,11 @@ public record ScanOutcome(
         isWhole,
         distinct.size(),
         distinct,
-        distinct.stream().map(ScanOutcome::mark).toList());
+        distinct.stream().map(ScanOutcome::mark).toList(),
+        List.of());
   }
 
   /** The hash of a finding's description: the first four bytes of its SHA-256. */
-  @Internal
   public static int mark(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return HexFormat.fromHexDigits(Fingerprint.ofChunk(bytes, 0, bytes.length).toHex(), 0, 8);

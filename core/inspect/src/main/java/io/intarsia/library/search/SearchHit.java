@@ -15,11 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SearchHit(
     String image, int version, String partition, ListedFile file, byte @Nullable [] guestPath) {
-  /** A hit whose path in the guest is unknown. */
-  public SearchHit(String image, int version, String partition, ListedFile file) {
-    this(image, version, partition, file, null);
-  }
-
   /** The path with which to open or extract it. It follows the guest's mounts if possible. */
   public PathReference reference() {
     ImageReference exact = new ImageReference(image, version);

@@ -95,7 +95,8 @@ public final class VersionSoftware {
       return List.of(); // reading the packages reports the damage
     }
     if (facts.find(found.manifest(), KIND) != null) {
-      InstalledSoftware onlyNotes = new InstalledSoftware(null, List.of(), notes);
+      InstalledSoftware onlyNotes =
+          new InstalledSoftware(null, List.of(), notes, List.of(), List.of(), true);
       facts.put(found.manifest(), NOTES, SoftwareCodec.encode(onlyNotes));
     }
     return notes;

@@ -1,7 +1,6 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
@@ -104,7 +103,6 @@ public final class FileTree {
    * Announces the files that are read next, from this or another open tree, which saves requests to
    * a server.
    */
-  @Internal
   public void expect(List<DirectoryEntry> files) throws IOException {
     version.trees().expect(files.stream().map(DirectoryEntry::content).toList());
   }
@@ -115,7 +113,7 @@ public final class FileTree {
    * @param directory the host directory that corresponds to the root
    */
   public TreePatch patch(Path directory, Progress progress) throws IOException {
-    return TreePatch.open(reader, directory, progress);
+    return new TreePatch(reader, directory, progress);
   }
 
   /** The hexadecimal SHA-256 of a regular file; null if it is unknown and too slow to compute. */

@@ -1,7 +1,6 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ContentId;
@@ -34,7 +33,6 @@ public final class OpenTrees implements AutoCloseable {
     this(StoreTrees.open(library, session));
   }
 
-  @Internal
   public OpenTrees(TreeSource source) {
     this.source = source;
   }
@@ -45,7 +43,6 @@ public final class OpenTrees implements AutoCloseable {
   }
 
   /** The users and groups that may read all versions of each image, by its name. */
-  @Internal
   public Map<String, Set<String>> readers() throws IOException {
     if (!(source instanceof StoreTrees store)) {
       throw new LibraryException("only a server knows who may read its images");

@@ -1,6 +1,5 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.extract.PosixAcl;
@@ -31,7 +30,6 @@ public final class TreeEntry {
   }
 
   /** The same file with other attributes. */
-  @Internal
   public TreeEntry with(DirectoryEntry changed) {
     return new TreeEntry(name, changed, position, number, links);
   }

@@ -1,6 +1,5 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.ChunkReader;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 
 /** Where {@link OpenTrees} reads: a store or a server. Thread-safe. */
-@Internal
 public interface TreeSource extends Closeable {
   /**
    * A version that the reader can read.

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class PackageComparisonTest {
   private static InstalledPackage dpkg(String name, String version, String architecture) {
-    return new InstalledPackage("dpkg", name, version, architecture, null, null, null, null, "");
+    return new InstalledPackage(
+        "dpkg", name, version, architecture, null, null, null, null, "", null, null, null);
   }
 
   @Test
@@ -50,8 +51,8 @@ class PackageComparisonTest {
 
   @Test
   void comparesCoexistingVersionsOfALibraryIndividually() {
-    InstalledPackage old = new InstalledPackage("node", "ms", "2.0.0");
-    InstalledPackage both = new InstalledPackage("node", "ms", "2.1.3");
+    InstalledPackage old = InstalledPackage.of("node", "ms", "2.0.0");
+    InstalledPackage both = InstalledPackage.of("node", "ms", "2.1.3");
     PackageComparison found = PackageComparison.of(List.of(old, both, both), List.of(both));
     assertThat(found.removed()).containsExactly(old);
     assertThat(found.added()).isEmpty();

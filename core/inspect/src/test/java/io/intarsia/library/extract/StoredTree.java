@@ -204,7 +204,8 @@ final class StoredTree implements AutoCloseable {
   ExtractResult run(DirectoryEntry root, Path into, List<List<byte[]>> groups) throws IOException {
     List<Fingerprint> table = HardLinks.write(inserter::putObject, groups);
     FileSystemManifest fs =
-        new FileSystemManifest("ext4", null, null, 4096, "test/1", root, 0, 0, List.of(), table);
+        new FileSystemManifest(
+            "ext4", null, null, 4096, "test/1", root, 0, 0, List.of(), table, null, null);
     seal();
     return new Extraction(into, Progress.none())
         .run(new StoredOrigin(store.reader(), MountedPath.top(fs)));

@@ -28,7 +28,7 @@ class PackageConditionTest {
   })
   void matchesMavenArtifactsWithoutGroup(String condition, String name, boolean matches)
       throws IOException {
-    InstalledPackage library = new InstalledPackage("java", name, "3.0.0");
+    InstalledPackage library = InstalledPackage.of("java", name, "3.0.0");
     if (!name.contains(":")) {
       library =
           library.withArchive(
@@ -59,7 +59,7 @@ class PackageConditionTest {
       String condition, String manager, String name, String version, boolean matches)
       throws IOException {
     assertThat(
-            PackageCondition.parse(condition).matches(new InstalledPackage(manager, name, version)))
+            PackageCondition.parse(condition).matches(InstalledPackage.of(manager, name, version)))
         .isEqualTo(matches);
   }
 

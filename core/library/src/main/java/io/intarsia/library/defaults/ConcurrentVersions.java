@@ -1,6 +1,5 @@
 package io.intarsia.library.defaults;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param newestSeen see {@link io.intarsia.library.checkin.CheckInRequest#newestSeen}
  * @param defaultSeen the number of the default version when the work began; null if unknown
  */
-@Internal
 public record ConcurrentVersions(Library library, int newestSeen, @Nullable Integer defaultSeen) {
   /** To be called before the work reads the image. */
   public static ConcurrentVersions begin(Library library, String image) throws IOException {

@@ -171,7 +171,12 @@ public record WriteLayers(
             true);
     CheckOutResult result =
         library.checkOut(
-            new CheckOutRequest(ImageReference.parse(name), file, "qcow2", null, true, options),
+            CheckOutRequest.builder(ImageReference.parse(name))
+                .file(file)
+                .format("qcow2")
+                .verify(true)
+                .qcow2(options)
+                .build(),
             OutputStream.nullOutputStream(),
             progress);
     DeployedNote.of(DeployedNote.Kind.LAYER, file, name, id, 0, below == null ? null : below.id)

@@ -12,7 +12,6 @@ import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -60,9 +59,7 @@ class StoredBackupsTest {
     byte[] disk = new byte[8192];
     new Random(++backupCount).nextBytes(disk);
     Path file = Files.write(directory.resolve("disk"), disk);
-    CheckInRequest request =
-        new CheckInRequest(
-            file, image, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false);
+    CheckInRequest request = CheckInRequest.builder(image).file(file).build();
     int version = library.checkIn(request, Progress.none()).version();
     library
         .backups()
@@ -82,7 +79,9 @@ class StoredBackupsTest {
 
   private static void reportFailure(Library library, String uuid, String image, String error)
       throws IOException {
-    library.backups().report(new BackupAttempt(image, uuid, "host", image, null, error));
+    library
+        .backups()
+        .report(new BackupAttempt(image, uuid, "host", image, null, error, List.of(), null, 0, 0));
   }
 
   private static BackupStatus onlyStatus(Library library) throws IOException {
@@ -218,8 +217,11 @@ class StoredBackupsTest {
     try (Library library = create()) {
       assertThatThrownBy(() -> reportFailure(library, "backups/00", "web", ""))
           .hasMessageContaining("not a valid UUID");
-      assertThatThrownBy(
-              () -> library.backups().report(new BackupAttempt("web", WEB, "host", "web", 1, null)))
+      assertThatThrownBy(() ->
+              library
+                  .backups()
+                  .report(
+                      new BackupAttempt("web", WEB, "host", "web", 1, null, List.of(), null, 0, 0)))
           .hasMessage("there is no version web@1");
       reportFailure(library, WEB, "web", "one");
       reportFailure(library, new UUID(0, 2).toString(), "web", "two");
@@ -295,16 +297,7 @@ class StoredBackupsTest {
               "backup of the VM web, off",
               "backup of the VM web2, off")) {
         library.checkIn(
-            new CheckInRequest(
-                directory.resolve("disk"),
-                "web",
-                null,
-                null,
-                FreeSpace.KEEP,
-                Set.of(),
-                true,
-                List.of(),
-                message),
+            CheckInRequest.builder("web").file(directory.resolve("disk")).message(message).build(),
             Progress.none());
       }
       library.remove(new ImageReference("web", 3), false);

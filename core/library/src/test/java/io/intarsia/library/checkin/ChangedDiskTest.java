@@ -18,8 +18,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,9 +110,7 @@ class ChangedDiskTest {
   }
 
   private void checkIn(Library library, Progress progress) throws IOException {
-    CheckInRequest request =
-        new CheckInRequest(
-            null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    CheckInRequest request = CheckInRequest.builder("image").build();
     try (ByteSource disk = FileSource.open(disks.resolve("after"))) {
       library.checkIn(
           new ChangedDisk(
@@ -127,7 +123,11 @@ class ChangedDiskTest {
   private void assertRoundTrips(Library library) throws IOException {
     Path out = temporary.resolve("out");
     library.checkOut(
-        new CheckOutRequest(ImageReference.parse("image"), out, "raw", 0, true),
+        CheckOutRequest.builder(ImageReference.parse("image"))
+            .file(out)
+            .disk(0)
+            .verify(true)
+            .build(),
         new ByteArrayOutputStream(),
         Progress.none());
     assertThat(Files.mismatch(out, disks.resolve("after"))).isEqualTo(-1);

@@ -44,7 +44,11 @@ class CheckInBesideGcTest {
       assertThat(concurrentGc.runs()).isEqualTo(2);
       Path out = temporary.resolve("out");
       library.checkOut(
-          new CheckOutRequest(ImageReference.parse("packed"), out, "raw", 0, true),
+          CheckOutRequest.builder(ImageReference.parse("packed"))
+              .file(out)
+              .disk(0)
+              .verify(true)
+              .build(),
           new ByteArrayOutputStream(),
           Progress.none());
       assertThat(Files.mismatch(out, disk)).isEqualTo(-1);

@@ -27,7 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -88,7 +87,12 @@ class CheckInTest {
   private Path checkOut(String reference, String format) throws IOException {
     Path out = temporary.resolve("out-" + System.nanoTime());
     CheckOutRequest request =
-        new CheckOutRequest(ImageReference.parse(reference), out, format, 0, true);
+        CheckOutRequest.builder(ImageReference.parse(reference))
+            .file(out)
+            .format(format)
+            .disk(0)
+            .verify(true)
+            .build();
     library.checkOut(request, new ByteArrayOutputStream(), Progress.none());
     return out;
   }
@@ -222,10 +226,7 @@ class CheckInTest {
     InputStream before = System.in;
     System.setIn(new ByteArrayInputStream(bytes));
     try {
-      library.checkIn(
-          new CheckInRequest(
-              null, "in", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
-          Progress.none());
+      library.checkIn(CheckInRequest.builder("in").build(), Progress.none());
     } finally {
       System.setIn(before);
     }
@@ -277,8 +278,7 @@ class CheckInTest {
   void reindexFindsFilesInADiskStoredAsBlocks() throws IOException {
     Path disk = disks.resolve("disk");
     CheckInRequest unindexed =
-        new CheckInRequest(
-            disk, "blind", null, null, FreeSpace.KEEP, Set.of(), false, List.of(), "why");
+        CheckInRequest.builder("blind").file(disk).index(false).message("why").build();
     library.checkIn(unindexed, Progress.none());
     ImageReference reference = ImageReference.parse("blind");
     assertThatThrownBy(() -> listed("blind:/")).isInstanceOf(LibraryException.class);

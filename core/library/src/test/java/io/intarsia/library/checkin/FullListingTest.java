@@ -10,8 +10,6 @@ import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +55,7 @@ class FullListingTest {
       CheckInResult night =
           library.checkIn(
               new ChangedDisk(disk, base, 0, DifferentBlocks.of(before, after)),
-              new CheckInRequest(
-                  null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+              CheckInRequest.builder("vm").build(),
               Progress.none());
       CheckInResult full = other.checkIn(CheckInRequest.of(after, "vm"), Progress.none());
 

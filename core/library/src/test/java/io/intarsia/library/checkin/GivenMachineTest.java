@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,8 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Incremental check-ins of several disks as one version. */
 @Tag("slow")
 class GivenMachineTest {
-  private static final CheckInRequest REQUEST =
-      new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+  private static final CheckInRequest REQUEST = CheckInRequest.builder("vm").build();
   private static final List<Attachment> FILES =
       List.of(new Attachment("domain.xml", "<domain/>".getBytes(StandardCharsets.UTF_8)));
 

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -85,9 +84,7 @@ class IncrementalCostTest {
     ChangedRanges ranges = ChangedRanges.of(changed, bytes.length);
     try (Library library = Libraries.create(directory.resolve("store-" + asMachine), CHUNK)) {
       String base = library.checkIn(CheckInRequest.of(file, "image"), Progress.none()).id();
-      CheckInRequest request =
-          new CheckInRequest(
-              null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+      CheckInRequest request = CheckInRequest.builder("image").build();
       if (asMachine) {
         GivenMachine.Disk given =
             new GivenMachine.Disk(disk, 0, new GivenMachine.Changes(0, ranges));

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,12 +42,11 @@ class KnownBlocksTest {
     Path file = temporary.resolve("in" + files++);
     Files.write(file, disk);
     CheckInRequest request =
-        new CheckInRequest(
-            file, name, "raw", null, FreeSpace.KEEP, Set.of(), false, List.of(), null);
+        CheckInRequest.builder(name).file(file).format("raw").index(false).build();
     CheckInResult result = library.checkIn(request, Progress.none());
     Path out = temporary.resolve("out" + files);
     library.checkOut(
-        new CheckOutRequest(ImageReference.parse(name), out, "raw", 0, true),
+        CheckOutRequest.builder(ImageReference.parse(name)).file(out).disk(0).verify(true).build(),
         new ByteArrayOutputStream(),
         Progress.none());
     assertThat(Files.mismatch(out, file)).isEqualTo(-1);

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -106,8 +105,7 @@ class NearDiskTest {
     var machine =
         new GivenMachine(
             List.of(new GivenMachine.Disk(new FakeNearDisk(), 512, changes)), List.of(), base);
-    var request =
-        new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    var request = CheckInRequest.builder("vm").build();
     return library.checkIn(machine, request, Progress.none()).id();
   }
 

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,9 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The SHA-256 of files that a backup or an incremental check-in does not hash. */
 @Tag("slow")
 class PartlyChangedFilesTest {
-  private static final CheckInRequest WITHOUT_FILE =
-      new CheckInRequest(
-          null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+  private static final CheckInRequest WITHOUT_FILE = CheckInRequest.builder("image").build();
 
   @TempDir private Path directory;
 

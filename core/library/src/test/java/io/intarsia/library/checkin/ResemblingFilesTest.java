@@ -60,7 +60,11 @@ class ResemblingFilesTest {
       for (String version : new String[] {"image@1", "image@2"}) {
         Path out = temporary.resolve(version);
         library.checkOut(
-            new CheckOutRequest(ImageReference.parse(version), out, "raw", 0, true),
+            CheckOutRequest.builder(ImageReference.parse(version))
+                .file(out)
+                .disk(0)
+                .verify(true)
+                .build(),
             new ByteArrayOutputStream(),
             Progress.none());
         Path disk = disks.resolve(version.equals("image@1") ? "first.disk" : "second.disk");

@@ -96,14 +96,14 @@ class SameVersionTest {
 
   private void checkIn(String name, FreeSpace freeSpace, boolean index) throws IOException {
     library.checkIn(
-        new CheckInRequest(disk, name, null, null, freeSpace, Set.of(), index, List.of(), null),
+        CheckInRequest.builder(name).file(disk).freeSpace(freeSpace).index(index).build(),
         Progress.none());
   }
 
   private void assertRoundTrips(String name) throws IOException {
     Path out = temporary.resolve("out-" + System.nanoTime());
     library.checkOut(
-        new CheckOutRequest(ImageReference.parse(name), out, "raw", 0, true),
+        CheckOutRequest.builder(ImageReference.parse(name)).file(out).disk(0).verify(true).build(),
         new ByteArrayOutputStream(),
         Progress.none());
     assertThat(Files.mismatch(out, disk)).isEqualTo(-1);

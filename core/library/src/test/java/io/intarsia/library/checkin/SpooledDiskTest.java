@@ -102,7 +102,11 @@ class SpooledDiskTest {
   private Path checkedOut(Library library) throws IOException {
     Path out = directory.resolve("out");
     CheckOutRequest request =
-        new CheckOutRequest(ImageReference.parse("disk"), out, "raw", 0, true);
+        CheckOutRequest.builder(ImageReference.parse("disk"))
+            .file(out)
+            .disk(0)
+            .verify(true)
+            .build();
     library.checkOut(request, new ByteArrayOutputStream(), Progress.none());
     return out;
   }

@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,7 +92,7 @@ class StackedVolumesTest {
   }
 
   private static CheckInRequest request(FreeSpace freeSpace, boolean index) {
-    return new CheckInRequest(null, "vm", null, null, freeSpace, Set.of(), index, List.of(), null);
+    return CheckInRequest.builder("vm").freeSpace(freeSpace).index(index).build();
   }
 
   private CheckInResult checkIn(List<byte[]> disks, CheckInRequest request) throws IOException {

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -205,9 +204,7 @@ class UnchangedFilesTest {
   private static String checkIn(
       Path store, String base, Path before, Path after, long watched, AtomicBoolean isRead)
       throws IOException {
-    CheckInRequest request =
-        new CheckInRequest(
-            null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    CheckInRequest request = CheckInRequest.builder("image").build();
     try (Library library = Libraries.open(store);
         ByteSource disk = new WatchedSource(FileSource.open(after), watched, isRead)) {
       ChangedRanges changes = DifferentBlocks.of(before, after);

@@ -35,7 +35,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -182,8 +181,7 @@ class UnchangedVolumesTest {
   }
 
   private static CheckInRequest request(boolean index) {
-    return new CheckInRequest(
-        null, "vm", null, null, FreeSpace.KEEP, Set.of(), index, List.of(), null);
+    return CheckInRequest.builder("vm").index(index).build();
   }
 
   private static GivenMachine.Disk given(byte[] disk, GivenMachine.@Nullable Changes changes) {

@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,7 +162,11 @@ class UnlistedFileSystemTest {
             new GivenMachine(List.of(given), List.of(), base),
             request(null, true),
             Progress.none());
-    library.backups().report(new BackupAttempt("vm", UUID, "host", "vm", result.version(), null));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "vm", UUID, "host", "vm", result.version(), null, List.of(), null, 0, 0));
     disk = now;
     base = result.id();
     try (ByteSource stored = library.openDisk(base, 0)) {
@@ -177,7 +180,6 @@ class UnlistedFileSystemTest {
   }
 
   private static CheckInRequest request(@Nullable Path file, boolean index) {
-    return new CheckInRequest(
-        file, "vm", null, null, FreeSpace.KEEP, Set.of(), index, List.of(), null);
+    return CheckInRequest.builder("vm").file(file).index(index).build();
   }
 }

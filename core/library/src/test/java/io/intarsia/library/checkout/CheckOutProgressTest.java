@@ -47,16 +47,25 @@ class CheckOutProgressTest {
     ImageReference image = new ImageReference("disk", 2);
     Path out = directory.resolve("out");
     List<CheckOutRequest> requests = new ArrayList<>();
-    requests.add(new CheckOutRequest(image, null, "raw", null, true));
+    requests.add(CheckOutRequest.builder(image).verify(true).build());
     for (String format : CheckOutRequest.formats()) {
-      requests.add(new CheckOutRequest(image, out, format, null, true));
+      requests.add(CheckOutRequest.builder(image).file(out).format(format).verify(true).build());
     }
     for (Qcow2Options options :
         List.of(
-            new Qcow2Options(Compression.ZLIB, null, null),
+            new Qcow2Options(Compression.ZLIB, null, null, false),
             new Qcow2Options(
-                Compression.NONE, new ImageReference("disk", 1), new Backing("below", "raw")))) {
-      requests.add(new CheckOutRequest(image, out, "qcow2", null, true, options));
+                Compression.NONE,
+                new ImageReference("disk", 1),
+                new Backing("below", "raw"),
+                false))) {
+      requests.add(
+          CheckOutRequest.builder(image)
+              .file(out)
+              .format("qcow2")
+              .verify(true)
+              .qcow2(options)
+              .build());
     }
     return requests;
   }

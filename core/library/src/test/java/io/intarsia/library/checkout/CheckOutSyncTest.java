@@ -49,7 +49,8 @@ class CheckOutSyncTest {
   }
 
   private static void checkOut(Library library, Path into, boolean skipSync) throws IOException {
-    Qcow2Options compressed = new Qcow2Options(Qcow2StreamWriter.Compression.ZSTD, null, null);
+    Qcow2Options compressed =
+        new Qcow2Options(Qcow2StreamWriter.Compression.ZSTD, null, null, false);
     for (String format : FORMATS) {
       Qcow2Options options = format.equals("qcow2") ? compressed : null;
       library.checkOut(

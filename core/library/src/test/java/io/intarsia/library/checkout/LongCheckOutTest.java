@@ -100,7 +100,7 @@ class LongCheckOutTest {
           }
         };
     try (Workspace workspace = new Workspace(store)) {
-      CheckOutRequest request = new CheckOutRequest(KEPT, null, "raw", null, true);
+      CheckOutRequest request = CheckOutRequest.builder(KEPT).verify(true).build();
       new CheckOut(workspace, request, Progress.none(), Duration.ZERO).run(out);
     }
     assertThat(out.toByteArray()).isEqualTo(disk);

@@ -67,7 +67,11 @@ class SectorSizeTest {
 
   private List<String> checkOut(String format) throws IOException {
     CheckOutRequest request =
-        new CheckOutRequest(ImageReference.parse("vm"), image(format), format, null, true);
+        CheckOutRequest.builder(ImageReference.parse("vm"))
+            .file(image(format))
+            .format(format)
+            .verify(true)
+            .build();
     return library.checkOut(request, new ByteArrayOutputStream(), Progress.none()).warnings();
   }
 

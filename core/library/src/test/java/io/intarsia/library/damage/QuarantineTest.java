@@ -13,7 +13,6 @@ import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.error.DamagedVersionException;
@@ -37,7 +36,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,8 +93,7 @@ class QuarantineTest {
   }
 
   private static CheckInRequest request(String name) {
-    return new CheckInRequest(
-        null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    return CheckInRequest.builder(name).build();
   }
 
   private CheckInResult checkIn(Library into, String name, boolean keepFile) throws IOException {
@@ -195,7 +192,11 @@ class QuarantineTest {
   private byte[] checkOut(String version) throws IOException {
     Path out = directory.resolve("out");
     library.checkOut(
-        new CheckOutRequest(ImageReference.parse(version), out, "raw", 0, true),
+        CheckOutRequest.builder(ImageReference.parse(version))
+            .file(out)
+            .disk(0)
+            .verify(true)
+            .build(),
         new ByteArrayOutputStream(),
         NONE);
     return Files.readAllBytes(out);

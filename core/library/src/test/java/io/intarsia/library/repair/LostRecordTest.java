@@ -288,7 +288,7 @@ class LostRecordTest {
       Path out = directory.resolve("out");
       run(library ->
           library.checkOut(
-              new CheckOutRequest(parseReference("a"), out, "raw", 0, true),
+              CheckOutRequest.builder(parseReference("a")).file(out).disk(0).verify(true).build(),
               OutputStream.nullOutputStream(),
               Progress.none()));
       assertThat(out).hasBinaryContent(disk(1));

@@ -217,7 +217,9 @@ class ManifestCopiesTest {
             original.files(),
             original.directories(),
             List.of("Another note."),
-            original.hardLinks())
+            original.hardLinks(),
+            null,
+            null)
         .put(sink);
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -85,19 +84,7 @@ class ReceiverRightsTest {
   @Test
   void aUserChecksInFromAnotherMachine() throws IOException {
     Path disk = disks.resolve("v1");
-    CheckInRequest request =
-        new CheckInRequest(
-            disk,
-            "mine",
-            null,
-            null,
-            FreeSpace.KEEP,
-            Set.of(),
-            true,
-            List.of(),
-            null,
-            false,
-            false);
+    CheckInRequest request = CheckInRequest.builder("mine").file(disk).build();
     try (ClientCheckIn client =
         ClientCheckIn.begin(receiver, directory.resolve("temporary"), 1 << 16)) {
       client.checkIn(request, null, Progress.none()); // as if it had been interrupted
@@ -299,7 +286,9 @@ class ReceiverRightsTest {
         List.of(),
         List.of(),
         0,
-        List.of());
+        List.of(),
+        null,
+        null);
   }
 
   private static void assertRejected(Transfer receiver, byte[] batch) {

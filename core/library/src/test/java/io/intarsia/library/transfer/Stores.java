@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
@@ -13,8 +12,6 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Test disks and assertions for transfers between stores. */
@@ -44,18 +41,7 @@ final class Stores {
       Library library, Path disk, String name, @Nullable ImageReference from, String message)
       throws IOException {
     library.checkIn(
-        new CheckInRequest(
-            disk,
-            name,
-            null,
-            from,
-            FreeSpace.KEEP,
-            Set.of(),
-            true,
-            List.of(),
-            message,
-            false,
-            false),
+        CheckInRequest.builder(name).file(disk).derivedFrom(from).message(message).build(),
         Progress.none());
   }
 

@@ -71,7 +71,11 @@ class AbsentFilesTest {
           .contains("1 file cannot be read: its data is encrypted");
       Path out = temporary.resolve("again");
       library.checkOut(
-          new CheckOutRequest(ImageReference.parse("image"), out, "raw", 0, true),
+          CheckOutRequest.builder(ImageReference.parse("image"))
+              .file(out)
+              .disk(0)
+              .verify(true)
+              .build(),
           new ByteArrayOutputStream(),
           Progress.none());
       assertThat(Files.mismatch(out, disk)).isEqualTo(-1);

@@ -54,17 +54,6 @@ public record BackupAttempt(
     readBytes = Math.max(0, readBytes);
   }
 
-  /** An attempt without warnings, of unknown consistency. */
-  public BackupAttempt(
-      String vm,
-      String uuid,
-      String host,
-      String image,
-      @Nullable Integer version,
-      @Nullable String error) {
-    this(vm, uuid, host, image, version, error, List.of(), null, 0, 0);
-  }
-
   static String line(String text, int maxLength) {
     var line = text.codePoints().limit(maxLength).map(c -> Character.isISOControl(c) ? ' ' : c);
     int[] codePoints = line.toArray();

@@ -1,6 +1,5 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.mirror.MirrorStatus;
 import java.io.IOException;
 import java.util.List;
@@ -16,14 +15,10 @@ public interface BackupRecords {
    * #storeId}. It is the same for every path to the store's directory, until the host reboots.
    * Empty if unknown.
    */
-  default String locationId() throws IOException {
-    return "";
-  }
+  String locationId() throws IOException;
 
   /** Whether the store is encrypted. */
-  default boolean isEncrypted() throws IOException {
-    return false;
-  }
+  boolean isEncrypted() throws IOException;
 
   /** Records an attempt. Requires permission to add versions to its image. */
   void report(BackupAttempt attempt) throws IOException;
@@ -32,7 +27,7 @@ public interface BackupRecords {
    * Records a check of one of a VM's last eight backups. Does nothing for other versions, in a
    * read-only store, or without permission to add versions to the image.
    */
-  default void record(String image, BackupCheck check) throws IOException {}
+  void record(String image, BackupCheck check) throws IOException;
 
   /** The VMs whose images the user may read, sorted by name. */
   List<BackupStatus> list() throws IOException;
@@ -49,32 +44,27 @@ public interface BackupRecords {
    * Records the current state of a run of the nightly job, and dates it by the store's clock.
    * Requires permission to add versions.
    */
-  default void recordRun(NightlyRun run) throws IOException {}
+  void recordRun(NightlyRun run) throws IOException;
 
   /**
    * Records the progress of {@code nightly VM} for the web UI, or clears it if the run has ended.
    * This does not count as a run of the job. Requires permission to add versions.
    */
-  default void recordProgress(NightlyRun run) throws IOException {}
+  void recordProgress(NightlyRun run) throws IOException;
 
   /**
    * The latest run of each job, sorted by host and then newest first, with empty logs.
    * Administrators see all runs, and other users their own.
    */
-  default List<NightlyRun> latestRuns() throws IOException {
-    return List.of();
-  }
+  List<NightlyRun> latestRuns() throws IOException;
 
   /** The state of the store's mirrors, sorted by destination. Only administrators see any. */
-  default List<MirrorStatus> mirrors() throws IOException {
-    return List.of();
-  }
+  List<MirrorStatus> mirrors() throws IOException;
 
   /**
    * The off-site copies of the images that the user may read. A destination may appear more than
    * once.
    */
-  @Internal
   default List<CopiedBackups> copies() throws IOException {
     return CopiedBackups.newestIn(list());
   }
@@ -83,12 +73,9 @@ public interface BackupRecords {
    * Records that another store holds these versions of an image, and no others. Does nothing in a
    * read-only store, or without permission to add versions to the image.
    */
-  @Internal
   default void recordCopies(String image, String destination, List<Integer> versions)
       throws IOException {}
 
   /** The last 35 runs of a host, including those of retired jobs, newest first, with their logs. */
-  default List<NightlyRun> runsOn(String host) throws IOException {
-    return List.of();
-  }
+  List<NightlyRun> runsOn(String host) throws IOException;
 }

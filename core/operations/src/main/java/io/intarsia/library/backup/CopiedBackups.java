@@ -1,6 +1,5 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Internal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param isExact false if the destination may hold others too
  * @param newest when the newest of them was created; null if there is none
  */
-@Internal
 public record CopiedBackups(
     String destination,
     boolean isMirror,

@@ -1,6 +1,5 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RangeCollector;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * Finds the version on which the backup of a live image can build. An automatic commit is no such
  * version: it lists no files, so the backup would have to read them all.
  */
-@Internal
 public record LiveBases(StoredBackups backups) {
   /**
    * A disk of a version.

@@ -1,6 +1,5 @@
 package io.intarsia.library.backup;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.security.Passwords;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import java.time.Duration;
@@ -83,7 +82,7 @@ public record NightlyRun(
    */
   public record Setting(String name, String value, String source) {
     /** The source of a setting that the user has not set. */
-    @Internal public static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
 
     private static final String VM = "vm.";
 
@@ -94,20 +93,17 @@ public record NightlyRun(
     }
 
     /** The name of a VM's setting or, for null, of a general one. */
-    @Internal
     public static String nameOf(@Nullable String vm, String key) {
       return vm == null ? key : VM + vm + "." + key;
     }
 
     /** The name or UUID of its VM; null for a general setting. */
-    @Internal
     public @Nullable String vm() {
       int dot = name.lastIndexOf('.');
       return name.startsWith(VM) && dot > VM.length() ? name.substring(VM.length(), dot) : null;
     }
 
     /** The name without the VM. */
-    @Internal
     public String key() {
       return name.substring(name.lastIndexOf('.') + 1);
     }
@@ -138,7 +134,6 @@ public record NightlyRun(
   }
 
   /** The value that the user has set for a VM, or else for the job; null if there is none. */
-  @Internal
   public @Nullable String configured(String key, BackupStatus vm) {
     // The general settings are recorded before those of single VMs.
     for (Setting each : settings.reversed()) {
@@ -153,7 +148,6 @@ public record NightlyRun(
   }
 
   /** Whether the run may have had more settings than it could record. */
-  @Internal
   public boolean mayLackSettings() {
     return settings.size() == MAX_ITEMS;
   }
@@ -243,7 +237,6 @@ public record NightlyRun(
   }
 
   /** Whether this run backs up only other VMs. One that has not listed the VMs may concern any. */
-  @Internal
   public boolean leavesOut(BackupStatus vm) {
     return stepOf(vm.uuid()) == null && steps.stream().anyMatch(step -> step.vm() != null);
   }

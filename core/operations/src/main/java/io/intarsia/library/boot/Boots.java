@@ -1,6 +1,5 @@
 package io.intarsia.library.boot;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.service.ServiceFiles;
@@ -30,7 +29,6 @@ public final class Boots {
   }
 
   /** The disks that VMs are running from. */
-  @Internal
   public OpenDisks openDisks() {
     return disks.openDisks();
   }
@@ -39,16 +37,6 @@ public final class Boots {
   public boolean isRemote() throws IOException {
     return workspaces.call(
         workspace -> workspace.location().host() != null || workspace.location().isMirror());
-  }
-
-  /**
-   * Whether the store is a cluster or a mirror.
-   *
-   * @deprecated use {@link #isRemote}
-   */
-  @Deprecated
-  public boolean isCluster() throws IOException {
-    return isRemote();
   }
 
   /** The trace of the last boot of a version or of its parent; may be empty. */

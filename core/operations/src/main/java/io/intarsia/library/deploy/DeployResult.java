@@ -30,19 +30,6 @@ public record DeployResult(
     warnings = List.copyOf(warnings);
   }
 
-  /** Creates a result that used no cached contents. */
-  public DeployResult(
-      String version,
-      long virtualBytes,
-      long writtenBytes,
-      long copiedBytes,
-      Source source,
-      @Nullable String from,
-      double seconds,
-      List<String> warnings) {
-    this(version, virtualBytes, writtenBytes, copiedBytes, 0, source, from, seconds, warnings);
-  }
-
   /** What a deployment started from. */
   public enum Source {
     /** The version already in the file, as identified by its sidecar file. */

@@ -110,7 +110,11 @@ final class StoreOrigin implements Origin {
   @Override
   public OptionalLong checkOut(Path file, Progress progress) throws IOException {
     CheckOutRequest whole =
-        new CheckOutRequest(ImageReference.parse(name()), file, "raw", disk.number(), true);
+        CheckOutRequest.builder(ImageReference.parse(name()))
+            .file(file)
+            .disk(disk.number())
+            .verify(true)
+            .build();
     return OptionalLong.of(
         new CheckOut(workspace, whole, progress)
             .run(OutputStream.nullOutputStream())

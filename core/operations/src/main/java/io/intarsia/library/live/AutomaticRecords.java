@@ -84,8 +84,7 @@ final class AutomaticRecords {
         users.merge(base.version(), -1, Integer::sum);
       }
     }
-    records.add(
-        new VersionRecord(change, List.of(), List.of(AutomaticVersion.note(cut)), 0, List.of()));
+    records.add(VersionRecord.of(change, List.of(AutomaticVersion.note(cut))));
     records.add(
         VersionRecord.of(
             new CatalogChange.LiveRebased(

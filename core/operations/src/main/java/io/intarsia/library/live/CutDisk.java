@@ -1,7 +1,6 @@
 package io.intarsia.library.live;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.checkin.ChangedRanges;
 
 /**
@@ -10,5 +9,4 @@ import io.intarsia.library.checkin.ChangedRanges;
  * @param changes the ranges that may differ from the base of {@code live}
  * @param nextLayer the first overlay layer that has later writes
  */
-@Internal
 public record CutDisk(LiveRecord live, ByteSource disk, ChangedRanges changes, int nextLayer) {}

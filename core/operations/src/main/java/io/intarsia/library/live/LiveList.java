@@ -75,7 +75,7 @@ final class LiveList {
             : null;
     if (automatic == null) {
       return new LiveRecord.Base(
-          image(base.version().imageId()), base.version().number(), id, base.disk());
+          image(base.version().imageId()), base.version().number(), id, base.disk(), null);
     }
     Instant cut = automatic.cut(catalog);
     AutomaticVersion.Origin origin = automatic.origin();

@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.library.record.VersionRecord;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * The live images, and where they came from. A hand-over gives a disk a new id, but not a new
  * <i>origin</i>, which is the id that it had before its first one.
  */
-@Internal
 public final class LiveOrigins {
   private final List<LiveRecord> images;
   private final Map<Long, Long> origins = new HashMap<>();

@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +21,6 @@ public record LiveRecord(
     @Nullable Base base,
     int firstLayer,
     @Nullable Home home) {
-
-  /** Creates a record for a store that is not shared between hosts. */
-  public LiveRecord(
-      long id, String name, String owner, long virtualBytes, @Nullable Base base, int firstLayer) {
-    this(id, name, owner, virtualBytes, base, firstLayer, null);
-  }
 
   /** Returns a copy with a different name and host. */
   public LiveRecord withName(String otherName, @Nullable Home otherHome) {
@@ -63,12 +56,7 @@ public record LiveRecord(
    * @param formerName see {@link LiveRecord#formerName}
    * @param id the host id, since names need not be unique; empty if unknown
    */
-  public record Home(String host, State state, @Nullable String formerName, String id) {
-    /** Creates a host with an unknown id. */
-    public Home(String host, State state, @Nullable String formerName) {
-      this(host, state, formerName, "");
-    }
-  }
+  public record Home(String host, State state, @Nullable String formerName, String id) {}
 
   /**
    * A backing disk. Its data is kept even if its version is removed.
@@ -82,35 +70,23 @@ public record LiveRecord(
    * @param disk the disk number, starting at 0
    * @param changes null if the disk is exactly that of the version
    */
-  public record Base(
-      String image, long version, String id, int disk, @Internal @Nullable Changes changes) {
-    @Internal
-    public Base {}
-
-    /** Creates the base that is a disk of a version. */
-    public Base(String image, long version, String id, int disk) {
-      this(image, version, id, disk, null);
-    }
-
+  public record Base(String image, long version, String id, int disk, @Nullable Changes changes) {
     /** {@code NAME@V}, or "an empty disk" if there are only changes. */
     public String name() {
       return hasVersion() ? image + "@" + version : "an empty disk";
     }
 
     /** False if the live image was created empty, and has only been committed automatically. */
-    @Internal
     public boolean hasVersion() {
       return version > 0;
     }
 
     /** The number of the disk in the version. */
-    @Internal
     public int versionDisk() {
       return changes == null ? disk : changes.versionDisk();
     }
 
     /** Names the version, and its changes if there are any. */
-    @Internal
     public String description() {
       return changes == null ? name() : name() + " with its automatically committed changes";
     }
@@ -124,18 +100,15 @@ public record LiveRecord(
    * @param versionDisks how many disks that version has; 0 if there is none
    * @param isVersionCommitted whether that version was committed from this live image
    */
-  @Internal
   public record Changes(
       Instant time, int versionDisk, int versionDisks, boolean isVersionCommitted) {}
 
   /** Whether its base has changes that are in no version. */
-  @Internal
   public boolean hasAutomaticCommit() {
     return base != null && base.changes() != null;
   }
 
   /** Whether its backing version was committed from it, and not cloned. */
-  @Internal
   public boolean wasCommitted() {
     Changes changes = base == null ? null : base.changes();
     return changes == null ? firstLayer > 0 : changes.isVersionCommitted();

@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.IoAction;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -75,7 +74,6 @@ public interface LiveRecords {
    * @param cutNanos when the disks had this content, as {@link System#nanoTime}
    * @return the updated live images, in the same order
    */
-  @Internal
   default List<LiveRecord> commitPrivately(List<CutDisk> disks, long cutNanos) throws IOException {
     throw new LibraryException("this store does not support automatic commits");
   }
@@ -101,20 +99,17 @@ public interface LiveRecords {
    * @param disks complete {@linkplain #groups groups}
    * @param lastChance runs just before the records are written, and prevents that by failing
    */
-  @Internal
   default void move(List<MovedDisk> disks, Move move, Preparation preparation, IoAction lastChance)
       throws IOException {
     throw new LibraryException("this store is not shared between hosts");
   }
 
   /** The disks of each VM that has several. They are on one host, and leave it only together. */
-  @Internal
   default List<List<LiveRecord>> groups() throws IOException {
     return List.of();
   }
 
   /** A live image, followed by the other disks of its VM. */
-  @Internal
   default List<LiveRecord> groupOf(LiveRecord live) throws IOException {
     List<LiveRecord> disks = new ArrayList<>(List.of(live));
     disks.addAll(othersOf(live, groups()));
@@ -122,7 +117,6 @@ public interface LiveRecords {
   }
 
   /** Picks the other disks of a live image's VM from the result of {@link #groups}. */
-  @Internal
   static List<LiveRecord> othersOf(LiveRecord live, List<List<LiveRecord>> groups) {
     return groups.stream()
         .filter(group -> group.stream().anyMatch(disk -> disk.id() == live.id()))
@@ -136,7 +130,6 @@ public interface LiveRecords {
    *
    * @throws OlderNodesException if a node could not read the record
    */
-  @Internal
   default void group(List<LiveRecord> disks) throws IOException {
     throw new LibraryException("this store is not shared between hosts");
   }
@@ -146,11 +139,9 @@ public interface LiveRecords {
    *
    * @throws OlderNodesException if a node could not read the record
    */
-  @Internal
   default void resize(LiveRecord live, long virtualBytes) throws IOException {}
 
   /** Like {@link #list}, with their origins. */
-  @Internal
   default LiveOrigins origins() throws IOException {
     return new LiveOrigins(list());
   }
@@ -184,13 +175,11 @@ public interface LiveRecords {
   void discard(LiveRecord live) throws IOException;
 
   /** This host; null if the store is not shared between hosts. */
-  @Internal
   default @Nullable StoreHost host() {
     return null;
   }
 
   /** Null if the store is not shared between hosts. */
-  @Internal
   default @Nullable OverlayReports reports() {
     StoreHost host = host();
     return host == null ? null : host.reports();
@@ -201,26 +190,22 @@ public interface LiveRecords {
    *
    * @param directories their names; one that is not a number was set aside
    */
-  @Internal
   default List<OrphanedOverlay> orphans(List<String> directories) throws IOException {
     return List.of();
   }
 
   /** Until the result is closed, a cluster host caches its uploads, which its VM will read next. */
-  @Internal
   default Closeable cacheUploads() {
     return () -> {};
   }
 
   /** Fails within seconds unless a cluster's bucket takes a new object. */
-  @Internal
   default void probe() throws IOException {}
 
   /**
    * Learns of all records, even one that a dying host was writing, and makes them survive the loss
    * of a cluster's database. Returns false during an outage.
    */
-  @Internal
   default boolean trySync() throws IOException {
     return true;
   }

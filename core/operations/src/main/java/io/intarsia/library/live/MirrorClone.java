@@ -63,11 +63,12 @@ public record MirrorClone(LiveRecord live, BaseState state) {
       Image image = Objects.requireNonNull(catalog.image(version.id().imageId()));
       long number = version.id().number();
       String id = Fingerprint.read(version.manifest(), 0).toHex();
-      var current = new LiveRecord.Base(image.name(), number, id, base.disk());
+      var current = new LiveRecord.Base(image.name(), number, id, base.disk(), null);
       BaseState ifPresent =
           image.details().isProtected(number) ? BaseState.PROTECTED : BaseState.UNPROTECTED;
       return new MirrorClone(
-          new LiveRecord(live.id(), live.name(), live.owner(), live.virtualBytes(), current, 0),
+          new LiveRecord(
+              live.id(), live.name(), live.owner(), live.virtualBytes(), current, 0, null),
           version.present() ? ifPresent : BaseState.REMOVED);
     });
   }

@@ -142,8 +142,9 @@ final class MirrorLiveFile {
     file.nextId = in.varint();
     while (in.remaining() > 0) {
       var base =
-          new LiveRecord.Base(text(in), in.varint(), text(in), in.varintInt(Integer.MAX_VALUE));
-      LiveRecord live = new LiveRecord(in.varint(), text(in), text(in), in.varint(), base, 0);
+          new LiveRecord.Base(
+              text(in), in.varint(), text(in), in.varintInt(Integer.MAX_VALUE), null);
+      LiveRecord live = new LiveRecord(in.varint(), text(in), text(in), in.varint(), base, 0, null);
       file.entries.put(live.id(), new Entry(live, in.bytes(MAX_BYTES)));
     }
     return file;

@@ -61,7 +61,8 @@ public record MirrorLiveRecords(Workspaces workspaces) implements LiveRecords {
               found.image().name(),
               found.version().id().number(),
               found.manifest().toHex(),
-              disk == null ? 0 : disk);
+              disk == null ? 0 : disk,
+              null);
       MirrorLiveFile.change(
           workspace,
           file -> {
@@ -69,7 +70,7 @@ public record MirrorLiveRecords(Workspaces workspaces) implements LiveRecords {
             long id = file.nextId();
             file.add(
                 new LiveRecord(
-                    id, name, workspace.permissions().principal().name(), size, backing, 0),
+                    id, name, workspace.permissions().principal().name(), size, backing, 0, null),
                 key);
             preparation.prepare(id, size, key);
           });

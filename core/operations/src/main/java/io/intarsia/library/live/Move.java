@@ -1,11 +1,9 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.record.VersionRecord;
 import java.util.List;
 
 /** A takeover that is known to leave no writes behind. Its record says so in notes. */
-@Internal
 public enum Move {
   /** The live image is closed, and its host has committed all writes. */
   COMMITTED,

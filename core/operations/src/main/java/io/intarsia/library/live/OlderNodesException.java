@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.RecordLog;
@@ -10,7 +9,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A group or a size cannot be recorded yet, because running VMs would lose their store. */
-@Internal
 public final class OlderNodesException extends LibraryException {
   OlderNodesException(List<String> addresses) {
     super(

@@ -46,7 +46,7 @@ final class OrphanSearch {
       }
       LiveRecord live =
           key == null
-              ? new LiveRecord(0, "lost-" + directory.replace(".lost", ""), "", 0, null, 0)
+              ? new LiveRecord(0, "lost-" + directory.replace(".lost", ""), "", 0, null, 0, null)
               : stateBefore(id, catalog.lastRecord() + 1);
       if (workspace.permissions().mayUse(live.owner())) {
         String wanted = key == null ? live.name() : TakeOver.keptName(live.name(), here.name());
@@ -90,7 +90,8 @@ final class OrphanSearch {
                   created.owner(),
                   created.virtualBytes(),
                   list.base(created.base()),
-                  0);
+                  0,
+                  null);
           case LiveTakenOver taken -> stateBefore(taken.id(), id);
           default -> throw new LibraryException("record " + id + " did not create a live image");
         };
@@ -105,6 +106,7 @@ final class OrphanSearch {
         break;
       }
     }
-    return new LiveRecord(id, first.name(), first.owner(), first.virtualBytes(), base, firstLayer);
+    return new LiveRecord(
+        id, first.name(), first.owner(), first.virtualBytes(), base, firstLayer, null);
   }
 }

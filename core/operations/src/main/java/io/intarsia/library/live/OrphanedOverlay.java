@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param live its last state, under a name that no live image has
  * @param key null if its records are lost; its base is then unknown too
  */
-@Internal
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record OrphanedOverlay(String directory, LiveRecord live, byte @Nullable [] key) {}

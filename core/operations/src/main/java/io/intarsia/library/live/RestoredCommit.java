@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.view.StoredImage;
@@ -10,7 +9,6 @@ import io.intarsia.store.Inserter;
 import java.io.IOException;
 
 /** Records a lost commit again, as an automatic one, so that the later writes apply again. */
-@Internal
 public record RestoredCommit(Workspace workspace, LostCommit lost) {
   /** The store must have all its data. */
   public void run() throws IOException {

@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.session.StoreHost;
 import io.intarsia.store.session.StoreNode;
@@ -17,7 +16,6 @@ public final class StoreHosts {
   }
 
   /** Checks within seconds that a cluster's bucket can be read. Other stores always pass. */
-  @Internal
   public void probeBucket() throws IOException {
     workspaces.location().probe();
   }

@@ -276,7 +276,8 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
             version.name(),
             base.version().number(),
             Fingerprint.read(base.manifest(), 0).toHex(),
-            base.disk()),
+            base.disk(),
+            null),
         firstLayer,
         live.home());
   }

@@ -105,8 +105,7 @@ final class TakeOver {
     String keptAs = freeName(keptName(live.name(), hostName(live)));
     LiveHost here = Objects.requireNonNull(LiveHosts.here(workspace));
     List<String> notes = move == null ? List.of() : move.notes(live.firstLayer());
-    return new VersionRecord(
-        new LiveTakenOver(live.id(), keptAs, key, here), List.of(), notes, 0, List.of());
+    return VersionRecord.of(new LiveTakenOver(live.id(), keptAs, key, here), notes);
   }
 
   private String hostName(LiveEntry live) throws IOException {

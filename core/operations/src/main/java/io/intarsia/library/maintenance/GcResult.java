@@ -21,21 +21,4 @@ public record GcResult(
     int rewrittenPacks,
     boolean dryRun,
     long keptBytes,
-    long deferredBytes) {
-  /** Creates a result with no deferred bytes. */
-  public GcResult(
-      long freedBytes,
-      long waitingBytes,
-      long blockedBytes,
-      int rewrittenPacks,
-      boolean dryRun,
-      long keptBytes) {
-    this(freedBytes, waitingBytes, blockedBytes, rewrittenPacks, dryRun, keptBytes, 0);
-  }
-
-  /** Creates a result with no retained bytes. */
-  public GcResult(
-      long freedBytes, long waitingBytes, long blockedBytes, int rewrittenPacks, boolean dryRun) {
-    this(freedBytes, waitingBytes, blockedBytes, rewrittenPacks, dryRun, 0);
-  }
-}
+    long deferredBytes) {}

@@ -31,57 +31,6 @@ public record LibraryStats(
     long directoryFiles,
     long directoryBytes,
     long directoryPendingBytes) {
-  /** Without a live directory. */
-  public LibraryStats(
-      long images,
-      long versions,
-      long virtualBytes,
-      long dataBytes,
-      long chunks,
-      long chunkBytes,
-      long storedBytes,
-      long indexBytes,
-      long readCacheBytes,
-      long readCacheLimitBytes) {
-    this(
-        images,
-        versions,
-        virtualBytes,
-        dataBytes,
-        chunks,
-        chunkBytes,
-        storedBytes,
-        indexBytes,
-        readCacheBytes,
-        readCacheLimitBytes,
-        0,
-        0,
-        0);
-  }
-
-  /** Without a read cache. */
-  public LibraryStats(
-      long images,
-      long versions,
-      long virtualBytes,
-      long dataBytes,
-      long chunks,
-      long chunkBytes,
-      long storedBytes,
-      long indexBytes) {
-    this(
-        images,
-        versions,
-        virtualBytes,
-        dataBytes,
-        chunks,
-        chunkBytes,
-        storedBytes,
-        indexBytes,
-        0,
-        0);
-  }
-
   /** The space saved compared with storing every version as a sparse file. */
   public long savedBytes() {
     return Math.max(0, dataBytes - storedBytes);

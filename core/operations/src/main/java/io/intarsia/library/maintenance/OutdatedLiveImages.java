@@ -1,6 +1,5 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogException;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds the live images whose hosts have made a commit that the cluster has lost. */
-@Internal
 public final class OutdatedLiveImages {
   private static final String FOLDER = "live/";
 

@@ -83,7 +83,9 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
         report.damaged(),
         report.leftOut(),
         checked.healable().size(),
-        checked.unprotected().size());
+        checked.unprotected().size(),
+        0,
+        0);
   }
 
   /** Checks the store's files, always including the packs known to be damaged. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.store.StoreLocation;
 import java.util.List;
 import java.util.Locale;
@@ -34,59 +33,11 @@ public record VerifyResult(
     long unprotected,
     long orphanedObjects,
     long orphanedBytes) {
-  @Internal
   public VerifyResult {
     damaged = List.copyOf(damaged);
   }
 
-  /** Creates a result without orphaned objects. */
-  public VerifyResult(
-      long checkedChunks,
-      long checkedBytes,
-      long dataBytes,
-      long readBytes,
-      long skippedBytes,
-      List<Damage> damaged,
-      long damagedLeftOut,
-      long healable,
-      long unprotected) {
-    this(
-        checkedChunks,
-        checkedBytes,
-        dataBytes,
-        readBytes,
-        skippedBytes,
-        damaged,
-        damagedLeftOut,
-        healable,
-        unprotected,
-        0,
-        0);
-  }
-
-  /** Creates a result without information about parity. */
-  public VerifyResult(
-      long checkedChunks,
-      long checkedBytes,
-      long dataBytes,
-      long readBytes,
-      long skippedBytes,
-      List<Damage> damaged,
-      long damagedLeftOut) {
-    this(
-        checkedChunks,
-        checkedBytes,
-        dataBytes,
-        readBytes,
-        skippedBytes,
-        damaged,
-        damagedLeftOut,
-        0,
-        0);
-  }
-
   /** A copy with another list of damage. */
-  @Internal
   public VerifyResult withDamaged(List<Damage> all) {
     return new VerifyResult(
         checkedChunks,

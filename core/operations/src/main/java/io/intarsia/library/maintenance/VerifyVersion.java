@@ -66,7 +66,8 @@ record VerifyVersion(Workspace workspace, Progress progress) {
     return new RecoveryService.Verified(
         found.image().name(),
         (int) version.id().number(),
-        new VerifyResult(read.pieces(), bytes, bytes, bytes, 0, damaged, leftOut, healable, 0));
+        new VerifyResult(
+            read.pieces(), bytes, bytes, bytes, 0, damaged, leftOut, healable, 0, 0, 0));
   }
 
   /**

@@ -22,15 +22,6 @@ public record MirrorStatus(
     double nextSample,
     List<String> damaged) {
 
-  public MirrorStatus(
-      String destination,
-      @Nullable Instant updated,
-      Run lastUpdate,
-      @Nullable Run lastCheck,
-      double nextSample) {
-    this(destination, updated, lastUpdate, lastCheck, nextSample, List.of());
-  }
-
   /** How an update or a check ended. */
   public enum Result {
     OK,

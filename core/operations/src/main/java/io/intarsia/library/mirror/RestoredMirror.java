@@ -10,6 +10,7 @@ import io.intarsia.library.mirror.MirrorStatus.Run;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 
 /** Saves the status of the mirror that a store has just been restored from. It never fails. */
 public record RestoredMirror(Workspace workspace, String destination) {
@@ -25,7 +26,7 @@ public record RestoredMirror(Workspace workspace, String destination) {
                 ? new Run(author.at(), Result.OK, "")
                 : new Run(Instant.now(), Result.FAILED, "the mirror is incomplete");
         MirrorStatus status =
-            new MirrorStatus(destination, isComplete ? author.at() : null, run, null, 0);
+            new MirrorStatus(destination, isComplete ? author.at() : null, run, null, 0, List.of());
         new MirrorStatuses(workspace).save(status, MirrorContents.upTo(workspace, last));
       }
     } catch (IOException e) {

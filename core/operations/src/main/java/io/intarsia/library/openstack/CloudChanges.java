@@ -195,7 +195,7 @@ public record CloudChanges(Workspaces workspaces, String user) {
 
   private static VersionRecord accessRecord(Image image, List<AccessGrant> grants) {
     CatalogChange change = new CatalogChange.AccessChanged(image.id(), grants);
-    return new VersionRecord(change, List.of(), List.of(CloudNotes.BY_CLOUD), 0, List.of());
+    return VersionRecord.of(change, List.of(CloudNotes.BY_CLOUD));
   }
 
   /** Deletes an image and removes its version. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param status that of its default version
  * @param newer its newest version, if that is not the default
  */
-@Internal
 public record ImageStatus(
     ImageSummary image,
     boolean isBackup,

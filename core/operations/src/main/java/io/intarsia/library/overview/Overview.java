@@ -1,6 +1,5 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
@@ -39,22 +38,9 @@ public record Overview(
     Map<String, Image> images,
     List<ImageReference> damaged,
     List<OutdatedImage> outdated,
-    @Internal Map<String, ImageStatus> statuses,
+    Map<String, ImageStatus> statuses,
     @Nullable StoreUse use) {
 
-  @Internal
-  public Overview {}
-
-  /** Creates an overview without statuses. */
-  public Overview(
-      Map<String, Image> images,
-      List<ImageReference> damaged,
-      List<OutdatedImage> outdated,
-      @Nullable StoreUse use) {
-    this(images, damaged, outdated, Map.of(), use);
-  }
-
-  @Internal
   public static Overview of(Workspace workspace, ReportCache reports) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
     Overview known = reports.get(workspace, Overview.class, marks, same -> ofImages(same, marks));

@@ -19,10 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoreUse(
     List<Added> versions, @Nullable Disk disk, int damagedPacks, List<UsageSample> history) {
-  public StoreUse(List<Added> versions, @Nullable Disk disk, int damagedPacks) {
-    this(versions, disk, damagedPacks, List.of());
-  }
-
   /** What a version has added to the store. */
   public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {}
 

@@ -83,6 +83,7 @@ record OrphanedVersions(Workspace workspace) {
             null,
             sizes,
             "raw",
+            List.of(),
             List.of()));
   }
 }

@@ -32,26 +32,4 @@ public record RepairResult(
     damaged = List.copyOf(damaged);
     lostFiles = List.copyOf(lostFiles);
   }
-
-  /** A result without lost files. */
-  public RepairResult(
-      long damagedFiles,
-      long lost,
-      long restored,
-      double seconds,
-      List<String> reindexed,
-      List<String> notes,
-      List<Damage> damaged,
-      long damagedLeftOut) {
-    this(
-        damagedFiles,
-        lost,
-        restored,
-        seconds,
-        reindexed,
-        notes,
-        damaged,
-        damagedLeftOut,
-        List.of());
-  }
 }

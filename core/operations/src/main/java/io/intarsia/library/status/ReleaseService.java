@@ -1,6 +1,5 @@
 package io.intarsia.library.status;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
@@ -9,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the status of versions. Every reference has a version number. */
-@Internal
 public interface ReleaseService {
   /** The most reports that {@link #record} takes at once. */
   int MAX_REPORTS = 1000;

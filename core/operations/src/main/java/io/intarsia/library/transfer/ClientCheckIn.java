@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -91,7 +90,6 @@ public final class ClientCheckIn implements AutoCloseable {
   }
 
   /** Has the destination pin its default version when it adds the new one. */
-  @Internal
   public void keepDefault() {
     keepsDefault = true;
   }
@@ -113,23 +111,18 @@ public final class ClientCheckIn implements AutoCloseable {
 
   /** Drops the request's references to versions that only the destination has. */
   private static CheckInRequest withoutReferences(CheckInRequest request) {
-    return new CheckInRequest(
-        request.file(),
-        request.name(),
-        request.format(),
-        null,
-        request.freeSpace(),
-        request.drop(),
-        request.index(),
-        request.allowedBacking(),
-        request.message(),
-        request.ignoreWriters(),
-        request.skipManifest(),
-        null,
-        false,
-        false,
-        false,
-        request.notes());
+    return CheckInRequest.builder(request.name())
+        .file(request.file())
+        .format(request.format())
+        .freeSpace(request.freeSpace())
+        .drop(request.drop())
+        .index(request.index())
+        .allowedBacking(request.allowedBacking())
+        .message(request.message())
+        .ignoreWriters(request.ignoreWriters())
+        .skipManifest(request.skipManifest())
+        .notes(request.notes())
+        .build();
   }
 
   /** Sends the result of {@link #checkIn} and returns it with the remote number. Retryable. */

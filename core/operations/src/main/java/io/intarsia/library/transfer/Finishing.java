@@ -165,7 +165,7 @@ record Finishing(
         && image != null
         && image.chosenDefault() == null
         && image.versionCount() > 0) {
-      return VersionRecord.of(new CatalogChange.DefaultSet(image.id(), image.defaultVersion()));
+      return VersionRecord.of(CatalogChange.DefaultSet.of(image.id(), image.defaultVersion()));
     }
     if (sent.isCheckIn()) {
       SentNames.read(workspace)

@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.catalog.OrderLabels;
@@ -31,8 +30,7 @@ public record MirroredImage(
     @Nullable String description,
     Map<String, String> labels,
     Map<String, AccessRight> access,
-    @Internal boolean hasOnlyDefaultAccess) {
-  @Internal
+    boolean hasOnlyDefaultAccess) {
   public MirroredImage {
     versions = List.copyOf(versions);
     // Earlier releases send these like any other label.
@@ -43,19 +41,6 @@ public record MirroredImage(
     access = Map.copyOf(access);
   }
 
-  public MirroredImage(
-      String name,
-      String owner,
-      List<Entry> versions,
-      @Nullable Instant chosenDefault,
-      boolean locked,
-      @Nullable ImageLock lock,
-      @Nullable String description,
-      Map<String, String> labels,
-      Map<String, AccessRight> access) {
-    this(name, owner, versions, chosenDefault, locked, lock, description, labels, access, false);
-  }
-
   /**
    * A version of an image.
    *
@@ -64,22 +49,7 @@ public record MirroredImage(
    * @param status null if the store records none
    */
   public record Entry(
-      int number,
-      Instant created,
-      long order,
-      boolean damaged,
-      @Internal @Nullable VersionStatus status) {
-    @Internal
-    public Entry {}
-
-    public Entry(int number, Instant created, long order, boolean damaged) {
-      this(number, created, order, damaged, null);
-    }
-
-    public Entry(int number, Instant created, long order) {
-      this(number, created, order, false);
-    }
-  }
+      int number, Instant created, long order, boolean damaged, @Nullable VersionStatus status) {}
 
   /** A copy without the lock, so that it accepts new versions. */
   MirroredImage unlocked() {

@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import java.util.List;
 
 /**
@@ -11,14 +10,8 @@ import java.util.List;
  * @param exactBases whether the sender chooses only delta bases that are identical in every store.
  *     Releases up to 0.6.0 also choose objects whose attributes the receiver may lack.
  */
-public record Offer(SentVersion version, List<String> similar, @Internal boolean exactBases) {
-  @Internal
+public record Offer(SentVersion version, List<String> similar, boolean exactBases) {
   public Offer {
     similar = List.copyOf(similar);
-  }
-
-  /** Creates an offer that promises nothing about its delta bases. */
-  public Offer(SentVersion version, List<String> similar) {
-    this(version, similar, false);
   }
 }

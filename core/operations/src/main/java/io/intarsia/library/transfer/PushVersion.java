@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.bytes.work.RateLimit;
 import io.intarsia.library.progress.Progress;
@@ -51,7 +50,6 @@ public final class PushVersion {
   }
 
   /** Sets whether the receiver pins its current default version before it adds this one. */
-  @Internal
   public PushVersion keepingDefault(boolean keeps) {
     keepsDefault = keeps;
     return this;
@@ -62,7 +60,6 @@ public final class PushVersion {
    * receiver recognizes the image only if it has one of the {@linkplain SentVersion#siblings
    * nearest versions}.
    */
-  @Internal
   public PushVersion sharing(@Nullable Instant created) {
     sharedTime = created;
     return this;

@@ -143,9 +143,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
       commit(
           name,
           image ->
-              number == null
-                  ? unpin(image, now)
-                  : new CatalogChange.DefaultSet(image.id(), number));
+              number == null ? unpin(image, now) : CatalogChange.DefaultSet.of(image.id(), number));
     }
     if (now.locked() != wanted.locked() || !Objects.equals(now.lock(), wanted.lock())) {
       commit(
@@ -167,7 +165,7 @@ record Replication(Workspace workspace, ReplicatedDetails notes) {
   private static CatalogChange unpin(Image image, MirroredImage now) {
     VersionStatus newest = now.versions().getLast().status();
     return newest == null || newest.state() == ReleaseState.RELEASED
-        ? new CatalogChange.DefaultSet(image.id(), null)
+        ? CatalogChange.DefaultSet.of(image.id(), null)
         : ReleaseRules.automaticPin(image);
   }
 

@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Neighbors;
 import io.intarsia.catalog.ReleaseState;
 import io.intarsia.catalog.VersionFileSystem;
@@ -47,9 +46,8 @@ public record SentVersion(
     long droppedBytes,
     List<Dropped> dropped,
     @Nullable Neighbors neighbors,
-    @Internal @Nullable VersionStatus status) {
+    @Nullable VersionStatus status) {
 
-  @Internal
   public SentVersion {
     siblings = List.copyOf(siblings);
     ancestors = List.copyOf(ancestors);
@@ -57,80 +55,6 @@ public record SentVersion(
     leftOut = List.copyOf(leftOut);
     notes = List.copyOf(notes);
     dropped = List.copyOf(dropped);
-  }
-
-  /** A version without a status. */
-  public SentVersion(
-      String id,
-      String image,
-      long number,
-      Instant created,
-      List<Instant> siblings,
-      @Nullable String author,
-      @Nullable String message,
-      List<Ancestor> ancestors,
-      VersionSizes sizes,
-      String sourceFormat,
-      List<VersionFileSystem> fileSystems,
-      List<String> leftOut,
-      List<String> notes,
-      long droppedBytes,
-      List<Dropped> dropped,
-      @Nullable Neighbors neighbors) {
-    this(
-        id,
-        image,
-        number,
-        created,
-        siblings,
-        author,
-        message,
-        ancestors,
-        sizes,
-        sourceFormat,
-        fileSystems,
-        leftOut,
-        notes,
-        droppedBytes,
-        dropped,
-        neighbors,
-        null);
-  }
-
-  /** A version whose place in the sender's order is unknown. */
-  public SentVersion(
-      String id,
-      String image,
-      long number,
-      Instant created,
-      List<Instant> siblings,
-      @Nullable String author,
-      @Nullable String message,
-      List<Ancestor> ancestors,
-      VersionSizes sizes,
-      String sourceFormat,
-      List<VersionFileSystem> fileSystems,
-      List<String> leftOut,
-      List<String> notes,
-      long droppedBytes,
-      List<Dropped> dropped) {
-    this(
-        id,
-        image,
-        number,
-        created,
-        siblings,
-        author,
-        message,
-        ancestors,
-        sizes,
-        sourceFormat,
-        fileSystems,
-        leftOut,
-        notes,
-        droppedBytes,
-        dropped,
-        null);
   }
 
   /**
@@ -184,7 +108,9 @@ public record SentVersion(
         leftOut,
         notes,
         droppedBytes,
-        dropped);
+        dropped,
+        null,
+        null);
   }
 
   /**

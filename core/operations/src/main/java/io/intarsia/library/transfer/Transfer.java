@@ -1,6 +1,5 @@
 package io.intarsia.library.transfer;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
@@ -126,7 +125,6 @@ public interface Transfer {
    * Like {@link #finish}, but first pins the image's current default version. It needs no more
    * permissions than that method. This is a call of its own so that older servers refuse it.
    */
-  @Internal
   default Received finishKeepingDefault(
       SentVersion version, List<String> common, String name, Progress progress) throws IOException {
     throw new LibraryException("this store cannot keep its default version");

@@ -27,7 +27,8 @@ class BackupClocksTest {
             .toList();
     GoodBackup good = new GoodBackup("web", 1, BackupView.time(made, NOW, warnings));
     return new BackupStatus(
-            "web", "", "", "web", NOW, false, good, null, warnings, null, NOW, List.of())
+            "web", "", "", "web", NOW, false, good, null, warnings, null, NOW, List.of(), null,
+            List.of())
         .state(BackupStatus.USUAL_MAX_AGE);
   }
 

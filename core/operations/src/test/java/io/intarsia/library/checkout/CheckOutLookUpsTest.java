@@ -59,8 +59,10 @@ class CheckOutLookUpsTest {
     Path file = temporary.resolve("out" + version);
     try (Workspace workspace = new Workspace(store)) {
       CheckOutRequest request =
-          new CheckOutRequest(
-              ImageReference.parse("image@" + version), file, "raw", null, true, null);
+          CheckOutRequest.builder(ImageReference.parse("image@" + version))
+              .file(file)
+              .verify(true)
+              .build();
       new CheckOut(workspace, request, Progress.none()).run(OutputStream.nullOutputStream());
       long chunks = FILES * 13;
       assertThat(workspace.store().parts().index().counts().lookUps()).isBetween(1L, chunks / 100);

@@ -82,6 +82,7 @@ class CatalogCheckTest {
         null,
         new VersionSizes(100, 90, 80, 5, 4, 60),
         "raw",
+        List.of(),
         List.of());
   }
 

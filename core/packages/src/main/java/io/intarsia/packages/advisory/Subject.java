@@ -75,7 +75,7 @@ record Subject(
   }
 
   static Subject ofMaven(String name, String version) {
-    return language("Maven", name, VersionOrder.JAVA, new InstalledPackage("java", name, version));
+    return language("Maven", name, VersionOrder.JAVA, InstalledPackage.of("java", name, version));
   }
 
   private static Subject language(

@@ -97,7 +97,10 @@ public final class ApkDatabase {
                   null,
                   null,
                   values.get('L'),
-                  "")
+                  "",
+                  null,
+                  null,
+                  null)
               .withOrigin(new PackageOrigin(Publisher.UNKNOWN, values.get('m'), null, null)));
     }
   }

@@ -30,7 +30,7 @@ public final class DebianCopyright {
         });
     if (!licences.isEmpty()) {
       packages.add(
-          new InstalledPackage("dpkg", "", "")
+          InstalledPackage.of("dpkg", "", "")
               .withLicence(TextFile.value(String.join(" and ", licences))));
     }
   }

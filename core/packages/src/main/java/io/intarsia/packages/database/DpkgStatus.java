@@ -61,7 +61,10 @@ public final class DpkgStatus {
             ifDifferent(sourceVersion, version),
             values.get("section"),
             null,
-            "")
+            "",
+            null,
+            null,
+            null)
         .withOrigin(new PackageOrigin(Publisher.UNKNOWN, values.get("maintainer"), null, null));
   }
 

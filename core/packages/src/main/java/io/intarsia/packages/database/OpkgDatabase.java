@@ -29,7 +29,10 @@ public final class OpkgDatabase {
                     null,
                     each.section(),
                     null,
-                    "")));
+                    "",
+                    null,
+                    null,
+                    null)));
   }
 
   /** Emits the package with the details from its control file. */
@@ -49,6 +52,9 @@ public final class OpkgDatabase {
                     null,
                     values.get("section"),
                     DpkgStatus.ifDifferent(values.getOrDefault("license", ""), ""),
-                    installed.path())));
+                    installed.path(),
+                    null,
+                    null,
+                    null)));
   }
 }

@@ -44,6 +44,9 @@ public final class PacmanPackage {
             null,
             values.get("%GROUPS%"),
             values.get("%LICENSE%"),
-            ""));
+            "",
+            null,
+            null,
+            null));
   }
 }

@@ -22,7 +22,7 @@ public record Component(
       return true;
     }
     InstalledPackage source =
-        new InstalledPackage(
+        InstalledPackage.of(
             installed.manager(),
             Objects.requireNonNullElse(installed.source(), installed.name()),
             Objects.requireNonNullElse(installed.sourceVersion(), installed.version()));

@@ -56,7 +56,7 @@ public final class GoProgram {
         (header[FLAGS] & STRINGS_FOLLOW) != 0
             ? inlineStrings(source, info.offset() + HEADER_BYTES)
             : referencedStrings(program, header);
-    packages.add(new InstalledPackage("go", "stdlib", toolchainVersion(texts[0])));
+    packages.add(InstalledPackage.of("go", "stdlib", toolchainVersion(texts[0])));
     for (InstalledPackage module : modules(texts[1])) {
       packages.add(module);
     }
@@ -142,7 +142,7 @@ public final class GoProgram {
             boolean isMain = modules.isEmpty() && words[0].equals("mod");
             String version = version(words[2]);
             modules.add(
-                new InstalledPackage(
+                InstalledPackage.of(
                     "go",
                     name,
                     isMain ? mainVersion(version, linkedVersion(name, lines)) : version));

@@ -42,7 +42,7 @@ public final class ImpliedPackage {
     for (Layout layout : LAYOUTS) {
       Matcher name = layout.path.matcher(path);
       if (name.find()) {
-        return List.of(new InstalledPackage(layout.manager, TextFile.value(name.group(1)), ""));
+        return List.of(InstalledPackage.of(layout.manager, TextFile.value(name.group(1)), ""));
       }
     }
     return List.of();

@@ -160,7 +160,7 @@ public final class JarIdentity {
           .ifPresent(product -> artifacts.addAll(guesses(product, name)));
     }
     artifacts.addAll(withoutPrefixes(name));
-    return new InstalledPackage("java", name, version)
+    return InstalledPackage.of("java", name, version)
         .withLicence(unnamed.licence())
         .withArchive(
             new ArchiveDetails(

@@ -167,7 +167,7 @@ public final class JavaArchive {
     } catch (InvalidFileException | OutOfRangeException e) {
       if (!isOtherFormat(name, List.of(String.valueOf(e.getMessage())))) {
         firstProblem = firstProblem == null ? level.entry + ": " + e.getMessage() : firstProblem;
-        found = List.of(level.place(new InstalledPackage("java", name, "")));
+        found = List.of(level.place(InstalledPackage.of("java", name, "")));
       }
     }
     for (InstalledPackage each : found) {
@@ -183,7 +183,7 @@ public final class JavaArchive {
         .filter(name -> !manifest.declares(name))
         .filter(
             name -> poms.stream().noneMatch(pom -> JavaNamespaces.isNamedAfter(pom.name(), name)))
-        .map(name -> new InstalledPackage("java", name + ".*", ""))
+        .map(name -> InstalledPackage.of("java", name + ".*", ""))
         .toList();
   }
 
@@ -192,7 +192,7 @@ public final class JavaArchive {
         Stream.concat(classes.packages().stream(), manifest.namespaces().stream())
             .distinct()
             .toList();
-    return new InstalledPackage("java", "", manifest.version())
+    return InstalledPackage.of("java", "", manifest.version())
         .withLicence(manifest.licence())
         .withArchive(
             new ArchiveDetails(
@@ -218,7 +218,6 @@ public final class JavaArchive {
     String version = values.get("version");
     return artifact == null || version == null
         ? null
-        : new InstalledPackage(
-            "java", values.getOrDefault("groupId", "") + ":" + artifact, version);
+        : InstalledPackage.of("java", values.getOrDefault("groupId", "") + ":" + artifact, version);
   }
 }

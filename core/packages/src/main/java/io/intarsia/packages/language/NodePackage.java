@@ -79,7 +79,7 @@ public final class NodePackage {
     }
     if (name != null && version != null) {
       (isUnpublished ? unpublished : published)
-          .add(new InstalledPackage("node", name, version).withLicence(licence));
+          .add(InstalledPackage.of("node", name, version).withLicence(licence));
     }
   }
 

@@ -46,7 +46,7 @@ public final class PythonMetadata {
             isDone[0] = true; // what follows is a description
             String licence = values.getOrDefault("license-expression", values.get("license"));
             packages.add(
-                new InstalledPackage("python", name, values.getOrDefault("version", ""))
+                InstalledPackage.of("python", name, values.getOrDefault("version", ""))
                     .withLicence(UNKNOWN.equals(licence) ? null : licence));
           }
         });

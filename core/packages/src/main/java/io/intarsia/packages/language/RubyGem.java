@@ -36,7 +36,7 @@ public final class RubyGem {
       }
     }
     if (name != null && version != null) {
-      packages.add(new InstalledPackage("ruby", name, version).withLicence(licence));
+      packages.add(InstalledPackage.of("ruby", name, version).withLicence(licence));
     }
   }
 

@@ -138,7 +138,10 @@ public final class RpmPackage {
             source == null || source.version.equals(versionAndRelease()) ? null : source.version,
             group == null || group.equals("Unspecified") ? moduleStream() : group,
             header.text(LICENSE),
-            "")
+            "",
+            null,
+            null,
+            null)
         .withOrigin(
             new PackageOrigin(Publisher.UNKNOWN, header.text(VENDOR), moduleStream(), null));
   }

@@ -48,7 +48,18 @@ public final class InstalledPrograms {
         String version = values.text("DisplayVersion");
         packages.add(
             new InstalledPackage(
-                "windows", name, version, architecture, null, null, null, null, ""));
+                "windows",
+                name,
+                version,
+                architecture,
+                null,
+                null,
+                null,
+                null,
+                "",
+                null,
+                null,
+                null));
       }
     });
   }

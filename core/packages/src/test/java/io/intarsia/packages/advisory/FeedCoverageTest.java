@@ -26,7 +26,7 @@ class FeedCoverageTest {
   }
 
   private static InstalledSoftware release(String id, String release) {
-    return system(id, release, new InstalledPackage("dpkg", "a", "1"));
+    return system(id, release, InstalledPackage.of("dpkg", "a", "1"));
   }
 
   private void publish(int count, String ecosystem, String day) {
@@ -111,7 +111,7 @@ class FeedCoverageTest {
   void aGoModuleWithoutAdvisoriesNeedsNoVersion(String ecosystem, String name, int unchecked)
       throws IOException {
     feed.add("A-1", "", entry(ecosystem, name, "1.0.0"));
-    InstalledPackage tool = new InstalledPackage("go", "example.com/tool", "");
+    InstalledPackage tool = InstalledPackage.of("go", "example.com/tool", "");
     assertThat(feed.scan(system("debian", "12", tool)).unchecked()).hasSize(unchecked);
   }
 

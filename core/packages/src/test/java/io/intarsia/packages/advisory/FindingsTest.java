@@ -54,7 +54,8 @@ class FindingsTest {
 
   private Findings.Result compare(@Nullable OperatingSystem system, InstalledPackage... packages)
       throws IOException {
-    InstalledSoftware software = new InstalledSoftware(system, List.of(packages), List.of());
+    InstalledSoftware software =
+        new InstalledSoftware(system, List.of(packages), List.of(), List.of(), List.of(), true);
     Findings findings = new Findings();
     findings.ask(software);
     assertThat(AdvisoryFiles.read(directory, findings).unread()).isEmpty();
@@ -92,7 +93,7 @@ class FindingsTest {
             {"introduced": "2.0"}, {"fixed": "2.5"}, {"introduced": "1.0"}, {"fixed": "1.5"},
             {"introduced": "4.0"}, {"last_affected": "4.1"}
             """));
-    assertThat(find(DEBIAN, new InstalledPackage("dpkg", "thing", version)))
+    assertThat(find(DEBIAN, InstalledPackage.of("dpkg", "thing", version)))
         .isEqualTo(fixed.isEmpty() ? List.of() : List.of("DEBIAN-CVE-1 " + fixed));
   }
 
@@ -130,7 +131,7 @@ class FindingsTest {
     String manager =
         id.matches("debian|ubuntu") ? "dpkg" : id.matches("alpine|wolfi") ? "apk" : "rpm";
     OperatingSystem system = system(id, id + " " + release, release);
-    Findings.Result result = compare(system, new InstalledPackage(manager, "thing", "1.0"));
+    Findings.Result result = compare(system, InstalledPackage.of(manager, "thing", "1.0"));
     assertThat(result.vulnerable()).hasSize(isAffected ? 1 : 0);
     assertThat(result.gaps()).hasSize(isAffected ? 0 : 1);
   }
@@ -155,7 +156,7 @@ class FindingsTest {
           osv("GHSA-of-the-same-CVE-2", "PyPI", "my-thing", introduced)
               .getBytes(StandardCharsets.UTF_8));
     }
-    assertThat(find(DEBIAN, new InstalledPackage("python", "My_Thing", "1.0")))
+    assertThat(find(DEBIAN, InstalledPackage.of("python", "My_Thing", "1.0")))
         .containsExactly("GHSA-CVE-1 9", "GHSA-of-the-same-CVE-2 9");
   }
 
@@ -180,7 +181,18 @@ class FindingsTest {
             find(
                 DEBIAN,
                 new InstalledPackage(
-                    "dpkg", "libssl3", "1:9", "amd64", "openssl", "3.0.11-1", null, null, "/x")))
+                    "dpkg",
+                    "libssl3",
+                    "1:9",
+                    "amd64",
+                    "openssl",
+                    "3.0.11-1",
+                    null,
+                    null,
+                    "/x",
+                    null,
+                    null,
+                    null)))
         .containsExactly("CVE-1 3.0.12-1", "CVE-4 -");
   }
 
@@ -188,12 +200,12 @@ class FindingsTest {
   @Test
   void reportsCoverageGaps() throws IOException {
     write("thing", "Debian:12", "{\"introduced\": \"0\"}");
-    InstalledPackage debian = new InstalledPackage("dpkg", "other", "1.0");
-    InstalledPackage python = new InstalledPackage("python", "thing", "1.0");
+    InstalledPackage debian = InstalledPackage.of("dpkg", "other", "1.0");
+    InstalledPackage python = InstalledPackage.of("python", "thing", "1.0");
     assertThat(compare(DEBIAN, debian).gaps()).isEmpty();
     assertThat(compare(DEBIAN, debian, python.withPath("/usr/lib/PKG-INFO")).gaps())
         .containsExactly("1 package from PyPI (not covered by the advisories)");
-    assertThat(compare(DEBIAN, debian, new InstalledPackage("cargo", "thing", "1.0")).gaps())
+    assertThat(compare(DEBIAN, debian, InstalledPackage.of("cargo", "thing", "1.0")).gaps())
         .containsExactly("1 package from cargo (not supported by this version of Intarsia)");
     assertThat(compare(null).gaps()).containsExactly("no package database was found");
     for (String id : List.of("linuxmint", "kali", "raspbian", "pop")) {
@@ -206,16 +218,16 @@ class FindingsTest {
   void alwaysReportsCoverageGapForWindowsAndOpkg() throws IOException {
     write("thing", "Debian:12", "{\"introduced\": \"0\"}");
     OperatingSystem windows = system("windows", "Windows 11 Pro", "10.0.26100");
-    InstalledPackage program = new InstalledPackage("windows", "7-Zip", "24.09");
+    InstalledPackage program = InstalledPackage.of("windows", "7-Zip", "24.09");
     String gap = "1 package from Windows (not covered by the advisories)";
     assertThat(compare(windows).gaps()).isNotEmpty();
     assertThat(compare(windows, program).gaps()).containsExactly(gap);
-    assertThat(compare(DEBIAN, new InstalledPackage("dpkg", "other", "1.0"), program).gaps())
+    assertThat(compare(DEBIAN, InstalledPackage.of("dpkg", "other", "1.0"), program).gaps())
         .containsExactly(gap);
     assertThat(
             compare(
                     system("openwrt", "OpenWrt 24.10", "24.10"),
-                    new InstalledPackage("opkg", "thing", "1.0"))
+                    InstalledPackage.of("opkg", "thing", "1.0"))
                 .gaps())
         .containsExactly("1 package from OpenWrt 24.10 (not covered by the advisories)");
   }
@@ -231,7 +243,7 @@ class FindingsTest {
         directory.resolve("list.json"), "\r\n[" + one.replace("E-1", "E-3") + ", " + two + "]");
     Files.writeString(
         directory.resolve("lines"), one.replace("E-1", "E-4") + "\n" + one.replace("E-1", "E-5"));
-    InstalledPackage thing = new InstalledPackage("python", "thing", "1.0");
+    InstalledPackage thing = InstalledPackage.of("python", "thing", "1.0");
     assertThat(find(DEBIAN, thing))
         .containsExactly("X-CVE-1 -", "X-CVE-2 -", "X-CVE-3 -", "X-CVE-4 -", "X-CVE-5 -");
   }
@@ -281,7 +293,18 @@ class FindingsTest {
       String source, String version, String name, String originalVersion) throws IOException {
     InstalledPackage each =
         new InstalledPackage(
-            "dpkg", "x", version, "amd64", source, version.replace('-', '+'), null, null, "/x");
+            "dpkg",
+            "x",
+            version,
+            "amd64",
+            source,
+            version.replace('-', '+'),
+            null,
+            null,
+            "/x",
+            null,
+            null,
+            null);
     String next = originalVersion + ".1";
     write(name, "Debian:12", "{\"introduced\": \"0\"}, {\"fixed\": \"" + next + "\"}");
     assertThat(find(DEBIAN, each)).containsExactly("X-CVE-1 " + next);
@@ -304,7 +327,18 @@ class FindingsTest {
       throws IOException {
     InstalledPackage each =
         new InstalledPackage(
-            "rpm", "perl-Errno", version, "noarch", "perl", source, stream, null, "/x");
+            "rpm",
+            "perl-Errno",
+            version,
+            "noarch",
+            "perl",
+            source,
+            stream,
+            null,
+            "/x",
+            null,
+            null,
+            null);
     boolean isModule = source.contains("module");
     String fixed = isModule ? "4:5.32.1-472.module_el8" : "4:5.26.3-423.el8";
     Files.writeString(
@@ -333,10 +367,10 @@ class FindingsTest {
       Publisher publisher, String name, String feed, boolean isCompared, boolean needsItsFeed)
       throws IOException {
     InstalledPackage owner =
-        new InstalledPackage("dpkg", name, "2")
+        InstalledPackage.of("dpkg", name, "2")
             .withOrigin(new PackageOrigin(publisher, "Acme", null, null));
     InstalledPackage library =
-        new InstalledPackage("node", "thing", "1.0")
+        InstalledPackage.of("node", "thing", "1.0")
             .withOrigin(new PackageOrigin(publisher, null, null, name));
     write("tracked", feed, "{\"introduced\": \"0\"}, {\"fixed\": \"1\"}");
     Findings.Result result = compare(DEBIAN, owner, library);

@@ -33,7 +33,7 @@ class LaterPackagesTest {
     if (isZipped) {
       feed.zip("all.zip");
     }
-    InstalledSoftware clean = debian(new InstalledPackage("dpkg", "sudo", "3"));
+    InstalledSoftware clean = debian(InstalledPackage.of("dpkg", "sudo", "3"));
     Findings.Result nothing = feed.scan(clean);
     Findings findings = new Findings();
     try (AdvisoryFiles files = new AdvisoryFiles(findings)) {
@@ -41,17 +41,17 @@ class LaterPackagesTest {
       files.add(directory);
       for (InstalledPackage each :
           List.of(
-              new InstalledPackage("dpkg", "sudo", "1"),
-              new InstalledPackage("dpkg", "sudo", "2"),
-              new InstalledPackage("dpkg", "sudo", "1"),
-              new InstalledPackage("dpkg", "nginx", "1"),
-              new InstalledPackage("python", "py.yaml", "5"),
-              new InstalledPackage("node", "ms", "1.0.0"),
-              new InstalledPackage("java", "shop-core", "1")
+              InstalledPackage.of("dpkg", "sudo", "1"),
+              InstalledPackage.of("dpkg", "sudo", "2"),
+              InstalledPackage.of("dpkg", "sudo", "1"),
+              InstalledPackage.of("dpkg", "nginx", "1"),
+              InstalledPackage.of("python", "py.yaml", "5"),
+              InstalledPackage.of("node", "ms", "1.0.0"),
+              InstalledPackage.of("java", "shop-core", "1")
                   .withArchive(
                       new ArchiveDetails("", List.of("shop-core"), List.of("org.shop"), true)),
-              new InstalledPackage("go", "example.org/tool", ""),
-              new InstalledPackage("go", "example.org/tool", ""))) {
+              InstalledPackage.of("go", "example.org/tool", ""),
+              InstalledPackage.of("go", "example.org/tool", ""))) {
         InstalledSoftware later = debian(each);
         findings.ask(later);
         assertThat(files.catchUp()).isEmpty();
@@ -69,17 +69,17 @@ class LaterPackagesTest {
     feed.read();
     Findings findings = new Findings();
     try (AdvisoryFiles files = new AdvisoryFiles(findings)) {
-      findings.ask(debian(new InstalledPackage("dpkg", "sudo", "1")));
+      findings.ask(debian(InstalledPackage.of("dpkg", "sudo", "1")));
       assertThat(files.catchUp()).isEmpty();
       files.add(directory);
       Files.delete(directory.resolve("A.json"));
       Files.delete(directory.resolve("B.json"));
-      findings.ask(debian(new InstalledPackage("dpkg", "nginx", "1")));
+      findings.ask(debian(InstalledPackage.of("dpkg", "nginx", "1")));
       assertThat(files.catchUp()).singleElement().matches(each -> each.name().endsWith("B.json"));
     }
   }
 
   private static InstalledSoftware debian(InstalledPackage added) {
-    return system("debian", "12", new InstalledPackage("dpkg", "bash", "1"), added);
+    return system("debian", "12", InstalledPackage.of("dpkg", "bash", "1"), added);
   }
 }

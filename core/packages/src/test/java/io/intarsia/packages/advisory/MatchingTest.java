@@ -25,11 +25,11 @@ class MatchingTest {
   }
 
   private static InstalledPackage rpm(String name, String version) {
-    return new InstalledPackage("rpm", name, version);
+    return InstalledPackage.of("rpm", name, version);
   }
 
   private static InstalledPackage deb(String name, String version) {
-    return new InstalledPackage("dpkg", name, version);
+    return InstalledPackage.of("dpkg", name, version);
   }
 
   private List<String> find(String id, String release, InstalledPackage... packages)
@@ -146,7 +146,18 @@ class MatchingTest {
         entry("Red Hat:rhel_eus:9.0::baseos", "kernel", "5-70.el9_0"));
     InstalledPackage headers =
         new InstalledPackage(
-            "rpm", "kernel-headers", "5-70.el9_0", "noarch", "kernel", null, null, null, "/x");
+            "rpm",
+            "kernel-headers",
+            "5-70.el9_0",
+            "noarch",
+            "kernel",
+            null,
+            null,
+            null,
+            "/x",
+            null,
+            null,
+            null);
     assertThat(find("rhel", "9.0", headers)).isEmpty();
   }
 
@@ -207,7 +218,8 @@ class MatchingTest {
         entry("AlmaLinux:9", "perl", "4:5-481"),
         entry("AlmaLinux:9", "perl-utils", "5-481"));
     InstalledPackage each =
-        new InstalledPackage("rpm", name, version, "noarch", "perl", null, null, null, "/x");
+        new InstalledPackage(
+            "rpm", name, version, "noarch", "perl", null, null, null, "/x", null, null, null);
     assertThat(find("almalinux", "9.4", each))
         .isEqualTo(fix == null ? List.of() : List.of("A " + fix));
   }
@@ -248,7 +260,7 @@ class MatchingTest {
     feed.add("A", rated(first, "'CVE-1'"), entry(ecosystem, "a", "2"));
     feed.zip("first.zip");
     feed.add(id, rated(second, "'CVE-1'"), entry(ecosystem, "a", ""));
-    assertThat(feed.advisories("debian", "12", new InstalledPackage(manager, "a", "1")))
+    assertThat(feed.advisories("debian", "12", InstalledPackage.of(manager, "a", "1")))
         .map(each -> each.severity() + " " + each.fixed())
         .containsExactly(expected + " 2");
   }

@@ -32,7 +32,7 @@ class OsvRecordTest {
 
   private Advisory read(String id, String fields) throws IOException {
     feed.add(id, fields, entry("Debian:12", "a", "3"));
-    return feed.advisories("debian", "12", new InstalledPackage("dpkg", "a", "2")).getFirst();
+    return feed.advisories("debian", "12", InstalledPackage.of("dpkg", "a", "2")).getFirst();
   }
 
   @ParameterizedTest
@@ -83,7 +83,7 @@ class OsvRecordTest {
     assertThat(read("A", "'related':['CVE-1'],'upstream':['DEBIAN-CVE-2','CVE-2']").cves())
         .containsExactly("CVE-2");
     feed.add("GHSA", "'related':['CVE-1']", entry("PyPI", "My_App", ""));
-    assertThat(feed.advisories("debian", "12", new InstalledPackage("python", "my-app", "1")))
+    assertThat(feed.advisories("debian", "12", InstalledPackage.of("python", "my-app", "1")))
         .map(Advisory::cves)
         .containsExactly(List.of());
   }
@@ -140,7 +140,7 @@ class OsvRecordTest {
       })
   void evaluatesLimitsAndOpenRanges(String events, int findings) throws IOException {
     feed.add("A", "", entry("npm", "a", "").replace("{'introduced':'0'}", events));
-    assertThat(feed.advisories("debian", "12", new InstalledPackage("node", "a", "1.2.5")))
+    assertThat(feed.advisories("debian", "12", InstalledPackage.of("node", "a", "1.2.5")))
         .hasSize(findings);
   }
 
@@ -152,7 +152,7 @@ class OsvRecordTest {
     invalid.add("A", "", entry("npm", name, "soon"));
     invalid.zip("npm.zip");
     Findings findings = new Findings();
-    findings.ask(TestFeed.system("debian", "12", new InstalledPackage("node", "a", "1.2.5")));
+    findings.ask(TestFeed.system("debian", "12", InstalledPackage.of("node", "a", "1.2.5")));
     assertThat(AdvisoryFiles.read(directory, findings).unread())
         .hasSize(errors)
         .allMatch(each -> each.reason().endsWith("invalid version \"soon\""));
@@ -180,7 +180,7 @@ class OsvRecordTest {
     String name = "{'package':{'ecosystem':'" + ecosystem + "','name':'a'},";
     feed.add("A", "", name + "'versions':['" + named + "']}");
     feed.add("B", "", name + "'ranges':[{'events':[{'last_affected':'" + named + "'}]}]}");
-    assertThat(feed.advisories("debian", "12", new InstalledPackage(manager, "a", installed)))
+    assertThat(feed.advisories("debian", "12", InstalledPackage.of(manager, "a", installed)))
         .hasSize(2 * findings);
   }
 
@@ -189,7 +189,7 @@ class OsvRecordTest {
   void doesNotTakeAPlaceholderForAVersion(String version) throws IOException {
     feed.add("A", "", entry("Maven", "g:a", "3").replace("'0'", "'2.1'"));
     assertThat(
-            feed.scan(TestFeed.system("debian", "12", new InstalledPackage("java", "g:a", version)))
+            feed.scan(TestFeed.system("debian", "12", InstalledPackage.of("java", "g:a", version)))
                 .gaps())
         .contains("1 package from java (no version is recorded)");
   }
@@ -203,7 +203,7 @@ class OsvRecordTest {
   })
   void withdrawsARecordOnlyForATimeThatHasCome(String time, int findings) throws IOException {
     feed.add("A", "'withdrawn':'" + time + "'", entry("npm", "a", ""));
-    assertThat(feed.advisories("debian", "12", new InstalledPackage("node", "a", "1.2.5")))
+    assertThat(feed.advisories("debian", "12", InstalledPackage.of("node", "a", "1.2.5")))
         .hasSize(findings);
   }
 

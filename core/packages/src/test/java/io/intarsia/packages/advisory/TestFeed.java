@@ -34,7 +34,10 @@ final class TestFeed {
     return new InstalledSoftware(
         new OperatingSystem(id, id + " " + release, release, null, List.of(), null, null),
         List.of(packages),
-        List.of());
+        List.of(),
+        List.of(),
+        List.of(),
+        true);
   }
 
   void add(String id, String fields, String... entries) {

@@ -29,7 +29,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FindingFilterTest {
   private static final InstalledPackage ZLIB =
       new InstalledPackage(
-          "dpkg", "zlib1g", "1:1.2+dfsg-1", "amd64", "zlib", null, null, null, "/status");
+          "dpkg",
+          "zlib1g",
+          "1:1.2+dfsg-1",
+          "amd64",
+          "zlib",
+          null,
+          null,
+          null,
+          "/status",
+          null,
+          null,
+          null);
   private static final Advisory ONE_CVE = advisory("GHSA-1", "CVE-2030-0001");
   private static final Advisory TWO_CVES = advisory("DSA-1", "CVE-2030-0001", "CVE-2030-0002");
   private static final String IMAGE = "{'@id':'pkg:generic/web'}";
@@ -80,14 +91,18 @@ class FindingFilterTest {
             archive("neighbor", "/shop.war", "lib/neighbor.jar"),
             archive("other", "/other.war", ""));
     Component component =
-        new Component("web", 2, new InstalledSoftware(null, all, List.of()), library);
+        new Component(
+            "web",
+            2,
+            new InstalledSoftware(null, all, List.of(), List.of(), List.of(), true),
+            library);
     FindingFilter filter =
         filter("", statement("fixed", "'pkg:maven/org.example/" + product + "'", ""));
     assertThat(filter.suppression(component, ONE_CVE) == Suppression.VEX).isEqualTo(covers);
   }
 
   private static InstalledPackage archive(String artifact, String file, String entry) {
-    return new InstalledPackage("java", "org.example:" + artifact, "1")
+    return InstalledPackage.of("java", "org.example:" + artifact, "1")
         .withPath(file)
         .withArchive(new ArchiveDetails(entry, List.of(), List.of(), false));
   }
@@ -224,7 +239,10 @@ class FindingFilterTest {
         new InstalledSoftware(
             new OperatingSystem("debian", "Debian", "12", null, List.of(), null, null),
             List.of(ZLIB),
-            List.of());
+            List.of(),
+            List.of(),
+            List.of(),
+            true);
     return filter.suppression(new Component("web", 2, software, ZLIB), advisory);
   }
 

@@ -22,7 +22,7 @@ class GoProgramTest {
         "mod\texample.com/tool\t%s\t\nbuild\t-ldflags=\"%s\"\n".formatted(recorded, flags);
     String sentinel = "?".repeat(16);
     assertThat(GoProgram.modules(sentinel + info + sentinel))
-        .containsExactly(new InstalledPackage("go", "example.com/tool", version));
+        .containsExactly(InstalledPackage.of("go", "example.com/tool", version));
   }
 
   @ParameterizedTest

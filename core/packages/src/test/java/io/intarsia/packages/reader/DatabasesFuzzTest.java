@@ -139,8 +139,7 @@ class DatabasesFuzzTest {
     Set<String> names = Set.of("b.jar");
     List<PackagedFile> found =
         new ArrayList<>(
-            new DpkgFiles(HostFile.tree(root))
-                .named(new InstalledPackage("dpkg", "a", "1"), names));
+            new DpkgFiles(HostFile.tree(root)).named(InstalledPackage.of("dpkg", "a", "1"), names));
     ApkDatabase.listFiles(
         new MemorySource("installed", bytes), names, (_, all) -> found.addAll(all));
     INPUTS.parsed(!found.isEmpty());
@@ -149,7 +148,8 @@ class DatabasesFuzzTest {
 
   private static void check(List<InstalledPackage> found) throws IOException {
     INPUTS.parsed(!found.isEmpty());
-    InstalledSoftware software = new InstalledSoftware(null, found, List.of());
+    InstalledSoftware software =
+        new InstalledSoftware(null, found, List.of(), List.of(), List.of(), true);
     assertThat(SoftwareCodec.decode(SoftwareCodec.encode(software))).isEqualTo(software);
     for (InstalledPackage each : found) {
       assertThat((each.name() + each.version()).chars()).noneMatch(Character::isISOControl);

@@ -1,6 +1,5 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.RangeList;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,34 +26,15 @@ public interface Blob extends Closeable {
    * Starts to fetch ranges that will be read soon: into the kernel's page cache, or the download
    * cache. It continues after close. Errors are left to the reads.
    */
-  @Internal
   default void willNeed(RangeList ranges) {}
 
   /** Like {@link #willNeed}, if the bytes around the ranges will probably not be read. */
-  @Internal
   default void willNeedOnly(RangeList ranges) {
     willNeed(ranges);
   }
 
   /** Waits for the downloads announced so far. Unlike a read, this does not give them priority. */
-  @Internal
   default void awaitDownloads() throws IOException {}
-
-  /**
-   * @deprecated The store no longer calls this.
-   */
-  @Deprecated
-  default boolean canPrefetch() {
-    return isRemote();
-  }
-
-  /**
-   * @deprecated The store no longer calls this.
-   */
-  @Deprecated
-  default void prefetch(long position, long length) {
-    willNeed(RangeList.of(position, position + length));
-  }
 
   /** Whether {@link #map} can return large ranges without allocating memory. */
   default boolean isMappable() {

@@ -1,6 +1,5 @@
 package io.intarsia.store.blob;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,6 @@ public interface BlobStore {
    *
    * @return false if one exists
    */
-  @Internal
   default boolean createAll(SequencedMap<String, byte[]> values) throws IOException {
     for (Map.Entry<String, byte[]> value : values.entrySet()) {
       if (!replace(value.getKey(), ABSENT, value.getValue())) {

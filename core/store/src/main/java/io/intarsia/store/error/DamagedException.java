@@ -1,13 +1,12 @@
 package io.intarsia.store.error;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.store.chunk.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
 /** Stored bytes differ from those that were written. */
 public final class DamagedException extends StoreException {
   /** Describes a file that does not exist. */
-  @Internal public static final String MISSING = "the file is missing";
+  public static final String MISSING = "the file is missing";
 
   private final String file;
   private final String what;

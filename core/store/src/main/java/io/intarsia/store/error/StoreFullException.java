@@ -1,6 +1,5 @@
 package io.intarsia.store.error;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 
 /** The store's file system is out of space or over quota. */
@@ -12,7 +11,6 @@ public final class StoreFullException extends StoreException {
         cause);
   }
 
-  @Internal
   public StoreFullException(String file, String advice, IOException cause) {
     super("no space left for " + file + ": " + advice, cause);
   }

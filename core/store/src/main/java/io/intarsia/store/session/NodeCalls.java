@@ -1,6 +1,5 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -8,7 +7,6 @@ import java.time.Duration;
  * Sends messages to the nodes of a shared store. They are authenticated and encrypted, and a reply
  * belongs to its message. But a message may arrive late, or more than once. Thread-safe.
  */
-@Internal
 @FunctionalInterface
 public interface NodeCalls {
   /** The limit for a message, and for its reply. */

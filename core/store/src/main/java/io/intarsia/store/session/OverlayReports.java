@@ -1,6 +1,5 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.IoSupplier;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.List;
  * What the hosts of a shared store tell each other about their uncommitted writes. Reports are
  * advisory, and the last one outlives its host. Thread-safe.
  */
-@Internal
 public interface OverlayReports {
   /**
    * The overlay of one live image.

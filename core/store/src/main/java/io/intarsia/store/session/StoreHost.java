@@ -1,6 +1,5 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -32,19 +31,16 @@ public interface StoreHost {
    * The addresses of the listed nodes and servers that cannot read records of this format, even if
    * they are stopped or gone. Fails during an outage of the database.
    */
-  @Internal
   default List<String> olderNodes(int recordVersion) throws IOException {
     return List.of();
   }
 
   /** Null if reports cannot be exchanged. */
-  @Internal
   default @Nullable OverlayReports reports() {
     return null;
   }
 
   /** Reaches the nodes of the other hosts, and that of this one. */
-  @Internal
   default NodeCalls calls() {
     return (_, _, _) -> {
       throw new NodeCalls.NoNodeException("the store has no nodes");
@@ -52,21 +48,17 @@ public interface StoreHost {
   }
 
   /** False while a node knows that the database is down. Sends no request. */
-  @Internal
   default boolean isConnected() {
     return true;
   }
 
   /** Fails if another host has this one's id, because one was cloned from the other. */
-  @Internal
   default void requireUnique() throws IOException {}
 
   /** From now on, a {@link #use} that is closed lasts until it expires, as after a crash. */
-  @Internal
   default void keepUses() {}
 
   /** The store's last record at the latest heartbeat, as an opaque value. Sends no request. */
-  @Internal
   default String lastRecordSeen() {
     return "";
   }

@@ -1,6 +1,5 @@
 package io.intarsia.store.session;
 
-import io.intarsia.bytes.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -26,31 +25,21 @@ public record StoreNode(
     String state,
     long cacheBytes,
     Duration silence,
-    @Internal @Nullable String openDisks,
+    @Nullable String openDisks,
     @Nullable Long writtenBytes,
     @Nullable Duration writtenAge,
-    @Internal @Nullable Commits commits) {
+    @Nullable Commits commits) {
   /**
    * The state of a node's automatic commits.
    *
    * @param interval the age at which a write is due
    * @param delay how long the oldest unfinished commit has been due; zero if there is none
    */
-  @Internal
   public record Commits(Duration interval, Duration delay) {
     /** Whether a commit has been due for longer than the interval. */
     public boolean isOverdue() {
       return delay.compareTo(interval) > 0;
     }
-  }
-
-  @Internal
-  public StoreNode {}
-
-  /** Creates a node that has not reported on its disks. */
-  public StoreNode(
-      String id, String kind, String address, String state, long cacheBytes, Duration silence) {
-    this(id, kind, address, state, cacheBytes, silence, null, null, null, null);
   }
 
   /** Whether it was shut down while its host had live images. */

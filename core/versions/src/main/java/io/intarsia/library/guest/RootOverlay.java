@@ -107,7 +107,9 @@ record RootOverlay(MergedTree reader, StoredImage image) {
             lower.files(),
             lower.directories(),
             lower.notes(),
-            List.of()); // changing a file breaks its hard links
+            List.of(),
+            null,
+            null); // changing a file breaks its hard links
     Root merged =
         new Root(
             new Named(root.named().partition(), fs),

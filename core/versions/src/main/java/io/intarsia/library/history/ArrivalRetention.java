@@ -66,7 +66,7 @@ public record ArrivalRetention(Retention periods, Duration within) {
       plan.diskSets().forEach(required -> keepBacklogs(plan, history, created, rule, required));
     }
     return new RemoveResult(
-        image, plan.expired().stream().sorted().toList(), true, plan.warnings(image));
+        image, plan.expired().stream().sorted().toList(), true, plan.warnings(image), List.of());
   }
 
   /** Counts back from the newest intact version whose arrival time is reliable. */

@@ -162,7 +162,8 @@ public final class ChangeLog {
               old.created(),
               old.virtualBytes(),
               old.key(),
-              old.base()));
+              old.base(),
+              null));
     }
   }
 

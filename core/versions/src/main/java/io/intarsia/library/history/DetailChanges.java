@@ -66,7 +66,7 @@ public final class DetailChanges {
           grants.forEach(grant -> subjects.add(grant.subject()));
           requireAtMost(MAX_SUBJECTS, subjects.size(), "users and groups");
           CatalogChange change = new CatalogChange.AccessChanged(image.id(), grants);
-          return new VersionRecord(change, List.of(), notes, 0, List.of());
+          return VersionRecord.of(change, notes);
         });
   }
 
@@ -124,7 +124,7 @@ public final class DetailChanges {
         AccessRight.WRITE,
         image -> {
           permissions.requireUnlocking(image);
-          return new CatalogChange.ImageLocked(image.id(), false);
+          return new CatalogChange.ImageLocked(image.id(), false, null);
         });
   }
 

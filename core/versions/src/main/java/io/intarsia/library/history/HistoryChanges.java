@@ -73,7 +73,7 @@ public final class HistoryChanges {
             image.id(), pin != null ? pin : Objects.requireNonNull(image.newestVersion()));
     if (catalog.status(id).state() == ReleaseState.RELEASED
         && !catalog.isPinAutomatic(image.id())) {
-      return new CatalogChange.DefaultSet(image.id(), pin);
+      return CatalogChange.DefaultSet.of(image.id(), pin);
     }
     var released = new VersionStatus.Entry(id, VersionStatus.of(ReleaseState.RELEASED, ""));
     return new CatalogChange.DefaultSet(image.id(), pin, false, false, List.of(released));
@@ -138,7 +138,8 @@ public final class HistoryChanges {
         return removal(current, found.version().id());
       });
     }
-    return new RemoveResult(name, List.of(number), dryRun, warnings).withNeededBases(needed);
+    return new RemoveResult(name, List.of(number), dryRun, warnings, List.of())
+        .withNeededBases(needed);
   }
 
   /** Removes one version with a {@link GracePeriod}. */
@@ -147,17 +148,13 @@ public final class HistoryChanges {
     VersionId id =
         VersionFinder.onlyVersion(workspace, workspace.intactCatalog(), reference).version().id();
     List<String> notes = List.of(GracePeriod.NOTE);
-    commitRecord(
-        workspace,
-        current -> new VersionRecord(expiry(current, id), List.of(), notes, 0, List.of()));
+    commitRecord(workspace, current -> VersionRecord.of(expiry(current, id), notes));
   }
 
   /** Removes a version because its OpenStack image is being deleted. */
   public void removeForCloud(VersionId id) throws IOException {
     List<String> notes = List.of(CloudNotes.BY_CLOUD);
-    commitRecord(
-        workspace,
-        current -> new VersionRecord(removal(current, id), List.of(), notes, 0, List.of()));
+    commitRecord(workspace, current -> VersionRecord.of(removal(current, id), notes));
   }
 
   /** Removes all but the newest versions, and never a default version that was set. */
@@ -225,10 +222,10 @@ public final class HistoryChanges {
                       + "' that was to be kept; try again");
             }
             CatalogChange removal = expiry(current, new VersionId(image.id(), number));
-            return new VersionRecord(removal, List.of(), notes, 0, List.of());
+            return VersionRecord.of(removal, notes);
           });
     }
-    return new RemoveResult(name, expired, dryRun, warnings).withNeededBases(needed);
+    return new RemoveResult(name, expired, dryRun, warnings, List.of()).withNeededBases(needed);
   }
 
   /**
@@ -266,7 +263,8 @@ public final class HistoryChanges {
     for (VersionId id : dryRun ? List.<VersionId>of() : defaultLast) {
       commit(current -> removal(current, id));
     }
-    return new RemoveResult(image.name(), numbers, dryRun, warnings).withNeededBases(needed);
+    return new RemoveResult(image.name(), numbers, dryRun, warnings, List.of())
+        .withNeededBases(needed);
   }
 
   /** A removal by retention. The cloud may have begun to use the version since that was planned. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.bytes.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,19 +21,12 @@ public record OutdatedImage(
     String newest,
     @Nullable String waitsFor,
     @Nullable String withdrawn) {
-  /** An image whose parent image has a newer default version. */
-  public OutdatedImage(String image, int version, String base, String newest) {
-    this(image, version, base, newest, null, null);
-  }
-
   /** Whether the image is derived from {@link #base} through one that the user cannot read. */
-  @Internal
   public boolean hasHiddenParent() {
     return ProvenanceNode.NOT_VISIBLE.equals(waitsFor);
   }
 
   /** Whether the image can be rebased onto {@link #newest} now. */
-  @Internal
   public boolean canRebase() {
     return waitsFor == null && !base.equals(withdrawn);
   }

@@ -1,6 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * The parents of versions, including those that arrived from another store after their children.
  * Senders are not trusted, so these links may form a cycle. An instance serves one operation.
  */
-@Internal
 public final class Parents {
   private final Catalog catalog;
   private final Map<Long, Map<VersionId, VersionId>> lateByImage = new HashMap<>();

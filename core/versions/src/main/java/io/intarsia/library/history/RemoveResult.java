@@ -16,16 +16,6 @@ public record RemoveResult(
     boolean dryRun,
     List<String> warnings,
     List<NeededBase> neededBases) {
-  /** A result in which no derived image needs any of the versions. */
-  public RemoveResult(String image, List<Integer> versions, boolean dryRun, List<String> warnings) {
-    this(image, versions, dryRun, warnings, List.of());
-  }
-
-  /** A result without warnings. */
-  public RemoveResult(String image, List<Integer> versions, boolean dryRun) {
-    this(image, versions, dryRun, List.of());
-  }
-
   /** Returns a copy with the versions that derived images need, and a warning for each. */
   public RemoveResult withNeededBases(List<NeededBase> needed) {
     List<String> all = new ArrayList<>(warnings);

@@ -100,7 +100,7 @@ public record RemovedVersions(Workspace workspace) {
             }
             List<String> notes = some.stream().map(number -> PURGE + number).toList();
             CatalogChange nothing = new CatalogChange.ImageLabeled(image, List.of());
-            return new VersionRecord(nothing, List.of(), notes, 0, List.of());
+            return VersionRecord.of(nothing, notes);
           });
     }
   }

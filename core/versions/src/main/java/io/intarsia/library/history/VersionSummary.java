@@ -1,6 +1,5 @@
 package io.intarsia.library.history;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.VersionStatus;
 import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
@@ -33,119 +32,13 @@ public record VersionSummary(
     @Nullable String author,
     @Nullable String removed,
     boolean isProtected,
-    @Internal @Nullable VersionStatus status) {
-
-  @Internal
-  public VersionSummary {}
-
-  /** Creates a summary without a status. */
-  public VersionSummary(
-      String image,
-      int version,
-      String id,
-      String created,
-      @Nullable String derivedFrom,
-      @Nullable String message,
-      long virtualBytes,
-      long dataBytes,
-      long newBytes,
-      long storedBytes,
-      boolean isDefault,
-      long lost,
-      @Nullable String author,
-      @Nullable String removed,
-      boolean isProtected) {
-    this(
-        image,
-        version,
-        id,
-        created,
-        derivedFrom,
-        message,
-        virtualBytes,
-        dataBytes,
-        newBytes,
-        storedBytes,
-        isDefault,
-        lost,
-        author,
-        removed,
-        isProtected,
-        null);
-  }
-
-  /** Creates a summary of a version that is not protected. */
-  public VersionSummary(
-      String image,
-      int version,
-      String id,
-      String created,
-      @Nullable String derivedFrom,
-      @Nullable String message,
-      long virtualBytes,
-      long dataBytes,
-      long newBytes,
-      long storedBytes,
-      boolean isDefault,
-      long lost,
-      @Nullable String author,
-      @Nullable String removed) {
-    this(
-        image,
-        version,
-        id,
-        created,
-        derivedFrom,
-        message,
-        virtualBytes,
-        dataBytes,
-        newBytes,
-        storedBytes,
-        isDefault,
-        lost,
-        author,
-        removed,
-        false);
-  }
-
-  /** Creates a summary of an existing version with an unknown author. */
-  public VersionSummary(
-      String image,
-      int version,
-      String id,
-      String created,
-      @Nullable String derivedFrom,
-      @Nullable String message,
-      long virtualBytes,
-      long dataBytes,
-      long newBytes,
-      long storedBytes,
-      boolean isDefault,
-      long lost) {
-    this(
-        image,
-        version,
-        id,
-        created,
-        derivedFrom,
-        message,
-        virtualBytes,
-        dataBytes,
-        newBytes,
-        storedBytes,
-        isDefault,
-        lost,
-        null,
-        null);
-  }
+    @Nullable VersionStatus status) {
 
   /** The status, which is empty if the server sent none. */
-  @Internal
   public VersionStatus knownStatus() {
     return status == null ? VersionStatus.NONE : status;
   }
 
-  @Internal
   public ImageReference reference() {
     return new ImageReference(image, version);
   }

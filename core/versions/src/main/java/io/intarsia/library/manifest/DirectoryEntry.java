@@ -1,6 +1,5 @@
 package io.intarsia.library.manifest;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.store.chunk.Fingerprint;
@@ -57,7 +56,6 @@ public record DirectoryEntry(
   }
 
   /** Returns a copy with different data or a different link target. */
-  @Internal
   public DirectoryEntry withData(long size, ContentId content, byte @Nullable [] target) {
     return new DirectoryEntry(
         name,
@@ -77,7 +75,6 @@ public record DirectoryEntry(
   }
 
   /** Returns a copy with different owners, which the ACLs among the attributes name too. */
-  @Internal
   public DirectoryEntry withOwners(long uid, long gid, List<Xattr> xattrs) {
     return new DirectoryEntry(
         name,
@@ -97,7 +94,6 @@ public record DirectoryEntry(
   }
 
   /** Returns a copy with a different modification time. */
-  @Internal
   public DirectoryEntry withMtime(long seconds) {
     return new DirectoryEntry(
         name,

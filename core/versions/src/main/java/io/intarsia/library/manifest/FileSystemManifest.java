@@ -74,49 +74,6 @@ public record FileSystemManifest(
     this.gaps = gaps == null ? null : List.copyOf(gaps);
   }
 
-  /** Creates a manifest that records no gaps. */
-  public FileSystemManifest(
-      String type,
-      @Nullable String uuid,
-      @Nullable String label,
-      int blockSize,
-      String reader,
-      DirectoryEntry root,
-      long files,
-      long directories,
-      List<String> notes,
-      List<Fingerprint> hardLinks,
-      byte @Nullable [] defaultRoot) {
-    this(
-        type,
-        uuid,
-        label,
-        blockSize,
-        reader,
-        root,
-        files,
-        directories,
-        notes,
-        hardLinks,
-        defaultRoot,
-        null);
-  }
-
-  /** Creates a manifest without a separate default root. */
-  public FileSystemManifest(
-      String type,
-      @Nullable String uuid,
-      @Nullable String label,
-      int blockSize,
-      String reader,
-      DirectoryEntry root,
-      long files,
-      long directories,
-      List<String> notes,
-      List<Fingerprint> hardLinks) {
-    this(type, uuid, label, blockSize, reader, root, files, directories, notes, hardLinks, null);
-  }
-
   public FileSystemManifest withGaps(@Nullable List<ListingGap> others) {
     return new FileSystemManifest(
         type,

@@ -30,33 +30,17 @@ public record VersionRecord(
     dropped = List.copyOf(dropped);
   }
 
-  /** A record of anything but a version with its image file. */
-  public VersionRecord(
-      CatalogChange change,
-      List<String> leftOut,
-      List<String> notes,
-      long droppedBytes,
-      List<Dropped> dropped,
-      @Nullable RecordAuthor author) {
-    this(change, leftOut, notes, droppedBytes, dropped, author, false);
-  }
-
-  /** A record that does not say who made it. */
-  public VersionRecord(
-      CatalogChange change,
-      List<String> leftOut,
-      List<String> notes,
-      long droppedBytes,
-      List<Dropped> dropped) {
-    this(change, leftOut, notes, droppedBytes, dropped, null);
-  }
-
   /** A copy of this record with an author. */
   public VersionRecord by(RecordAuthor maker) {
     return new VersionRecord(change, leftOut, notes, droppedBytes, dropped, maker, keepsFile);
   }
 
   public static VersionRecord of(CatalogChange change) {
-    return new VersionRecord(change, List.of(), List.of(), 0, List.of());
+    return of(change, List.of());
+  }
+
+  /** A record of a change that stores no data, with notes. */
+  public static VersionRecord of(CatalogChange change, List<String> notes) {
+    return new VersionRecord(change, List.of(), notes, 0, List.of(), null, false);
   }
 }

@@ -250,13 +250,13 @@ public final class VersionRecordCodec {
             case DEFAULT_SET -> {
               long image = body.varint(Long.MAX_VALUE);
               long number = body.varint(Long.MAX_VALUE);
-              yield new CatalogChange.DefaultSet(image, number == 0 ? null : number);
+              yield CatalogChange.DefaultSet.of(image, number == 0 ? null : number);
             }
             case DEFAULT_SET_WITH_STATUS -> StatusChangeCodec.readDefault(body);
             case STATUS_CHANGED ->
                 new CatalogChange.StatusChanged(StatusChangeCodec.readStatuses(body));
             case LOCKED ->
-                new CatalogChange.ImageLocked(body.varint(Long.MAX_VALUE), body.u8() != 0);
+                new CatalogChange.ImageLocked(body.varint(Long.MAX_VALUE), body.u8() != 0, null);
             case LIVE_CREATED -> LiveChangeCodec.readCreated(body, false);
             case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true);
             case LIVE_TAKEN_OVER -> LiveChangeCodec.readTakenOver(body);

@@ -1,6 +1,5 @@
 package io.intarsia.library.rights;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Image;
@@ -349,7 +348,6 @@ public record ImagePermissions(Principal principal) {
   }
 
   /** Checks that the user may choose an image's default version. */
-  @Internal
   public void requireRelease(Image image) throws NotAllowedException {
     if (!principal.atMost().mayRelease()
         || !maySee(image)

@@ -1,6 +1,5 @@
 package io.intarsia.library.service;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.debug.DebugLog;
 import io.intarsia.library.spare.ServiceStore;
 import io.intarsia.library.spare.SpareCopies;
@@ -45,7 +44,6 @@ public final class ServiceFiles {
   }
 
   /** The view for other programs, which cannot declare their files in {@link StoreFile}. */
-  @Internal
   public ServiceFiles withForeignFiles() {
     return new ServiceFiles(workspaces, true);
   }
@@ -84,13 +82,11 @@ public final class ServiceFiles {
   }
 
   /** The variant for use within a running call. */
-  @Internal
   public static long stamp(Workspace workspace, String name) throws IOException {
     return ServiceStore.of(workspace.store()).stamp(ServicePaths.of(name));
   }
 
   /** This host, if services on other hosts share these files; otherwise null. */
-  @Internal
   public @Nullable StoreHost host() {
     return workspaces.location().host();
   }
@@ -112,13 +108,7 @@ public final class ServiceFiles {
         .toList();
   }
 
-  /** The name of the text in a file, whose path is relative to the store. */
-  public static String nameOf(String file) {
-    return ServicePaths.nameOf(file);
-  }
-
   /** Adds the spare copies that an earlier release has not written, if the store is writable. */
-  @Internal
   public void completeCopies() throws IOException {
     workspaces.run(
         workspace -> SmallFiles.completeCopies(workspace.store(), /* includesRecords= */ false));
@@ -127,7 +117,6 @@ public final class ServiceFiles {
   /**
    * Gives up the essential files that have no usable copy in the store, and returns their paths.
    */
-  @Internal
   public List<String> discardLost() throws IOException {
     return workspaces.call(workspace -> SmallFiles.discardLost(workspace.store()));
   }

@@ -1,6 +1,5 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * The mount points of a stored system. Each has either a source or a problem, which says why its
  * files are not shown. Keys are absolute paths with one character for each byte.
  */
-@Internal
 public final class MountTable {
   private final NavigableMap<String, MountedPath> sources = new TreeMap<>();
   private final NavigableMap<String, String> problems = new TreeMap<>();

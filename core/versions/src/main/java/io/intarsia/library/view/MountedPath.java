@@ -1,6 +1,5 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.StoredFileSystems.Named;
@@ -51,7 +50,6 @@ public record MountedPath(
   }
 
   /** Whether a file system type is one of those of Windows, whose names are case-insensitive. */
-  @Internal
   public static boolean ignoresCase(FileSystemManifest fileSystem) {
     return Set.of("ntfs", "exfat", "vfat").contains(fileSystem.type());
   }

@@ -31,20 +31,6 @@ public record VersionDetails(
     List<ListedFile> attachments,
     @Nullable FileDetails file) {
 
-  /** Creates the details of a version whose image file was not kept. */
-  public VersionDetails(
-      VersionSummary summary,
-      String format,
-      List<String> leftOut,
-      List<String> notes,
-      long droppedBytes,
-      List<Dropped> dropped,
-      List<String> readers,
-      List<DiskDetails> disks,
-      List<ListedFile> attachments) {
-    this(summary, format, leftOut, notes, droppedBytes, dropped, readers, disks, attachments, null);
-  }
-
   /**
    * The number of the disk called {@code 1}, {@code d1} or {@code vdc}.
    *
@@ -107,32 +93,9 @@ public record VersionDetails(
       int sectorBytes,
       @Nullable String target) {
 
-    /** A disk without a target name. */
-    public DiskDetails(
-        String name,
-        long virtualBytes,
-        String scheme,
-        @Nullable String sha256,
-        List<String> problems,
-        List<PartitionDetails> partitions,
-        int sectorBytes) {
-      this(name, virtualBytes, scheme, sha256, problems, partitions, sectorBytes, null);
-    }
-
     /** Its names for display: {@code d1 (vdc)}, or {@code d1}. */
     public String label() {
       return target == null ? name : name + " (" + target + ")";
-    }
-
-    /** Creates the details of a disk with the default sector size. */
-    public DiskDetails(
-        String name,
-        long virtualBytes,
-        String scheme,
-        @Nullable String sha256,
-        List<String> problems,
-        List<PartitionDetails> partitions) {
-      this(name, virtualBytes, scheme, sha256, problems, partitions, 0);
     }
   }
 
@@ -159,25 +122,7 @@ public record VersionDetails(
       @Nullable FileSystemDetails filesystem,
       boolean root,
       @Nullable String problem,
-      @Nullable String rootDirectory) {
-
-    /** Creates the details of a partition without a separate root directory. */
-    public PartitionDetails(
-        String name,
-        StoredPlace.Kind kind,
-        @Nullable Long offset,
-        long length,
-        String type,
-        @Nullable String uuid,
-        @Nullable String label,
-        List<PlaceEntry.Segment> segments,
-        @Nullable FileSystemDetails filesystem,
-        boolean root,
-        @Nullable String problem) {
-      this(
-          name, kind, offset, length, type, uuid, label, segments, filesystem, root, problem, null);
-    }
-  }
+      @Nullable String rootDirectory) {}
 
   /**
    * A file system, possibly identified only by its signature.

@@ -1,6 +1,5 @@
 package io.intarsia.library.workspace;
 
-import io.intarsia.bytes.Internal;
 import io.intarsia.bytes.file.AtomicFile;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overlay the directory of the live image
  */
-@Internal
 public record LostCommit(Path overlay, String name, int firstLayer, Fingerprint manifest) {
   private static final String FILE = "last-commit";
 

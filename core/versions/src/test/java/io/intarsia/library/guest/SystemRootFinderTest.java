@@ -49,7 +49,8 @@ class SystemRootFinderTest {
     List<String> notes = List.of();
     FileSystemManifest fs =
         defaultRoot == null
-            ? new FileSystemManifest(type, null, null, 1, "test/1", root, 0, 0, notes, List.of())
+            ? new FileSystemManifest(
+                type, null, null, 1, "test/1", root, 0, 0, notes, List.of(), null, null)
             : new FileSystemManifest(
                 type,
                 null,
@@ -61,7 +62,8 @@ class SystemRootFinderTest {
                 0,
                 notes,
                 List.of(),
-                defaultRoot.getBytes(UTF_8));
+                defaultRoot.getBytes(UTF_8),
+                null);
     return new SystemRootFinder(objects, null, fs, List.of()).find();
   }
 
@@ -109,7 +111,18 @@ class SystemRootFinderTest {
     DirectoryEntry system = dir("@", dir("home"), etc(), Entries.symlink("link", "/home/file"));
     FileSystemManifest fs =
         new FileSystemManifest(
-            "btrfs", null, null, 1, "test/1", dir("", system, home), 0, 0, List.of(), List.of());
+            "btrfs",
+            null,
+            null,
+            1,
+            "test/1",
+            dir("", system, home),
+            0,
+            0,
+            List.of(),
+            List.of(),
+            null,
+            null);
     MountedPath top = MountedPath.top(fs);
     TreePath root = Objects.requireNonNull(TreePath.find(objects, fs, "/@".getBytes(UTF_8), true));
     TreePath shown = new TreePath(root.path(), root.entry(), "/".getBytes(UTF_8));
@@ -128,7 +141,7 @@ class SystemRootFinderTest {
       throws IOException {
     FileSystemManifest files =
         new FileSystemManifest(
-            fs, null, null, 1, "test/1", dir("", entries), 0, 0, List.of(), List.of());
+            fs, null, null, 1, "test/1", dir("", entries), 0, 0, List.of(), List.of(), null, null);
     return new StoredPlace(
         name, StoredPlace.Kind.PARTITION, 0, 0L, 1, type, null, null, List.of(), null, null, files);
   }

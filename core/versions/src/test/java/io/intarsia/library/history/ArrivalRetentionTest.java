@@ -25,7 +25,9 @@ class ArrivalRetentionTest {
 
   private void arrive(int number, String created, String arrived) {
     String time = created + "T02:00:00Z";
-    versions.add(new VersionSummary("vm", number, "", time, null, null, 0, 0, 0, 0, false, 0));
+    versions.add(
+        new VersionSummary(
+            "vm", number, "", time, null, null, 0, 0, 0, 0, false, 0, null, null, false, null));
     log.add(new LogEntry(0, arrived + "T03:00:00Z", null, "checkin", "vm", (long) number, null));
   }
 

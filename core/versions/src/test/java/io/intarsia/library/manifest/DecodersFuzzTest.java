@@ -180,7 +180,18 @@ class DecodersFuzzTest {
     DirectoryEntry root = Entries.directory("", NAME);
     return bodies(
         new FileSystemManifest(
-                "ext4", "uuid", "label", 4096, "reader", root, 9, 9, List.of("note"), List.of(NAME))
+                "ext4",
+                "uuid",
+                "label",
+                4096,
+                "reader",
+                root,
+                9,
+                9,
+                List.of("note"),
+                List.of(NAME),
+                null,
+                null)
             .put(SEEDS));
   }
 

@@ -110,7 +110,9 @@ class ManifestsTest {
         random.nextLong(1L << 40),
         random.nextInt(1 << 20),
         texts(),
-        links);
+        links,
+        null,
+        null);
   }
 
   @Test

@@ -59,7 +59,7 @@ class VersionRecordCodecTest {
                   id(random), Instant.ofEpochMilli(random.nextLong(1L << 47)));
           case 3 -> new CatalogChange.ImageRenamed(1 + random.nextInt(99), text(random));
           case 4 ->
-              new CatalogChange.DefaultSet(
+              CatalogChange.DefaultSet.of(
                   1 + random.nextInt(99), random.nextBoolean() ? null : 1L + random.nextInt(99));
           case 5 -> new CatalogChange.AccessChanged(1 + random.nextInt(99), grants(random));
           case 6 -> new CatalogChange.OwnerChanged(1 + random.nextInt(99), text(random));
@@ -73,7 +73,8 @@ class VersionRecordCodecTest {
                   true,
                   new ImageLock(
                       text(random), optional(random), random.nextBoolean(), time(random)));
-          default -> new CatalogChange.ImageLocked(1 + random.nextInt(99), random.nextBoolean());
+          default ->
+              new CatalogChange.ImageLocked(1 + random.nextInt(99), random.nextBoolean(), null);
         };
     List<Dropped> dropped = new ArrayList<>();
     for (int i = random.nextInt(3); i > 0; i--) {
@@ -85,7 +86,8 @@ class VersionRecordCodecTest {
         List.of(text(random)),
         random.nextLong(Long.MAX_VALUE),
         dropped,
-        random.nextBoolean() ? null : new RecordAuthor(text(random), time(random)));
+        random.nextBoolean() ? null : new RecordAuthor(text(random), time(random)),
+        false);
   }
 
   private static Instant time(Random random) {
@@ -161,7 +163,9 @@ class VersionRecordCodecTest {
             List.of("x"),
             List.of("n"),
             5,
-            List.of(new Dropped("swap", "p2", 4)));
+            List.of(new Dropped("swap", "p2", 4)),
+            null,
+            false);
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(renamed)))
         .isEqualTo("04" + "ac02" + "03776562" + "00" + "00" + "00" + "00");
     assertThat(HexFormat.of().formatHex(VersionRecordCodec.encode(removed)))

@@ -37,7 +37,7 @@ class TreePathTest {
             link("totoetc", "./toetc"));
     fs =
         new FileSystemManifest(
-            "ext4", null, null, 4096, "test/1", root, 0, 0, List.of(), List.of());
+            "ext4", null, null, 4096, "test/1", root, 0, 0, List.of(), List.of(), null, null);
   }
 
   private DirectoryEntry dir(String name, DirectoryEntry... entries) throws IOException {
@@ -97,7 +97,7 @@ class TreePathTest {
             Entries.file("A", ContentId.EMPTY));
     FileSystemManifest volume =
         new FileSystemManifest(
-            type, null, null, 1, "test/1", dir("", users), 0, 0, List.of(), List.of());
+            type, null, null, 1, "test/1", dir("", users), 0, 0, List.of(), List.of(), null, null);
     for (String path : new String[] {"/users/ntuser.dat", "/USERS/äPFEL"}) {
       TreePath found = TreePath.find(objects, volume, path.getBytes(StandardCharsets.UTF_8), true);
       assertThat(found != null).as(path).isEqualTo(ignored);

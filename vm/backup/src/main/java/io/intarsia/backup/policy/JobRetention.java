@@ -79,7 +79,7 @@ public final class JobRetention {
       LibraryServices library, String image, Retention policy, int manualDays) throws IOException {
     List<VersionSummary> earlier = new ArrayList<>(library.versions(image));
     if (earlier.isEmpty()) {
-      return new RemoveResult(image, List.of(), false, List.of());
+      return new RemoveResult(image, List.of(), false, List.of(), List.of());
     }
     VersionSummary newest = earlier.removeLast();
     boolean isManual = BackupDescription.isManualBackup(newest);
@@ -106,7 +106,7 @@ public final class JobRetention {
       warnings.addAll(library.remove(version, true).warnings());
       library.recovery().removeWithGrace(version);
     }
-    return new RemoveResult(image, joined(result.versions(), manual), false, warnings);
+    return new RemoveResult(image, joined(result.versions(), manual), false, warnings, List.of());
   }
 
   /** Only a scheduled run whose rules count hours or versions thins out the current day. */

@@ -67,7 +67,13 @@ record NewDisks(
         case DiskSource.File file -> {
           // The checkout replaces the empty file, and keeps its mode.
           Path reserved = undo.createFile(file.path());
-          CheckOutRequest request = new CheckOutRequest(version, reserved, "qcow2", number, true);
+          CheckOutRequest request =
+              CheckOutRequest.builder(version)
+                  .file(reserved)
+                  .format("qcow2")
+                  .disk(number)
+                  .verify(true)
+                  .build();
           library
               .checkOut(request, OutputStream.nullOutputStream(), progress)
               .warnings()

@@ -14,7 +14,6 @@ import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.ChangesToOwnBase;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.Understood;
 import io.intarsia.library.checkin.plan.PlanLimits;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the disks that a backup job serves as one version. */
@@ -236,15 +234,9 @@ record JobCheckIn(
   }
 
   private CheckInRequest request(String image, Consistency consistency) {
-    return new CheckInRequest(
-        null,
-        image,
-        null,
-        last == null ? null : last.reference(),
-        FreeSpace.KEEP,
-        Set.of(),
-        true,
-        List.of(),
-        backup.versionMessage(vm.vm().name(), consistency));
+    return CheckInRequest.builder(image)
+        .derivedFrom(last == null ? null : last.reference())
+        .message(backup.versionMessage(vm.vm().name(), consistency))
+        .build();
   }
 }

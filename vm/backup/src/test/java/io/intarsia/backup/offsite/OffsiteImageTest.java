@@ -10,7 +10,7 @@ class OffsiteImageTest {
   private static VersionSummary version(int number, int day) {
     String created = "2031-05-0" + day + "T02:00:00Z";
     return new VersionSummary(
-        "web", number, "id", created, null, null, 0, 0, 0, 0, false, 0, null, null, false);
+        "web", number, "id", created, null, null, 0, 0, 0, 0, false, 0, null, null, false, null);
   }
 
   @Test

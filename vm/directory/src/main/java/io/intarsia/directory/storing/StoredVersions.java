@@ -11,7 +11,6 @@ import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.progress.Progress;
@@ -22,7 +21,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The versions of a hidden image. The library acts as the user that owns it. */
@@ -133,16 +131,11 @@ public record StoredVersions(LocalServices library, String image)
       ChangedDisk disk, long node, @Nullable ImageReference origin, Progress progress)
       throws IOException {
     CheckInRequest request =
-        new CheckInRequest(
-            null,
-            image,
-            null,
-            origin,
-            FreeSpace.KEEP,
-            Set.of(),
-            node != 0,
-            List.of(),
-            node == 0 ? null : FILE + node);
+        CheckInRequest.builder(image)
+            .derivedFrom(origin)
+            .index(node != 0)
+            .message(node == 0 ? null : FILE + node)
+            .build();
     return library.checkIn(disk, request, progress);
   }
 

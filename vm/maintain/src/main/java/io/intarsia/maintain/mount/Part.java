@@ -60,6 +60,7 @@ record Part(PartitionDetails details, List<Piece> pieces) {
             List.of(),
             null,
             false,
+            null,
             null);
     return new Part(details, pieces);
   }

@@ -12,7 +12,18 @@ import org.junit.jupiter.api.Test;
 class PartTest {
   private static PartitionDetails volume(String name, String type) {
     return new PartitionDetails(
-        name, StoredPlace.Kind.VOLUME, 0L, 4096, type, null, null, List.of(), null, false, null);
+        name,
+        StoredPlace.Kind.VOLUME,
+        0L,
+        4096,
+        type,
+        null,
+        null,
+        List.of(),
+        null,
+        false,
+        null,
+        null);
   }
 
   @Test

@@ -64,7 +64,8 @@ class IdentifiersTest {
     StoredPlace.Kind kind =
         name.contains("/") ? StoredPlace.Kind.VOLUME : StoredPlace.Kind.PARTITION;
     PartitionDetails details =
-        new PartitionDetails(name, kind, null, 0, "", null, null, List.of(), null, false, null);
+        new PartitionDetails(
+            name, kind, null, 0, "", null, null, List.of(), null, false, null, null);
     return new GuestVolume(details, "ext4", uuid, label, deviceUuid);
   }
 }

@@ -242,24 +242,24 @@ public record UrlCheckIn(Intarsia program, LibraryServices library, @Nullable St
       @Nullable String message,
       boolean keepDefault) {
     List<String> words = List.of(origin.options().split(" ", -1));
-    return new CheckInRequest(
-        file,
-        name,
-        words.getFirst().startsWith(FORMAT) ? words.getFirst().substring(FORMAT.length()) : null,
-        derivedFrom,
-        words.contains("free-space=drop") ? FreeSpace.DROP : FreeSpace.KEEP,
-        Arrays.stream(Junk.values())
-            .filter(junk -> words.contains(word(junk)))
-            .collect(Collectors.toSet()),
-        !words.contains("no-index"),
-        List.of(),
-        message,
-        false,
-        words.contains("skip-manifest"),
-        null,
-        keepDefault,
-        false,
-        words.contains("keep-file"),
-        origin.notes());
+    return CheckInRequest.builder(name)
+        .file(file)
+        .format(
+            words.getFirst().startsWith(FORMAT)
+                ? words.getFirst().substring(FORMAT.length())
+                : null)
+        .derivedFrom(derivedFrom)
+        .freeSpace(words.contains("free-space=drop") ? FreeSpace.DROP : FreeSpace.KEEP)
+        .drop(
+            Arrays.stream(Junk.values())
+                .filter(junk -> words.contains(word(junk)))
+                .collect(Collectors.toSet()))
+        .index(!words.contains("no-index"))
+        .message(message)
+        .skipManifest(words.contains("skip-manifest"))
+        .keepDefault(keepDefault)
+        .keepFile(words.contains("keep-file"))
+        .notes(origin.notes())
+        .build();
   }
 }

@@ -10,14 +10,12 @@ import io.intarsia.library.LibraryServices;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The command-line variant of {@code commit}, which also accepts a live directory or a file in it,
@@ -78,16 +76,9 @@ public final class CommitFileCommand extends CommitCommand {
       return super.run(library);
     }
     CheckInRequest request =
-        new CheckInRequest(
-                null,
-                name.get(),
-                null,
-                null,
-                FreeSpace.KEEP,
-                Set.of(),
-                true,
-                List.of(),
-                message.orNull())
+        CheckInRequest.builder(name.get())
+            .message(message.orNull())
+            .build()
             .withKeepDefault(keepDefault.get());
     CheckInResult result =
         DirectoryFile.of(live.get()).commit(library, request, program.progress());

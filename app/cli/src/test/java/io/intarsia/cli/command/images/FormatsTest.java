@@ -33,8 +33,11 @@ class FormatsTest {
     }
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       CheckOutRequest request =
-          new CheckOutRequest(
-              ImageReference.parse("disk"), home.resolve("none"), "none", null, true);
+          CheckOutRequest.builder(ImageReference.parse("disk"))
+              .file(home.resolve("none"))
+              .format("none")
+              .verify(true)
+              .build();
       assertThatThrownBy(
               () -> library.checkOut(request, OutputStream.nullOutputStream(), Progress.none()))
           .isInstanceOf(LibraryException.class)

@@ -204,7 +204,9 @@ class ImageLifeCycleTest {
     Run.good(home, "--store", host, "checkin", home + "/5.raw", "db");
     try (Library library = Libraries.open(Path.of(host))) {
       String uuid = new UUID(1, 1).toString();
-      library.backups().report(new BackupAttempt("db", uuid, "kvm1", "db", 2, null));
+      library
+          .backups()
+          .report(new BackupAttempt("db", uuid, "kvm1", "db", 2, null, List.of(), null, 0, 0));
     }
   }
 

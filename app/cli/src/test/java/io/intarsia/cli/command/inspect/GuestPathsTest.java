@@ -11,7 +11,6 @@ import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -24,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -133,7 +131,7 @@ class GuestPathsTest {
             new Attachment("domain.xml", domain.getBytes(UTF_8)));
     library.checkIn(
         new GivenMachine(disks, attachments, null),
-        new CheckInRequest(null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+        CheckInRequest.builder(name).build(),
         Progress.none());
   }
 

@@ -47,7 +47,9 @@ class OffsiteTest {
     int version = Run.json(home, "checkin", disk, vm).get("version").asInt();
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       String uuid = UUID.nameUUIDFromBytes(vm.getBytes(StandardCharsets.UTF_8)).toString();
-      library.backups().report(new BackupAttempt(vm, uuid, "kvm1", vm, version, null));
+      library
+          .backups()
+          .report(new BackupAttempt(vm, uuid, "kvm1", vm, version, null, List.of(), null, 0, 0));
     }
   }
 

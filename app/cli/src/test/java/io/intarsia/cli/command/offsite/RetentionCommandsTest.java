@@ -9,14 +9,12 @@ import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RetentionCommandsTest {
   private static final String DOMAIN =
       "<domain><disk><target dev='vda'/></disk><disk><target dev='vdb'/></disk></domain>";
-  private static final CheckInRequest REQUEST =
-      new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+  private static final CheckInRequest REQUEST = CheckInRequest.builder("vm").build();
 
   @TempDir Path home = Path.of("");
 

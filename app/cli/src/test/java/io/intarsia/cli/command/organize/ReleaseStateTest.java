@@ -219,12 +219,12 @@ class ReleaseStateTest {
                 (CatalogChange.VersionAdded) VersionRecordCodec.decode(log.read(1)).change();
             for (CatalogChange change :
                 List.of(
-                    new CatalogChange.DefaultSet(1, 1L),
+                    CatalogChange.DefaultSet.of(1, 1L),
                     next(first, 2),
                     next(first, 3),
                     next(first, 4),
-                    new CatalogChange.DefaultSet(1, 4L),
-                    new CatalogChange.DefaultSet(1, 3L),
+                    CatalogChange.DefaultSet.of(1, 4L),
+                    CatalogChange.DefaultSet.of(1, 3L),
                     next(first, 5))) {
               log.append(VersionRecordCodec.encode(VersionRecord.of(change)));
             }
@@ -247,6 +247,7 @@ class ReleaseStateTest {
         null,
         first.sizes(),
         "raw",
+        List.of(),
         List.of());
   }
 }

@@ -124,7 +124,11 @@ class AddressRightsTest {
           List.of(
               new AccessGrant("reader.test", AccessRight.READ),
               new AccessGrant("writer.test", AccessRight.WRITE)));
-      owner.backups().report(new BackupAttempt("vm", new UUID(0, 1) + "", "h", "secret", 1, null));
+      owner
+          .backups()
+          .report(
+              new BackupAttempt(
+                  "vm", new UUID(0, 1) + "", "h", "secret", 1, null, List.of(), null, 0, 0));
       Instant now = Instant.now();
       NightlyRun.State state = NightlyRun.State.SUCCEEDED;
       owner

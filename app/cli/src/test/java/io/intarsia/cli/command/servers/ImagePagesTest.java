@@ -9,7 +9,6 @@ import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.server.LibraryServer;
@@ -27,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -85,23 +83,7 @@ class ImagePagesTest {
     var files = List.of(new Attachment("backup.xml", disks.getBytes(UTF_8)));
     library.checkIn(
         new GivenMachine(List.of(disk, disk), files, null),
-        new CheckInRequest(
-            null,
-            name,
-            null,
-            null,
-            FreeSpace.KEEP,
-            Set.of(),
-            true,
-            List.of(),
-            null,
-            false,
-            false,
-            null,
-            false,
-            false,
-            false,
-            List.of(notes)),
+        CheckInRequest.builder(name).notes(List.of(notes)).build(),
         Progress.none());
   }
 

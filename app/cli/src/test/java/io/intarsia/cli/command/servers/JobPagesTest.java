@@ -107,7 +107,7 @@ class JobPagesTest {
                 }))
         .hasMessage("<b>broken");
     for (int i = 0; i < 32; i++) {
-      CommandRuns.record(library, "gc", "", () -> new GcResult(0, 0, 0, 0, false));
+      CommandRuns.record(library, "gc", "", () -> new GcResult(0, 0, 0, 0, false, 0, 0));
     }
     assertThat(runs().runs()).hasSize(31);
     assertThat(root.page("/jobs")).contains("&lt;b&gt;broken");

@@ -32,7 +32,6 @@ import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -413,7 +412,7 @@ class OperationRightsTest {
         "Library.checkOut(CheckOutRequest,OutputStream,Progress)",
         user ->
             user.library.checkOut(
-                new CheckOutRequest(SECRET, null, "raw", null, false),
+                CheckOutRequest.builder(SECRET).build(),
                 OutputStream.nullOutputStream(),
                 NO_PROGRESS));
     addRule(
@@ -504,7 +503,17 @@ class OperationRightsTest {
 
   private void addBackupRules() {
     BackupAttempt attempt =
-        new BackupAttempt("vm", "00000000-0000-0000-0000-000000000001", "host", "secret", 1, null);
+        new BackupAttempt(
+            "vm",
+            "00000000-0000-0000-0000-000000000001",
+            "host",
+            "secret",
+            1,
+            null,
+            List.of(),
+            null,
+            0,
+            0);
     addRule(STRANGER, "Library.backups()", user -> {});
     addRule(STRANGER, "BackupRecords.storeId()", user -> user.library.backups().storeId());
     addRule(STRANGER, "BackupRecords.locationId()", user -> user.library.backups().locationId());
@@ -919,7 +928,9 @@ class OperationRightsTest {
         Denial.NOT_FOUND,
         "LiveImages.openForNode(LiveRecord)",
         user -> {
-          user.images().openForNode(new LiveRecord(machineId(), "machine", "", 0, null, 0)).close();
+          user.images()
+              .openForNode(new LiveRecord(machineId(), "machine", "", 0, null, 0, null))
+              .close();
           return null;
         });
     addRule(
@@ -1139,8 +1150,7 @@ class OperationRightsTest {
   }
 
   private static CheckInRequest request(@Nullable Path file, String name) {
-    return new CheckInRequest(
-        file, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false);
+    return CheckInRequest.builder(name).file(file).build();
   }
 
   /** A disk that may differ anywhere. */

@@ -16,7 +16,6 @@ import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
@@ -130,7 +129,7 @@ class PublishTest {
     var files = List.of(new Attachment("backup.xml", disks.getBytes(UTF_8)));
     library.checkIn(
         new GivenMachine(List.of(disk, disk), files, null),
-        new CheckInRequest(null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+        CheckInRequest.builder(name).build(),
         Progress.none());
   }
 

@@ -16,7 +16,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -36,7 +35,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -242,10 +240,12 @@ class UncommittedWritesTest {
         Library library = Libraries.open(node.location(), KeySource.NONE, Principal.ofProcess())) {
       library.checkIn(
           new GivenMachine(disks, machine.files(), null),
-          new CheckInRequest(null, vm, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          CheckInRequest.builder(vm).build(),
           Progress.none());
       String uuid = new UUID(0, vm.hashCode()).toString();
-      library.backups().report(new BackupAttempt(vm, uuid, "owner", vm, 1, null));
+      library
+          .backups()
+          .report(new BackupAttempt(vm, uuid, "owner", vm, 1, null, List.of(), null, 0, 0));
     }
   }
 

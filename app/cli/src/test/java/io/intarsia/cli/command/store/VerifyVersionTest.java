@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -62,8 +63,12 @@ class VerifyVersionTest {
     try (LocalServices library = LocalServices.of(Libraries.open(home.resolve(".intarsia")));
         LocalServices anna = library.forUser(new Principal("anna", Set.of(), false))) {
       String uuid = new UUID(0, 1).toString();
-      library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 2, null));
-      library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 3, null));
+      library
+          .backups()
+          .report(new BackupAttempt("web", uuid, "kvm1", "web", 2, null, List.of(), null, 0, 0));
+      library
+          .backups()
+          .report(new BackupAttempt("web", uuid, "kvm1", "web", 3, null, List.of(), null, 0, 0));
       anna.recovery().verify(new ImageReference("web", 3), Progress.none());
       assertThat(Run.good(home, "backups").text()).contains("web@3", "passed");
 

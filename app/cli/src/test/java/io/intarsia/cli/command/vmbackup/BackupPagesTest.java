@@ -50,7 +50,9 @@ class BackupPagesTest {
     Run.good(home, "checkin", disk.toString(), "web", "--message", "backup of the VM web");
     library = Libraries.open(home.resolve(".intarsia"));
     library.changeAccess("web", List.of(new AccessGrant("anna.test", AccessRight.READ)));
-    library.backups().report(new BackupAttempt("web", WEB, "kvm1", "web", 1, null));
+    library
+        .backups()
+        .report(new BackupAttempt("web", WEB, "kvm1", "web", 1, null, List.of(), null, 0, 0));
   }
 
   @AfterEach
@@ -117,7 +119,11 @@ class BackupPagesTest {
 
   @Test
   void showsAFailureAfterABackupAsAWarningWithARetryCommand() throws Exception {
-    library.backups().report(new BackupAttempt("web", WEB, "kvm1.invalid", "web", null, "broken"));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "web", WEB, "kvm1.invalid", "web", null, "broken", List.of(), null, 0, 0));
     try (PageVisitor root = new PageVisitor(library, ROOT)) {
       assertThat(root.page("/"))
           .contains(
@@ -160,7 +166,11 @@ class BackupPagesTest {
 
   @Test
   void suggestsRetryingThroughTheNightlyJob() throws Exception {
-    library.backups().report(new BackupAttempt("my web", WEB, "kvm1", "web", null, "hook failed"));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                "my web", WEB, "kvm1", "web", null, "hook failed", List.of(), null, 0, 0));
     try (PageVisitor root = new PageVisitor(library, ROOT)) {
       record("02", NightlyRun.State.FAILED, Outcome.FAILED);
       assertThat(root.text("/")).contains("sudo intarsia nightly 'my web'");
@@ -222,7 +232,9 @@ class BackupPagesTest {
   void warnsOfABackupWithoutAFileListing() throws Exception {
     byte[] brokenXfs = Arrays.copyOf("XFSB".getBytes(StandardCharsets.US_ASCII), 1 << 20);
     Run.good(home, "checkin", Files.write(home.resolve("disk.raw"), brokenXfs).toString(), "web");
-    library.backups().report(new BackupAttempt("web", WEB, "kvm1", "web", 2, null));
+    library
+        .backups()
+        .report(new BackupAttempt("web", WEB, "kvm1", "web", 2, null, List.of(), null, 0, 0));
 
     assertThat(Run.json(home, "backups").at("/0/missingListings/0/filesystem").asString())
         .isEqualTo("xfs");

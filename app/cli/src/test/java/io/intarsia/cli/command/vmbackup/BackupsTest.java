@@ -88,7 +88,9 @@ class BackupsTest {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       library
           .backups()
-          .report(new BackupAttempt("db", new UUID(0, 2).toString(), "kvm1", "db", 1, null));
+          .report(
+              new BackupAttempt(
+                  "db", new UUID(0, 2).toString(), "kvm1", "db", 1, null, List.of(), null, 0, 0));
     }
     assertThat(Run.good(home, "backups", "--next-to-boot", "1%").text()).isEqualTo("db@1\n");
     recordBootTest("db", 1, Outcome.UNKNOWN);

@@ -11,7 +11,6 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +24,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,8 +106,7 @@ public class RestoreCommandTest {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       library.checkIn(
           new GivenMachine(List.of(disk), machine.files(), null),
-          new CheckInRequest(
-              null, image, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          CheckInRequest.builder(image).build(),
           Progress.none());
     }
   }
@@ -299,8 +296,13 @@ public class RestoreCommandTest {
   void distinguishesVmsOfTheSameNameOnTwoHosts() throws IOException {
     addBackup(home, "second", "web", uuid(2), 0);
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
-      library.backups().report(new BackupAttempt("web", uuid(1), "kvm1", "web", 1, null));
-      library.backups().report(new BackupAttempt("web", uuid(2), "kvm2", "second", 1, null));
+      library
+          .backups()
+          .report(new BackupAttempt("web", uuid(1), "kvm1", "web", 1, null, List.of(), null, 0, 0));
+      library
+          .backups()
+          .report(
+              new BackupAttempt("web", uuid(2), "kvm2", "second", 1, null, List.of(), null, 0, 0));
     }
     assertRefused("host kvm2", "restore", "web", LIBVIRT);
     assertThat(restored(uuid(2))).isEqualTo("second@1");

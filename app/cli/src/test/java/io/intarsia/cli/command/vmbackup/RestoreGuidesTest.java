@@ -10,7 +10,6 @@ import io.intarsia.cli.Transcript;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -135,7 +133,7 @@ class RestoreGuidesTest {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       library.checkIn(
           new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, null)), machine.files(), null),
-          new CheckInRequest(null, vm, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          CheckInRequest.builder(vm).build(),
           Progress.none());
     }
   }

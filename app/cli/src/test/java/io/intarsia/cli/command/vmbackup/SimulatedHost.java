@@ -26,7 +26,6 @@ import io.intarsia.library.LocalServices;
 import io.intarsia.library.backup.BackupDescription;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -57,7 +56,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -343,16 +341,9 @@ public final class SimulatedHost implements VmHost {
     CheckInResult version =
         library.checkIn(
             new GivenMachine(List.of(disk), machine.files(), null),
-            new CheckInRequest(
-                null,
-                request.image(),
-                null,
-                null,
-                FreeSpace.KEEP,
-                Set.of(),
-                true,
-                List.of(),
-                request.versionMessage(vm.name(), consistency)),
+            CheckInRequest.builder(request.image())
+                .message(request.versionMessage(vm.name(), consistency))
+                .build(),
             progress);
     long bytes = guest.disk().length;
     return new BackupResult(

@@ -95,7 +95,8 @@ final class SimulatedVm {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try {
       ImageReference version = new ImageReference(name, number);
-      library.checkOut(new CheckOutRequest(version, null, "raw", 0, true), read, Progress.none());
+      library.checkOut(
+          CheckOutRequest.builder(version).disk(0).verify(true).build(), read, Progress.none());
     } catch (IOException e) {
       return false;
     }

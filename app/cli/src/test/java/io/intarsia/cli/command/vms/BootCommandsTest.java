@@ -9,7 +9,6 @@ import io.intarsia.cli.Run;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.progress.Progress;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +75,7 @@ class BootCommandsTest {
                       DroppedRanges.NONE)
                   .files(),
               null),
-          new CheckInRequest(
-              null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          CheckInRequest.builder(name).build(),
           Progress.none());
     }
   }

@@ -104,7 +104,9 @@ public final class AttachmentTree {
             files.size(),
             1,
             List.of(),
-            List.of())
+            List.of(),
+            null,
+            null)
         .put(inserter::putObject);
   }
 

@@ -41,7 +41,8 @@ record DeferredTree(DeferredParts parts, FileSystem fs) {
               0,
               List.of(),
               List.of(),
-              fs.defaultRoot())
+              fs.defaultRoot(),
+              null)
           .put(parts::put);
     } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
       DebugLog.ignored("cannot read a guest's root directory", e);

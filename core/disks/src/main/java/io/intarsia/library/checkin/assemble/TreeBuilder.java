@@ -116,7 +116,8 @@ final class TreeBuilder {
         directories,
         notes(),
         hardLinks,
-        defaultRoot());
+        defaultRoot(),
+        null);
   }
 
   private byte @Nullable [] defaultRoot() throws IOException {
