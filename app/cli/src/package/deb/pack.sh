@@ -26,7 +26,7 @@ Architecture: $architecture
 Maintainer: The Intarsia project
 Installed-Size: $(du -sk root/usr | cut -f 1)
 Depends: libc6 (>= $(sh "$here/../glibc.sh" "$1")), e2fsprogs
-Recommends: ca-certificates, fdisk, fuse3, openssh-client, openssl
+Recommends: ca-certificates, fdisk, fuse3, iproute2, openssh-client, openssl
 Suggests: cockpit, libvirt-clients, $qemu, qemu-utils, rclone
 Section: utils
 Priority: optional

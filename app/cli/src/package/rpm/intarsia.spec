@@ -23,7 +23,7 @@ Requires: glibc >= %{glibc_version}
 Requires: coreutils, diffutils, e2fsprogs, findutils, gawk, grep, sed, util-linux
 Requires(post): coreutils, grep, sed
 Requires(preun): coreutils, grep, sed
-Recommends: ca-certificates, fuse3, openssh-clients, openssl
+Recommends: ca-certificates, fuse3, iproute, openssh-clients, openssl
 Suggests: cockpit, libvirt-client, qemu-img, qemu-kvm-core, rclone
 %ifarch aarch64
 Suggests: edk2-aarch64

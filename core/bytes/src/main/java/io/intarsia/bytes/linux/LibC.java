@@ -35,6 +35,7 @@ public enum LibC {
   GETPEERNAME,
   GETPWNAM,
   GETSOCKOPT,
+  IOCTL,
   LINKAT,
   LSEEK,
   LSETXATTR,

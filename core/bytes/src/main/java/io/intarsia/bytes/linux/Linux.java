@@ -222,7 +222,7 @@ public final class Linux {
   }
 
   /** A function that returns {@code int} leaves the upper half of the register undefined. */
-  private static long call(LibC function, long a, long b, long c, long d, boolean returnsInt) {
+  static long call(LibC function, long a, long b, long c, long d, boolean returnsInt) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
       long result = (long) CALL.invokeExact(function.address(), errno, a, b, c, d);

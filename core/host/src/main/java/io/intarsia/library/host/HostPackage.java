@@ -14,6 +14,7 @@ public enum HostPackage {
   VIRSH("virsh", "libvirt-clients", "libvirt-client"),
   LIBVIRT("libvirt's QEMU driver", "libvirt-daemon-system", "libvirt-daemon-kvm"),
   SSH("the OpenSSH client", "openssh-client", "openssh-clients"),
+  IPROUTE("iproute2", "iproute2", "iproute"),
   SFDISK("sfdisk", "fdisk", "util-linux"),
   FUSE2FS("fuse2fs", "fuse2fs", "e2fsprogs"),
   NTFSRESIZE("ntfsresize", "ntfs-3g", "ntfsprogs"),

@@ -2,6 +2,8 @@ package io.intarsia.boot.login;
 
 import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.machine.Machines;
+import io.intarsia.boot.network.NetworkAccess;
+import io.intarsia.boot.network.VmNetwork;
 import io.intarsia.boot.qemu.BlockedSignals;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch;
@@ -135,6 +137,9 @@ public final class Run {
     if (obstacle != null && (needsLogin() || !request.publicKeys().isEmpty())) {
       throw new LibraryException(cannotLogIn(obstacle));
     }
+    if (!launch.outbound() && !request.allowed().isEmpty()) {
+      throw new LibraryException("for a VM backup, --allow-address needs --network");
+    }
     if (Machines.lacksBootCode(library, launch.machine())) {
       throw new LibraryException(
           "cannot boot "
@@ -166,6 +171,10 @@ public final class Run {
                 ? Clones.serve(library, launch.machine(), "run", request.diskBytes(), scratch)
                 : Clones.serveExisting(library, live, request.diskBytes(), scratch);
         Shares shares = new Shares(request.shares(), launch);
+        VmNetwork _ =
+            launch.outbound()
+                ? VmNetwork.open(NetworkAccess.of(request.allowed()), scratch.path())
+                : null;
         BootRecords records =
             new BootRecords(UserFiles.of(userDirectory, library, name(clones)), notes)) {
       GuestFiles files = new GuestFiles(library, launch.machine().image());

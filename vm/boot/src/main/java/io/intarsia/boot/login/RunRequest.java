@@ -1,5 +1,6 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
 import io.intarsia.boot.qemu.VmOptions;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param command null for an interactive session
  * @param console whether to attach the serial console instead of logging in
  * @param outbound whether the guest may open connections; null for yes, unless it is a VM backup
+ * @param allowed the loopback and link-local services that those connections may reach
  * @param publicKeys further lines for root's authorized keys
  * @param userData for cloud-init; null for none
  * @param instanceId for cloud-init; null to derive it from the live image and the user data
@@ -31,6 +33,7 @@ public record RunRequest(
     @Nullable GuestCommand command,
     boolean console,
     @Nullable Boolean outbound,
+    List<AllowedAddress> allowed,
     List<Forward> forwards,
     List<String> publicKeys,
     byte @Nullable [] userData,
@@ -54,6 +57,7 @@ public record RunRequest(
         false,
         List.of(),
         List.of(),
+        List.of(),
         null,
         null,
         null,
@@ -72,6 +76,7 @@ public record RunRequest(
         command,
         console,
         outbound,
+        allowed,
         forwards,
         publicKeys,
         userData,

@@ -3,6 +3,7 @@ package io.intarsia.boot.login;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares.Share;
@@ -29,6 +30,8 @@ public record SavedOptions(VmOptionsFile file) {
       Pattern.compile(
           "(?s)(memory|timeout)=[0-9]{1,18}|cpus=[0-9]{1,9}|firmware=(bios|uefi)"
               + "|(kvm|network)=(true|false)|port=[0-9]{1,5}:[0-9]{1,5}|instance=[\\w-]+|ssh-key=.*"
+              + "|allow-address="
+              + AllowedAddress.SYNTAX.pattern()
               + "|mount="
               + MOUNT.pattern());
   private static final List<String> REQUIRED = List.of("memory", "kvm", "network", "timeout");
@@ -49,6 +52,7 @@ public record SavedOptions(VmOptionsFile file) {
     options.add("network=" + outbound);
     options.add("timeout=" + Math.max(1, request.timeout().toSeconds()));
     options.add("instance=" + instanceId);
+    request.allowed().forEach(address -> options.add("allow-address=" + address));
     request.forwards().forEach(to -> options.add("port=" + to.hostPort() + ":" + to.guestPort()));
     for (Share share : request.shares()) {
       String mode = share.writable() ? "rw" : "ro";
@@ -79,6 +83,7 @@ public record SavedOptions(VmOptionsFile file) {
         null,
         false,
         null,
+        List.of(),
         List.of(),
         List.of(),
         null,
@@ -119,6 +124,7 @@ public record SavedOptions(VmOptionsFile file) {
         null,
         false,
         Boolean.valueOf(file.value("network")),
+        file.all("allow-address").stream().map(AllowedAddress::parse).toList(),
         file.all("port").stream()
             .map(port -> port.split(":", -1))
             .map(ends -> new Forward(Integer.parseInt(ends[0]), Integer.parseInt(ends[1])))
@@ -173,7 +179,7 @@ public record SavedOptions(VmOptionsFile file) {
         arguments.add("--no-" + name);
       }
     }
-    for (String name : List.of("cpus", "firmware", "port", "mount")) {
+    for (String name : List.of("cpus", "firmware", "allow-address", "port", "mount")) {
       file.all(name).forEach(value -> arguments.add("--" + name + " " + ShellQuoting.of(value)));
     }
     return arguments;

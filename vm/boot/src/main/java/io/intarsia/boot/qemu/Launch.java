@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * Everything that determines a QEMU command.
  *
- * @param outbound whether the guest may open connections; otherwise it only gets an address
+ * @param outbound whether the guest may open connections, through a {@code VmNetwork} that is open
+ *     in the scratch directory; otherwise it only gets an address
  * @param seed whether to attach {@link #SEED} as a NoCloud disk for cloud-init
  * @param credential whether to pass {@link #TMPFILES} to systemd
  */

@@ -3,6 +3,8 @@ package io.intarsia.boot.qemu;
 import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machines;
+import io.intarsia.boot.network.NetworkAccess;
+import io.intarsia.boot.network.VmNetwork;
 import io.intarsia.bytes.process.Programs;
 import io.intarsia.bytes.work.Waits;
 import io.intarsia.library.error.LibraryException;
@@ -93,9 +95,10 @@ public final class Qemu implements AutoCloseable {
         new Machine(
             none, Architecture.ofHost(), Machine.Firmware.BIOS, true, List.of(), 0, true, "", null);
     VmOptions small = new VmOptions(64 << 20, 1, null, true);
-    try (ScratchDirectory scratch = ScratchDirectory.create()) {
+    try (ScratchDirectory scratch = ScratchDirectory.create();
+        VmNetwork _ = VmNetwork.open(new NetworkAccess(List.of(), Map.of()), scratch.path())) {
       scratch.writeSeed(null, "", Map.of());
-      Launch launch = new Launch(machine, small, false, List.of(), true, false);
+      Launch launch = new Launch(machine, small, true, List.of(), true, false);
       try (Qemu qemu = start(launch, scratch, _ -> {})) {
         return qemu.usesKvm();
       }

@@ -4,7 +4,9 @@ import io.intarsia.boot.machine.Architecture;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machine.Bus;
 import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.boot.network.VmNetwork;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -86,12 +88,15 @@ public final class QemuCommand {
 
   /** The NIC is where libvirt puts it, so that the guest names it enp1s0 or ens3 as usual. */
   private void network() {
-    StringBuilder user = new StringBuilder("user,id=net");
-    user.append(launch.outbound() ? "" : ",restrict=on");
+    StringBuilder forwards = new StringBuilder();
     for (Launch.Forward forward : launch.forwards()) {
-      user.append(",hostfwd=tcp:127.0.0.1:" + forward.hostPort() + "-:" + forward.guestPort());
+      forwards.append(",hostfwd=tcp:127.0.0.1:" + forward.hostPort() + "-:" + forward.guestPort());
     }
-    add("-netdev", user.toString());
+    if (launch.outbound()) {
+      arguments.addAll(VmNetwork.qemuOptions(Path.of(""), forwards.toString()));
+    } else {
+      add("-netdev", "user,id=net,restrict=on" + forwards);
+    }
     if (machine.hasScreen()) {
       add("-device", "VGA,addr=" + (machine.q35() ? 1 : 2));
     }

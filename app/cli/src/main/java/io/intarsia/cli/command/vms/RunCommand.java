@@ -3,10 +3,12 @@ package io.intarsia.cli.command.vms;
 import io.intarsia.boot.login.GuestCommand;
 import io.intarsia.boot.login.RunRequest;
 import io.intarsia.boot.login.UserData;
+import io.intarsia.boot.network.AllowedAddress;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch.Forward;
 import io.intarsia.boot.qemu.Shares;
 import io.intarsia.boot.qemu.Shares.Share;
+import io.intarsia.cli.command.AllowAddressOption;
 import io.intarsia.cli.command.VmCommand;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
@@ -72,9 +74,11 @@ public final class RunCommand extends VmCommand {
   private final Argument<Boolean> network =
       flag(
           "--network",
-          "Allow outbound connections. This is the default, unless the version is a VM backup.");
+          "Allow outbound connections, except to the host's loopback and link-local addresses. This is the default, unless the version is a VM backup.");
   private final Argument<Boolean> noNetwork =
       flag("--no-network", "Block outbound connections. --port still works.");
+  private final Argument<List<AllowedAddress>> allowed =
+      options(AllowAddressOption.spec("The guest reaches the host's 127.0.0.1 as 10.0.2.2."));
   private final Argument<Path> sshKey =
       fileOption(
           "--ssh-key",
@@ -153,6 +157,9 @@ public final class RunCommand extends VmCommand {
     program.refuseJson("run prints the guest's output");
     boolean hasCommand = !RunningVmCommand.commandWords(program, command.get()).isEmpty();
     refuseIf(network.get() && noNetwork.get(), "specify only one of: --network, --no-network");
+    refuseIf(
+        noNetwork.get() && !allowed.get().isEmpty(),
+        "specify only one of: --allow-address, --no-network");
     refuseIf(console.get() && hasCommand, "--console cannot be used with a command");
     refuseIf(console.get() && detach.get(), "specify only one of: --console, --detach");
     refuseIf(console.get() && !mounts.get().isEmpty(), "--mount cannot be used with --console");
@@ -195,6 +202,7 @@ public final class RunCommand extends VmCommand {
         command.get().isEmpty() ? null : GuestCommand.of(command.get()),
         console.get(),
         (network.get() || noNetwork.get()) ? network.get() : null,
+        allowed.get(),
         ports.get(),
         sshKey.isAbsent() ? List.of() : SshKeys.publicKeys(sshKey.get()),
         userData.isAbsent() ? null : readUserData(),

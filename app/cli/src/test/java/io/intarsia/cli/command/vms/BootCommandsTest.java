@@ -199,6 +199,7 @@ class BootCommandsTest {
         .contains("if=pflash", "restrict=on", "hostfwd=tcp:127.0.0.1:8080-:80")
         .doesNotContain("evil");
     assertThat(Run.good(home, "run", "web", "--dry-run", "--network").text())
+        .contains("filter-redirector")
         .doesNotContain("restrict");
   }
 
