@@ -7,6 +7,8 @@ import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.status.ReleaseService;
 import io.intarsia.maintain.edit.NextVersion;
+import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.merge.MergePlan;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

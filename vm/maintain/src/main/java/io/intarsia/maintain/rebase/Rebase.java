@@ -13,6 +13,22 @@ import io.intarsia.live.TemporaryImage;
 import io.intarsia.maintain.edit.BootGuard;
 import io.intarsia.maintain.edit.NextVersion;
 import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.rebase.boot.BootUpdate;
+import io.intarsia.maintain.rebase.boot.GeneratedFiles;
+import io.intarsia.maintain.rebase.boot.Kernels;
+import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.merge.ConflictCommand;
+import io.intarsia.maintain.rebase.merge.LostChanges;
+import io.intarsia.maintain.rebase.merge.MergeApplier;
+import io.intarsia.maintain.rebase.merge.MergePlan;
+import io.intarsia.maintain.rebase.merge.Migrations;
+import io.intarsia.maintain.rebase.merge.PackageFiles;
+import io.intarsia.maintain.rebase.merge.TextMerge;
+import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import io.intarsia.maintain.rebase.merge.TreeMerge;
+import io.intarsia.maintain.rebase.packages.PackageChange;
+import io.intarsia.maintain.rebase.packages.PackageUpgrade;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -66,7 +82,7 @@ public record Rebase(LibraryServices library, LiveImages images) {
     }
     try (ThreeTrees trees = ThreeTrees.open(library, mergeBase, ours, theirs)) {
       progress.begin("comparing " + mergeBase + ", " + ours + " and " + theirs, -1);
-      PackageUpgrade packages = PackageUpgrade.of(trees, request.resolution());
+      PackageUpgrade packages = PackageManagers.upgrade(trees, request.resolution());
       PackageFiles packageFiles = packages.files();
       GeneratedFiles generated = new GeneratedFiles(trees);
       TextMerge texts = new TextMerge(trees);
@@ -171,10 +187,10 @@ public record Rebase(LibraryServices library, LiveImages images) {
         upgrade.beforeMerge(mounted);
         MergeApplier applier = new MergeApplier(trees.theirFiles());
         applier.run(steps.before(), mounted.root(), progress);
-        packages = upgrade.run(mounted, steps.before(), request, progress);
+        packages = upgrade.run(mounted, steps.before(), request.upgradeOptions(), progress);
         applier.runWithoutReplacing(steps.after(), mounted.root(), progress);
         if (!request.dryRun()) {
-          boot.run(plan, !packages.isEmpty(), request);
+          boot.run(plan, !packages.isEmpty(), request.upgradeOptions());
           mounted.requireBootable();
           mounted.relabel(warning -> progress.note(ours + ": " + warning));
         }

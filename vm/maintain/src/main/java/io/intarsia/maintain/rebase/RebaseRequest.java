@@ -1,5 +1,7 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.packages.UpgradeOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -21,4 +23,8 @@ public record RebaseRequest(
     boolean dryRun,
     boolean online,
     boolean allowsRemovals,
-    Path temporary) {}
+    Path temporary) {
+  UpgradeOptions upgradeOptions() {
+    return new UpgradeOptions(dryRun, online, allowsRemovals, resolution != null, temporary);
+  }
+}

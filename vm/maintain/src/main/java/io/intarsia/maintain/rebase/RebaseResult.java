@@ -1,6 +1,9 @@
 package io.intarsia.maintain.rebase;
 
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.packages.PackageChange;
+import io.intarsia.maintain.rebase.packages.PackageConflict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

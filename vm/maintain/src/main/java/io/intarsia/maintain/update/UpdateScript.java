@@ -1,7 +1,9 @@
 package io.intarsia.maintain.update;
 
 import io.intarsia.maintain.mount.ScriptDirectory;
-import io.intarsia.maintain.rebase.Rebase;
+import io.intarsia.maintain.rebase.boot.BootUpdate;
+import io.intarsia.maintain.rebase.dpkg.DpkgUpgrade;
+import io.intarsia.maintain.rebase.rpm.RpmUpgrade;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -26,9 +28,9 @@ final class UpdateScript {
     this.warnings = warnings;
     directory.add(UpdateScript.class, SCRIPT);
     directory.add(UpdateScript.class, functions);
-    for (String shared : List.of("apt-unattended.sh", "generate.sh", "rpm-boot.sh")) {
-      directory.add(Rebase.class, shared);
-    }
+    directory.add(DpkgUpgrade.class, "apt-unattended.sh");
+    directory.add(BootUpdate.class, "generate.sh");
+    directory.add(RpmUpgrade.class, "rpm-boot.sh");
   }
 
   void plan() throws IOException {

@@ -1,6 +1,6 @@
 # The functions of update.sh for apt.
 # shellcheck shell=sh disable=SC2046,SC2086
-# shellcheck source=../rebase/apt-unattended.sh
+# shellcheck source=../rebase/dpkg/apt-unattended.sh
 . /run/packages/apt-unattended.sh
 {
   unattended_settings

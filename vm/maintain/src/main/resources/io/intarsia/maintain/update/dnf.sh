@@ -1,6 +1,6 @@
 # The functions of update.sh for dnf 4 and 5.
 # shellcheck shell=sh disable=SC2046
-# shellcheck source=../rebase/rpm-boot.sh
+# shellcheck source=../rebase/rpm/rpm-boot.sh
 . /run/packages/rpm-boot.sh
 program=$(command -v dnf || command -v dnf5)
 

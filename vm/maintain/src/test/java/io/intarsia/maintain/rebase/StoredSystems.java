@@ -7,12 +7,19 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.maintain.rebase.boot.GeneratedFiles;
+import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.merge.MergePlan;
+import io.intarsia.maintain.rebase.merge.PackageFiles;
+import io.intarsia.maintain.rebase.merge.TextMerge;
+import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import io.intarsia.maintain.rebase.merge.TreeMerge;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** The three versions of a rebase, built with mke2fs. Needs neither root nor a mount. */
-final class StoredSystems implements AutoCloseable {
+public final class StoredSystems implements AutoCloseable {
   /** The shell functions that the scripts can use. */
   private static final String FUNCTIONS =
       """
@@ -53,7 +60,7 @@ final class StoredSystems implements AutoCloseable {
    * @param ours changes it into the image
    * @param theirs changes it into the new base
    */
-  StoredSystems(Path directory, String common, String ours, String theirs)
+  public StoredSystems(Path directory, String common, String ours, String theirs)
       throws IOException, InterruptedException {
     library = Libraries.create(directory.resolve("store"), 1 << 16);
     trees =
@@ -80,20 +87,20 @@ final class StoredSystems implements AutoCloseable {
     return ImageReference.parse(side + "@1");
   }
 
-  SystemFiles ourFiles() {
+  public SystemFiles commonFiles() {
+    return trees.commonFiles();
+  }
+
+  public SystemFiles ourFiles() {
     return trees.ourFiles();
   }
 
-  SystemFiles theirFiles() {
+  public SystemFiles theirFiles() {
     return trees.theirFiles();
   }
 
-  PackageChoice choice() throws IOException {
-    return PackageChoice.of(trees.commonFiles(), trees.ourFiles(), trees.theirFiles(), null);
-  }
-
-  MergePlan merge(boolean prefersTheirs) throws IOException {
-    PackageFiles packages = PackageUpgrade.of(trees, null).files();
+  public MergePlan merge(boolean prefersTheirs) throws IOException {
+    PackageFiles packages = PackageManagers.upgrade(trees, null).files();
     MergePlan plan =
         new GeneratedFiles(trees)
             .withoutFalseConflicts(new TreeMerge(trees, packages, prefersTheirs).run());

@@ -1,4 +1,4 @@
-/** Tests of merging databases of a system. */
+/** The stored systems that the tests of a rebase share. */
 @NullMarked
 package io.intarsia.maintain.rebase;
 

@@ -1,0 +1,235 @@
+package io.intarsia.maintain.rebase.boot;
+
+import io.intarsia.library.compare.EntryDifference;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.tree.TreeEntry;
+import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.rebase.files.BootFile;
+import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.merge.Change;
+import io.intarsia.maintain.rebase.merge.MergeApplier;
+import io.intarsia.maintain.rebase.merge.MergePlan;
+import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import io.intarsia.maintain.rebase.packages.PackageDirectory;
+import io.intarsia.maintain.rebase.packages.UpgradeOptions;
+import io.intarsia.maintain.rebase.text.SettingsMerge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Brings the boot files up to date after the packages. The image's own tools generate what they
+ * can. What only the base's builder made is taken from the base, for the installed kernels.
+ */
+public final class BootUpdate {
+  private final ThreeTrees trees;
+  private final GeneratedFiles generated;
+  private final MountedImage mounted;
+  private final Progress progress;
+  private final BootSnapshot start;
+  private Set<String> installed = Set.of();
+  private Set<String> written = Set.of();
+
+  /** Must be created before the packages are installed. */
+  public BootUpdate(
+      ThreeTrees trees, GeneratedFiles generated, MountedImage mounted, Progress progress)
+      throws IOException {
+    this.trees = trees;
+    this.generated = generated;
+    this.mounted = mounted;
+    this.progress = progress;
+    this.start = BootSnapshot.of(mounted.root());
+  }
+
+  public void run(MergePlan plan, boolean hasNewPackages, UpgradeOptions options)
+      throws IOException {
+    installed = generated.kernels().installed(mounted.root());
+    generate(
+        new GeneratorTasks(
+                trees, generated, plan.paths(), hasNewPackages, start.written(), installed)
+            .list(),
+        options);
+    written = start.written();
+    MergePlan rest = remaining(plan);
+    new MergeApplier(trees.theirFiles()).run(rest, mounted.root(), Progress.none());
+    Set<String> copied = rest.paths();
+    for (String path : copied) {
+      BootFile kind = BootFile.of(path);
+      if (kind == BootFile.EFI_PROGRAM || kind == BootFile.UNIFIED_KERNEL) {
+        EfiProgram.translate(mounted.root(), path, trees.translation());
+      }
+    }
+    for (String path : BootSnapshot.of(mounted.root()).ofKind(BootFile.KERNEL_COPY)) {
+      updateCopy(path, copied.contains(path));
+    }
+    LoaderEntries.mergeArguments(trees, mounted, copied, this::warn);
+  }
+
+  private void generate(List<String> tasks, UpgradeOptions options) throws IOException {
+    if (tasks.isEmpty()) {
+      return;
+    }
+    try (PackageDirectory directory = new PackageDirectory(mounted, options, BootUpdate.class)) {
+      progress.begin("generating boot files and caches", -1);
+      int status = directory.run("generate.sh", tasks);
+      progress.end();
+      if (status != 0) {
+        throw new LibraryException(
+            "a program in the image could not generate its boot files or caches (see its output above); the image was not changed");
+      }
+      directory.output().lines().forEach(this::warn);
+    }
+  }
+
+  private void warn(String warning) {
+    progress.note(trees.ours() + ": " + warning);
+  }
+
+  /** The changes to boot files that no tool has made. */
+  private MergePlan remaining(MergePlan plan) throws IOException {
+    List<Change.Removal> removals = new ArrayList<>();
+    for (Change.Removal removal : plan.removals()) {
+      String path = removal.path();
+      String release = generated.kernels().in(path);
+      // A removed kernel's directories were not yet empty when the other files were merged.
+      boolean isPending =
+          BootFile.of(path) != null || (!release.isEmpty() && trees.ourFiles().isDirectory(path));
+      if (isPending
+          && !installed.contains(release)
+          && !written.contains(path)
+          && !generated.belongsToInstalledLoader(path)) {
+        removals.add(removal);
+      }
+    }
+    for (String directory : generated.kernels().moduleDirectoriesExcept(installed)) {
+      if (trees.ourFiles().isDirectory(directory) && trees.theirFiles().find(directory) == null) {
+        removals.add(new Change.Removal(directory));
+      }
+    }
+    List<Change> changes = new ArrayList<>();
+    for (Change change : GeneratedFiles.select(plan, true).changes()) {
+      if (namesInstalledKernels(change) && takesFromBase(change.path())) {
+        changes.add(change);
+      }
+    }
+    return new MergePlan(removals, changes, List.of());
+  }
+
+  private boolean namesInstalledKernels(Change change) throws IOException {
+    String path = change.path();
+    DirectoryEntry their = trees.theirFiles().stored(path);
+    byte[] target = their == null ? null : their.target();
+    String content = target == null ? "" : SystemFiles.text(target);
+    if (SettingsMerge.hasKernelArguments(path)) {
+      content = change instanceof Change.Write write ? write.text() : trees.theirFiles().read(path);
+    }
+    return Stream.concat(Stream.of(path), content.lines())
+        .map(generated.kernels()::in)
+        .allMatch(release -> release.isEmpty() || installed.contains(release));
+  }
+
+  private boolean takesFromBase(String path) throws IOException {
+    boolean isNew = trees.ourFiles().find(path) == null;
+    if (generated.belongsToInstalledLoader(path) || keepsOtherBuild(generated.kernels().in(path))) {
+      return false;
+    }
+    return switch (Objects.requireNonNull(BootFile.of(path))) {
+      case INITRAMFS -> takesInitramfs(path, isNew);
+      case KERNEL_LINK -> !written.contains(path) && !generated.isChangedByBoth(path);
+      case MODULE_INDEX -> !trees.willHave("depmod");
+      case MENU -> takesMenu(path);
+      case LOADER_MODULE, EFI_PROGRAM -> !written.contains(path);
+      case UNIFIED_KERNEL -> !hasNewEntry(path) && (isNew || !trees.willHave("ukify"));
+      case LOADER_ENTRY -> !hasNewEntry(path) && !generated.isChangedByBoth(path);
+      case KERNEL_COPY -> !hasNewEntry(path);
+    };
+  }
+
+  /** Whether the image stays on its own build of a kernel release, as it does with a hold. */
+  private boolean keepsOtherBuild(String release) throws IOException {
+    String kernel = "/boot/vmlinuz-" + release;
+    DirectoryEntry our = trees.ourFiles().stored(kernel);
+    DirectoryEntry their = trees.theirFiles().stored(kernel);
+    return our != null
+        && their != null
+        && !EntryDifference.haveSameContent(our, their)
+        && !written.contains(kernel);
+  }
+
+  /** Whether the image's tools have written this file, or an entry for its kernel. */
+  private boolean hasNewEntry(String path) {
+    String release = generated.kernels().in(path);
+    return written.contains(path)
+        || (!release.isEmpty()
+            && written.stream()
+                .filter(each -> generated.kernels().in(each).equals(release))
+                .map(BootFile::of)
+                .anyMatch(
+                    kind -> kind == BootFile.LOADER_ENTRY || kind == BootFile.UNIFIED_KERNEL));
+  }
+
+  private boolean takesInitramfs(String path, boolean isNew) throws IOException {
+    if (generated.hasInitramfsTool() || written.contains(path)) {
+      return false;
+    }
+    boolean isNeeded =
+        isNew
+            || !trees.isRebuilt()
+            || written.stream()
+                .filter(each -> each.startsWith("/boot/vmlinuz-"))
+                .anyMatch(kernel -> path.contains(kernel.substring("/boot/vmlinuz".length())));
+    if (isNeeded && trees.isRebuilt()) {
+      warn(
+          path
+              + " was copied from the base image, because the image has neither update-initramfs nor dracut; check the result with 'intarsia test-boot'");
+    }
+    return isNeeded;
+  }
+
+  private boolean takesMenu(String path) throws IOException {
+    if (generated.isGeneratedMenu(path)) {
+      return !written.contains(path);
+    }
+    String ours = trees.ourSystem().layout().bootLocation();
+    String theirs = trees.theirSystem().layout().bootLocation();
+    if (ours.equals(theirs)) {
+      return true;
+    }
+    if (!written.contains(path)) {
+      throw trees
+          .translation()
+          .layouts()
+          .refusal(
+              "has /boot %s, the image has it %s, and no program in the image generates %s"
+                  .formatted(theirs, ours, path));
+    }
+    return false;
+  }
+
+  /** Replaces a copy of a kernel or initramfs with the image's own. */
+  private void updateCopy(String path, boolean isFromBase) throws IOException {
+    SystemFiles origin = isFromBase ? trees.theirFiles() : trees.ourFiles();
+    DirectoryEntry copy = origin.stored(path);
+    for (Map.Entry<String, TreeEntry> each : origin.children("/boot").entrySet()) {
+      String original = "/boot/" + each.getKey();
+      if (copy != null
+          && (BootFile.of(original) == BootFile.INITRAMFS || original.startsWith("/boot/vmlinuz-"))
+          && EntryDifference.haveSameContent(copy, each.getValue().stored())
+          && (isFromBase || (written.contains(original) && !written.contains(path)))) {
+        Path file = GuestPath.file(mounted.root(), original);
+        if (file != null) {
+          mounted.replace(SystemFiles.bytes(path), out -> Files.copy(file, out));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.intarsia.maintain.rebase.boot;
+
+import io.intarsia.maintain.mount.GuestPath;
+import io.intarsia.maintain.rebase.files.SystemFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The releases of the kernels that any side of a rebase has, longest first. */
+public record Kernels(List<String> releases) {
+  private static final List<String> MODULES = List.of("/usr/lib/modules", "/lib/modules");
+
+  public static Kernels of(SystemFiles... sides) throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (SystemFiles side : sides) {
+      for (String directory : MODULES) {
+        names.addAll(side.children(directory).keySet());
+      }
+      side.children("/boot").keySet().stream()
+          .filter(name -> name.startsWith("vmlinuz-"))
+          .forEach(name -> names.add(name.substring("vmlinuz-".length())));
+    }
+    return new Kernels(
+        names.stream()
+            .filter(name -> name.matches("\\d+\\.[\\w.+~-]+"))
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList());
+  }
+
+  /** The release that a path or a line names; empty if there is none. */
+  String in(String text) {
+    return releases.stream().filter(text::contains).findFirst().orElse("");
+  }
+
+  List<String> moduleDirectoriesExcept(Set<String> kept) {
+    return releases.stream()
+        .filter(release -> !kept.contains(release))
+        .flatMap(release -> MODULES.stream().map(directory -> directory + "/" + release))
+        .toList();
+  }
+
+  /** The releases whose kernel is in a mounted system. */
+  Set<String> installed(Path root) {
+    Set<String> installed = new TreeSet<>();
+    for (String release : releases) {
+      boolean hasModules =
+          MODULES.stream()
+              .map(directory -> directory + "/" + release)
+              .anyMatch(directory ->
+                  GuestPath.file(root, directory + "/modules.order") != null
+                      || GuestPath.file(root, directory + "/vmlinuz") != null);
+      if (hasModules || GuestPath.file(root, "/boot/vmlinuz-" + release) != null) {
+        installed.add(release);
+      }
+    }
+    return installed;
+  }
+}

@@ -1,0 +1,234 @@
+package io.intarsia.maintain.rebase.dpkg;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.rebase.dpkg.DpkgDatabase.Diversion;
+import io.intarsia.maintain.rebase.files.SystemFiles;
+import io.intarsia.maintain.rebase.merge.Change;
+import io.intarsia.maintain.rebase.merge.Conflict;
+import io.intarsia.maintain.rebase.merge.MergePlan;
+import io.intarsia.maintain.rebase.merge.PackageFiles;
+import io.intarsia.maintain.rebase.merge.ThreeTrees;
+import io.intarsia.maintain.rebase.packages.PackageChange;
+import io.intarsia.maintain.rebase.packages.PackageChange.Kind;
+import io.intarsia.maintain.rebase.packages.PackageDirectory;
+import io.intarsia.maintain.rebase.packages.PackageMerges;
+import io.intarsia.maintain.rebase.packages.PackageUpgrade;
+import io.intarsia.maintain.rebase.packages.UpgradeOptions;
+import io.intarsia.packages.VersionOrder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Runs apt in a mounted system to upgrade it from an archive of the new base's packages. */
+public final class DpkgUpgrade implements PackageUpgrade {
+  private static final int STATUS_UNWANTED_REMOVALS = 3;
+  private static final int STATUS_NO_LISTS = 4;
+
+  /** A line of apt's plan: what it does, the package, its old version, and the new one. */
+  private static final Pattern STEP =
+      Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]*)])?(?: \\((\\S+).*)?.*");
+
+  private final PackageChoice choice;
+  private final ThreeTrees trees;
+  private final SystemFiles theirs;
+
+  public DpkgUpgrade(ThreeTrees trees, Conflict.@Nullable Resolution preference)
+      throws IOException {
+    this.choice =
+        PackageChoice.of(trees.commonFiles(), trees.ourFiles(), trees.theirFiles(), preference);
+    this.trees = trees;
+    this.theirs = trees.theirFiles();
+  }
+
+  @Override
+  public PackageFiles files() throws IOException {
+    return new DpkgFiles(choice, trees.ourFiles(), theirs);
+  }
+
+  @Override
+  public PackageMerges merges() {
+    return choice.merges();
+  }
+
+  @Override
+  public List<PackageChange> estimatedChanges() {
+    return choice.estimatedChanges();
+  }
+
+  @Override
+  public List<String> warnings(List<PackageChange> changes) throws IOException {
+    return DpkgWarnings.of(choice, trees, changes);
+  }
+
+  /** Applies the base's local diversions. */
+  @Override
+  public void beforeMerge(MountedImage mounted) throws IOException {
+    for (Diversion each : choice.diversions()) {
+      List<String> command =
+          List.of(
+              "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
+      if (mounted.run(command, true, true) != 0) {
+        throw new LibraryException(
+            "cannot update the derived image: dpkg-divert failed for " + each.path());
+      }
+    }
+  }
+
+  @Override
+  public List<PackageChange> run(
+      MountedImage mounted, MergePlan merged, UpgradeOptions options, Progress progress)
+      throws IOException {
+    if (choice.isEmpty()) {
+      return List.of();
+    }
+    try (PackageDirectory directory = new PackageDirectory(mounted, options, DpkgUpgrade.class)) {
+      progress.begin("repacking the base image's packages", -1);
+      prepare(directory, merged, options);
+      progress.end();
+      return upgrade(directory, progress);
+    }
+  }
+
+  private void prepare(PackageDirectory directory, MergePlan merged, UpgradeOptions options)
+      throws IOException {
+    DebArchive archive = new DebArchive(choice.theirs(), theirs, directory.path());
+    List<String> reinstalled = choice.changed(Kind.REINSTALLED);
+    for (DpkgPackage each : choice.offered()) {
+      archive.add(each, reinstalled.contains(choice.theirs().key(each)));
+    }
+    directory.add("apt-unattended.sh");
+    directory.write("Packages", archive.index());
+    directory.write(
+        "apt.conf", aptConfiguration(options.resolvesConflicts() || hasMergedConffile(merged)));
+    directory.write("versions", versions(choice.all()));
+    directory.write("downgraded", versions(choice.changed(Kind.DOWNGRADED)));
+    directory.writeLines("replaced", choice.replaced());
+    directory.writeLines("unchanged", choice.unchanged());
+    directory.write("defaults", defaults());
+    directory.write("released", selections(choice.released(), "install"));
+    directory.write("held", selections(choice.held(), "hold"));
+    directory.writeLines("unused", choice.removed());
+    directory.writeLines("kept", options.allowsRemovals() ? List.of() : choice.kept());
+  }
+
+  private boolean hasMergedConffile(MergePlan plan) {
+    List<String> written =
+        plan.changes().stream().filter(Change.Write.class::isInstance).map(Change::path).toList();
+    return choice.offered().stream()
+        .flatMap(each -> each.conffiles().keySet().stream())
+        .anyMatch(written::contains);
+  }
+
+  private List<PackageChange> upgrade(PackageDirectory directory, Progress progress)
+      throws IOException {
+    int status = directory.run("apt.sh", choice.added(), progress);
+    List<PackageChange> plan = plan(directory.output());
+    if (status == STATUS_UNWANTED_REMOVALS) {
+      throw unwantedRemovals(plan);
+    }
+    if (status == STATUS_NO_LISTS) {
+      throw new LibraryException(
+          "apt could not fetch the package lists (see its output above); the image was not changed");
+    }
+    if (status != 0) {
+      throw new LibraryException(
+          "the image's packages conflict with those of its base image (see the apt output"
+              + " above); the image was not changed");
+    }
+    return plan;
+  }
+
+  private LibraryException unwantedRemovals(List<PackageChange> plan) {
+    List<String> kept = choice.kept();
+    TreeSet<String> removed = new TreeSet<>();
+    for (PackageChange each : plan) {
+      if (each.to() == null && kept.contains(each.name())) {
+        removed.add(each.name());
+      }
+    }
+    return PackageUpgrade.unwantedRemovals(removed);
+  }
+
+  /**
+   * What overrides the image's apt configuration. Only packages that the base dropped may be
+   * autoremoved. In dpkg, an image's own {@code force-confnew} beats {@code force-confold}, but not
+   * {@code force-confdef}, which therefore protects files that were merged, or that the user chose
+   * to keep.
+   */
+  private String aptConfiguration(boolean protectsConffiles) {
+    TreeSet<String> needed = new TreeSet<>(choice.all());
+    choice.removed().forEach(needed::remove);
+    String names =
+        String.join("|", needed).replaceAll(":[^|]*", "").replace(".", "[.]").replace("+", "[+]");
+    return """
+    Dir::Etc::sourceparts "/run/sourceparts";
+    Dir::Etc::preferencesparts "/run/preferencesparts";
+    APT::Sandbox::User "root";
+    APT::Get::AutomaticRemove "true";
+    APT::Get::allow-downgrades "true";
+    APT::Protect-Kernels "false";
+    #clear APT::NeverAutoRemove;
+    APT::NeverAutoRemove { "^(%s)$"; };
+    Dpkg::Options { %s "--force-confold"; "--force-unsafe-io"; };
+    """
+        .formatted(names, protectsConffiles ? "\"--force-confdef\";" : "");
+  }
+
+  /** The base's versions, also for other architectures of a package, which must match them. */
+  private String versions(Collection<String> keys) {
+    StringBuilder text = new StringBuilder();
+    for (String key : keys) {
+      DpkgPackage their = choice.theirs().installed(key);
+      their = their == null ? choice.theirs().installed(key.replaceFirst(":.*", "")) : their;
+      if (their != null) {
+        text.append(key + " " + their.version() + "\n");
+      }
+    }
+    return text.toString();
+  }
+
+  private static String selections(List<String> packages, String selection) {
+    StringBuilder text = new StringBuilder();
+    packages.forEach(each -> text.append(each + " " + selection + "\n"));
+    return text.toString();
+  }
+
+  private static List<PackageChange> plan(String text) {
+    List<PackageChange> changes = new ArrayList<>();
+    text.lines()
+        .forEach(line -> {
+          Matcher step = STEP.matcher(line);
+          if (step.matches()) {
+            changes.add(
+                PackageChange.of(step.group(2), step.group(3), step.group(4), VersionOrder.DPKG));
+          }
+        });
+    return changes;
+  }
+
+  /**
+   * A {@code sed} script for dpkg's status, so that conffiles modified in the base also count as
+   * modified in the image.
+   */
+  private String defaults() throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (DpkgPackage each : choice.offered()) {
+      for (Map.Entry<String, String> file : each.conffiles().entrySet()) {
+        String actualMd5 = DpkgFiles.md5(theirs.read(theirs.resolveParent(file.getKey())));
+        if (!actualMd5.equals(file.getValue())) {
+          String path = file.getKey().replaceAll("[^A-Za-z0-9/_-]", "[$0]");
+          text.append("s#^\\( " + path + "\\) " + actualMd5 + "#\\1 " + file.getValue() + "#\n");
+        }
+      }
+    }
+    return text.toString();
+  }
+}

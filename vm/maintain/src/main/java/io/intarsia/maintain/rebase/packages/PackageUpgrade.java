@@ -1,0 +1,43 @@
+package io.intarsia.maintain.rebase.packages;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.maintain.mount.MountedImage;
+import io.intarsia.maintain.rebase.merge.MergePlan;
+import io.intarsia.maintain.rebase.merge.PackageFiles;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+
+/** The part of a rebase that the image's package manager performs. */
+public interface PackageUpgrade {
+  PackageFiles files() throws IOException;
+
+  PackageMerges merges();
+
+  /** The changes that the versions alone suggest, ignoring dependencies and configuration. */
+  List<PackageChange> estimatedChanges();
+
+  /** Prepares the mounted system for the file merge. */
+  default void beforeMerge(MountedImage mounted) throws IOException {}
+
+  /**
+   * Runs or simulates the upgrade after the files were merged.
+   *
+   * @throws LibraryException for unmet dependencies, failed scripts and unwanted removals
+   */
+  List<PackageChange> run(
+      MountedImage mounted, MergePlan merged, UpgradeOptions options, Progress progress)
+      throws IOException;
+
+  /** Names the packages that these changes skip or leave incomplete. */
+  List<String> warnings(List<PackageChange> changes) throws IOException;
+
+  static LibraryException unwantedRemovals(Collection<String> names) {
+    return new LibraryException(
+        "the rebase would remove "
+            + String.join(", ", names)
+            + ", because the base image has no compatible version of these packages. Use --online to fetch them from the image's repositories, or --allow-removals to remove them."
+            + " Alternatively, hold or lock the packages that they depend on");
+  }
+}

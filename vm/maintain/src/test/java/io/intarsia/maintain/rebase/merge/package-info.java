@@ -1,0 +1,5 @@
+/** Tests of merging file trees. */
+@NullMarked
+package io.intarsia.maintain.rebase.merge;
+
+import org.jspecify.annotations.NullMarked;
